@@ -147,7 +147,7 @@
       </resource>
     </resources>
     <plugins>
-      <!-- As in the forks (Forks.java): else two cores make a thread for each command of Ratis. -->
+      <!-- As in the forks (PeerForkStarter): else two cores make a thread for each command of Ratis. -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
@@ -161,7 +161,17 @@
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
         <configuration>
+          <proc combine.self="override"/>
+          <annotationProcessorPaths combine.children="append">
+            <path>
+              <groupId>org.openjdk.jmh</groupId>
+              <artifactId>jmh-generator-annprocess</artifactId>
+              <version>${jmh.version}</version>
+            </path>
+          </annotationProcessorPaths>
           <compilerArgs combine.children="append">
+            <!-- JMH claims its own annotations only; javac would name every other one. -->
+            <arg>-Xlint:-processing</arg>
             <!-- Peers' classes carry annotations that their authors do not publish. -->
             <arg>-Xlint:-classfile</arg>
           </compilerArgs>

@@ -81,17 +81,6 @@ public final class FigureFormat {
                 ? Math.min(MAGNITUDES.length - 1, (int) exponent(value) / 3) : 0;
     }
 
-    /** Reads a figure as this class prints it, such as {@code 412.3k}. */
-    public static double parse(final String figure) {
-        for (int magnitude = 1; magnitude < MAGNITUDES.length; magnitude++) {
-            if (figure.endsWith(MAGNITUDES[magnitude])) {
-                return Double.parseDouble(
-                        figure.substring(0, figure.length() - 1) + "e" + 3 * magnitude);
-            }
-        }
-        return Double.parseDouble(figure);
-    }
-
     /** Formats a ratio with three digits: {@code 0.227}, {@code 1.31}. */
     public static String ratio(final double value) {
         return digits(value, 3);

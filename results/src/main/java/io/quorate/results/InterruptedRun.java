@@ -3,7 +3,6 @@ package io.quorate.results;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,15 +70,5 @@ public final class InterruptedRun {
     public RunFolder resume() {
         PendingFork.setAside(run);
         return RunFolder.reopened(run, RunInfo.read(run));
-    }
-
-    /**
-     * Resumes a run that keeps its own record of finished forks.
-     *
-     * @param from when the last finished fork ended
-     */
-    public RunFolder resume(final Instant from) {
-        PendingFork.setAside(run, from);
-        return resume();
     }
 }

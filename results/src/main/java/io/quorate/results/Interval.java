@@ -1,7 +1,5 @@
 package io.quorate.results;
 
-import java.util.function.DoubleFunction;
-
 /**
  * A figure and how far the truth may lie from it.
  *
@@ -36,12 +34,6 @@ public record Interval(double estimate, double low, double high) {
     /** Whether the whole interval lies in {@code [from, to]}; false when NaN is involved. */
     public boolean isWithin(final double from, final double to) {
         return from <= low && high <= to;
-    }
-
-    /** Formats the interval as {@code low .. high}; a single fork has none. */
-    public String range(final DoubleFunction<String> format) {
-        return Double.isInfinite(high) ? "one fork"
-                : Double.isNaN(high) ? "-" : format.apply(low) + " .. " + format.apply(high);
     }
 
     /** Whether the whole interval lies on one side of a value; false when NaN is involved. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -21,6 +22,10 @@ public final class JmhJson {
 
     private final Path file;
 
+    /** The score of a secondary metric, such as a profiler's, in the unit that JMH gives it. */
+    public record Secondary(Map<String, String> params, String name, double score) {
+    }
+
     private JmhJson(final Path file) {
         this.file = file;
     }
@@ -28,6 +33,15 @@ public final class JmhJson {
     /** Every result of a file, in its order. */
     public static List<Series> read(final Path file) {
         return new JmhJson(file).results(Json.tree(file));
+    }
+
+    /** Returns the secondary metrics of all forks that have ended in a run's folder. */
+    public static List<Secondary> secondaries(final Path run) {
+        return RecordedRun.jmhFiles(run).stream().flatMap(file -> Json.tree(file).valueStream())
+                .flatMap(result -> result.path("secondaryMetrics").propertyStream()
+                        .map(metric -> new Secondary(params(result), metric.getKey(),
+                                metric.getValue().path("score").asDouble())))
+                .toList();
     }
 
     /** Whether {@code file} is complete JSON and holds at least one result. */

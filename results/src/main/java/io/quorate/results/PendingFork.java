@@ -39,6 +39,17 @@ public final class PendingFork implements AutoCloseable {
         }
     }
 
+    /** Keeps the output of a fork that has failed, in {@code broken/failures.txt}. */
+    public void noteFailure(final String output) {
+        try {
+            AtomicFileWriter.append(
+                    Files.createDirectories(run.resolve(BROKEN)).resolve("failures.txt"),
+                    output + "\n\n");
+        } catch (final IOException e) {
+            throw stuck(run, e);
+        }
+    }
+
     @Override
     public void close() {
         setAside(run);
@@ -61,7 +72,7 @@ public final class PendingFork implements AutoCloseable {
     }
 
     /** Moves the records of JVMs that started at or after {@code from} to {@code broken/}. */
-    public static void setAside(final Path run, final Instant from) {
+    private static void setAside(final Path run, final Instant from) {
         try {
             for (final Path part : ForkOutputMerger.children(run.resolve(RunPart.PARTS))) {
                 if (RunPart.startedMillis(part) >= from.toEpochMilli()) {

@@ -165,6 +165,16 @@ public final class RunFolder {
                 .findFirst().orElseThrow();
     }
 
+    /** Returns what the forks have observed so far. Call it while none is running. */
+    public List<Series> series() {
+        try {
+            new ForkOutputMerger(path).merge();
+        } catch (final IOException e) {
+            throw unfinished(Json.reason(e), e);
+        }
+        return SeriesReader.read(path);
+    }
+
     /**
      * Performs the steps of {@link #finish} that write to the disk. Seal all related runs before
      * finishing any, so that a full disk leaves all of them resumable.

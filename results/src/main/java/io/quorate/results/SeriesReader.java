@@ -53,7 +53,7 @@ final class SeriesReader {
             }
         }
         LatencyLogReader.read(run, quiet).forEach(reader::add);
-        return List.copyOf(reader.byKey.values());
+        return reader.byKey.values().stream().map(PeerSeries::normalized).toList();
     }
 
     /** Adds a series from JMH's results, numbering its forks in the order in which they ran. */

@@ -30,12 +30,6 @@ class FigureFormatTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.602, 0.602", "881.1k, 881100", "1.400M, 1400000"})
-    void aPrintedFigureIsReadBack(final String shown, final double value) {
-        assertEquals(value, FigureFormat.parse(shown));
-    }
-
-    @ParameterizedTest
     @CsvSource({"0.05, 5 %", "0.025, 2.5 %", "0.311, 31 %", "0.0004, 0 %", "3.4, 340 %"})
     void aShareIsAPercentage(final double share, final String shown) {
         assertEquals(shown, FigureFormat.percent(share));

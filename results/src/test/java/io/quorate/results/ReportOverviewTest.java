@@ -85,7 +85,7 @@ class ReportOverviewTest {
         final Path run = Path.of("recorded", "20261226T095847Z_peers_447a2d3_vm");
 
         assertTrue(Files.readString(run.resolve("peers.txt")).contains("4.48 .. 6.62"));
-        assertEquals("peers.Commits throughput payload=32 window=1024: quorate-deployed is"
+        assertEquals("PeerCommits.commit throughput payload=32 window=1024: quorate-deployed is"
                 + " 5.4 (4.5 to 6.6) times as fast as aeron-cluster-deployed.",
                 overview(run).answer().get(2));
     }

@@ -23,17 +23,35 @@ public final class ConditionWaiter {
      * @throws IllegalStateException if it does not hold within {@value #SECONDS} seconds
      */
     public static void await(final String what, final BooleanSupplier condition) {
+        if (!holdsInTime(condition)) {
+            throw timedOut(what);
+        }
+    }
+
+    /** Waits until {@code condition} holds; returns false on timeout. */
+    static boolean holdsInTime(final BooleanSupplier condition) {
         final long startNs = System.nanoTime();
         while (!condition.getAsBoolean()) {
-            requireInTime(startNs, what);
+            if (isOverdue(startNs)) {
+                return false;
+            }
             LockSupport.parkNanos(LOOK_NS);
         }
+        return true;
     }
 
     /** Throws, naming {@code what}, if a wait that began at {@code startNs} has lasted too long. */
     static void requireInTime(final long startNs, final String what) {
-        if (System.nanoTime() - startNs > TimeUnit.SECONDS.toNanos(SECONDS)) {
-            throw new IllegalStateException("waited " + SECONDS + " s in vain for " + what);
+        if (isOverdue(startNs)) {
+            throw timedOut(what);
         }
+    }
+
+    private static boolean isOverdue(final long startNs) {
+        return System.nanoTime() - startNs > TimeUnit.SECONDS.toNanos(SECONDS);
+    }
+
+    private static IllegalStateException timedOut(final String what) {
+        return new IllegalStateException("waited " + SECONDS + " s in vain for " + what);
     }
 }

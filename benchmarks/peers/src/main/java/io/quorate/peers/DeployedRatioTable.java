@@ -1,58 +1,47 @@
 package io.quorate.peers;
 
-import io.quorate.results.FigureFormat;
-import io.quorate.results.Interval;
+import io.quorate.results.PeerSeries.Statistic;
+import io.quorate.results.PeerSeries;
+import io.quorate.results.Series;
 import io.quorate.results.TextTable;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.ToDoubleFunction;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Shows each variant of deployed Quorate relative to Aeron Cluster's fastest layout, by cell. */
-final class DeployedRatioTable {
-    private static final PeerKind AERON = PeerKind.AERON_CLUSTER_DEPLOYED;
-    private static final List<ToDoubleFunction<CommitMeasurement>> FIGURES = List.of(
-            CommitMeasurement::perSecond, CommitMeasurement::p50Ns, CommitMeasurement::p99Ns);
-
-    private final ForkPlan plan;
-    private final CommitResultsByPeer figures;
-    private final TextTable table = new TextTable().left("relative to Aeron Cluster")
-            .right("payload").right("window").right("commits/s ratio").right("95 % interval")
-            .right("p50 ratio").right("p50 interval").right("p99 ratio").right("p99 interval")
-            .left("note");
-
-    private DeployedRatioTable(final ForkPlan plan, final CommitResultsByPeer figures) {
-        this.plan = plan;
-        this.figures = figures;
-    }
+record DeployedRatioTable(PeerComparisonPlan plan, PeerResults results) {
+    private static final String AERON = PeerKind.AERON_CLUSTER_DEPLOYED.label();
 
     /** Returns the table; it is empty unless both systems were measured. */
-    static TextTable of(final ForkPlan plan, final CommitResultsByPeer figures) {
-        final DeployedRatioTable ratios = new DeployedRatioTable(plan, figures);
-        PeerKind.QUORATE_VARIANTS.forEach(ratios::addRows);
-        return ratios.table;
-    }
-
-    private void addRows(final PeerKind kind) {
-        for (final int payload : plan.payloads()) {
-            for (final int window : plan.windows()) {
-                if (figures.has(kind, payload, window) && figures.has(AERON, payload, window)) {
-                    table.row(row(kind, payload, window));
+    TextTable table() {
+        final TextTable table = new TextTable().left("relative to Aeron Cluster").right("payload")
+                .right("window").right("commits/s ratio").right("95 % interval").right("p50 ratio")
+                .right("p50 interval").right("p99 ratio").right("p99 interval").left("note");
+        final PeerSeries series = results.series();
+        for (final PeerKind kind : PeerKind.QUORATE_VARIANTS) {
+            for (final int payload : plan.payloads()) {
+                for (final int window : plan.windows()) {
+                    series.fastest(kind.label(), payload, window).ifPresent(ours -> series
+                            .fastest(AERON, payload, window)
+                            .ifPresent(theirs -> table.row(row(ours, theirs))));
                 }
             }
         }
+        return table;
     }
 
-    private List<Object> row(final PeerKind kind, final int payload, final int window) {
-        final List<Object> cells = new ArrayList<>(List.of(kind.label(), payload, window));
-        for (final ToDoubleFunction<CommitMeasurement> figure : FIGURES) {
-            final Interval ratio = figures.figure(kind, payload, window, figure).orElseThrow()
-                    .over(figures.figure(AERON, payload, window, figure).orElseThrow()).interval();
-            cells.add(FigureFormat.ratio(ratio.estimate()));
-            cells.add(ratio.range(FigureFormat::ratio));
+    private List<String> row(final Series ours, final Series theirs) {
+        final Map<String, String> params = ours.params();
+        final List<String> cells = new ArrayList<>(
+                Stream.of("peer", "payload", "window").map(params::get).toList());
+        for (final Statistic statistic : Statistic.values()) {
+            cells.addAll(FigureCells.ratio(results.series().figure(ours, statistic),
+                    results.series().figure(theirs, statistic)));
         }
-        if (!figures.haveEqualLoad(kind, AERON, payload, window)) {
-            cells.add("unequal load: " + Math.round(figures.outstanding(kind, payload, window))
-                    + " and " + Math.round(figures.outstanding(AERON, payload, window))
+        if (!results.haveEqualLoad(ours, theirs)) {
+            cells.add("unequal load: " + Math.round(results.cost(CostProfiler.OUTSTANDING, ours))
+                    + " and " + Math.round(results.cost(CostProfiler.OUTSTANDING, theirs))
                     + " outstanding");
         }
         return cells;

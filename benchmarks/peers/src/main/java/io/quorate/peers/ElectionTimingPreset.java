@@ -23,9 +23,4 @@ enum ElectionTimingPreset {
     ElectionTiming timing(final PeerKind kind) {
         return this == COMMON ? OF_ALL : kind.lowest();
     }
-
-    /** Returns the preset with the given label. */
-    static ElectionTimingPreset ofLabel(final String label) {
-        return label.equals(COMMON.label) ? COMMON : LOWEST;
-    }
 }

@@ -2,53 +2,28 @@ package io.quorate.peers;
 
 import io.quorate.benchmarks.deployed.ProcessCpuTime;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** A system with a process for each node. */
 public abstract class MultiProcessPeer<N extends PeerNodeProcess> extends LocallyStartedPeer<N> {
-    /**
-     * How long a node loads and compiles code after it has joined. If the leader were killed within
-     * that time, the failover would last several times as long.
-     */
-    static final int WARM_UP_SECONDS = 4;
-
-    private final LongSupplier clockNs;
-    private boolean haveAllJoined;                       // at joinedNs
-    private long joinedNs;
     private long toCatchUp;
     private int restarted = -1;
 
     /** A system without nodes as yet. */
     protected MultiProcessPeer() {
-        this(System::nanoTime);
     }
 
-    MultiProcessPeer(final LongSupplier clockNs) {
-        this.clockNs = clockNs;
-    }
-
-    /**
-     * Restarts a node. The node counts as back once it has caught up with the leader and its JVM
-     * has warmed up.
-     */
+    /** Restarts a node. It counts as back once it has applied what the leader has by now. */
     @Override
     public final void restart(final int node) {
         toCatchUp = applied();
         restarted = node;
         super.restart(node);
-        haveAllJoined = false;
     }
 
     @Override
     public final boolean isComplete() {
-        final long nowNs = clockNs.getAsLong();
-        if (!haveAllJoined) {
-            haveAllJoined = restarted < 0 || nodes.get(restarted).applied() >= toCatchUp;
-            joinedNs = nowNs;
-        }
-        return haveAllJoined && nowNs - joinedNs >= TimeUnit.SECONDS.toNanos(WARM_UP_SECONDS);
+        return restarted < 0 || nodes.get(restarted).applied() >= toCatchUp;
     }
 
     @Override

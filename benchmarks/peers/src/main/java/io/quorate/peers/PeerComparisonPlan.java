@@ -1,40 +1,105 @@
 package io.quorate.peers;
 
+import io.quorate.benchmarks.cli.BenchmarkCase;
+import io.quorate.benchmarks.cli.JmhStage;
+import io.quorate.port.Durability;
+import io.quorate.results.Links;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * What is measured side by side.
+ * What {@code quorate peers} measures. Each fork starts a cluster of its own and measures one load
+ * on it, and the systems follow each other at each load.
  *
- * @param kinds the peers, in the order of the table
- * @param plan  what each fork does
- * @param forks of each peer
- * @param external what forks must know of peers that are not ours
+ * @param kinds    the systems, in the order of the table
+ * @param links    of the systems that have a process for each node
+ * @param payloads bytes of a command
+ * @param windows  commands outstanding in the closed loops
+ * @param rates    commands a second of the open loops; may be none
+ * @param seconds  for which a fork measures its load
+ * @param trials   failovers in a fork; 0 for none
+ * @param forks    of each system and load
  */
-record PeerComparisonPlan(List<PeerKind> kinds, ForkPlan plan, int forks,
-        UserSuppliedPeers external) {
-    PeerComparisonPlan {
-        kinds = List.copyOf(kinds);
-    }
+record PeerComparisonPlan(List<PeerKind> kinds, Durability durability, Links links,
+        List<Integer> payloads, List<Integer> windows, List<Integer> rates, double seconds,
+        int trials, int forks) {
+    private static final double WARM_UP_SHARE = 0.75;
+    /** About how long a cluster takes to start, and its compilers to rest, on two cores. */
+    private static final double START_SECONDS = 6;
+    private static final double REST_SECONDS = 18;
 
     /** Returns the systems that can be measured on this machine with the plan's durability. */
     List<PeerKind> able() {
-        return kinds.stream().filter(kind -> kind.hindrance(plan.durability()).isEmpty()).toList();
+        return kinds.stream().filter(kind -> kind.hindrance(durability).isEmpty()).toList();
     }
 
-    /** Estimates how many seconds the whole comparison takes. */
-    int seconds() {
-        return forks * able().stream().mapToInt(plan::seconds).sum();
+    /** Returns the links of a system. Nodes that share a JVM cannot be on hosts of their own. */
+    Links links(final PeerKind kind) {
+        return kind.way() == PeerKind.Way.DEPLOYED ? links : links.inOneJvm();
+    }
+
+    /** Returns what a round of forks runs, in its order. */
+    List<BenchmarkCase> cases() {
+        final List<BenchmarkCase> cases = new ArrayList<>();
+        for (final int payload : payloads) {
+            windows.forEach(window ->
+                    cases.addAll(loads(PeerCommitsBenchmark.class, payload, "window", window)));
+            rates.forEach(rate ->
+                    cases.addAll(loads(PeerLatencyBenchmark.class, payload, "rate", rate)));
+        }
+        if (trials > 0) {
+            for (final ElectionTimingPreset setting : ElectionTimingPreset.values()) {
+                able().forEach(kind -> cases.add(failovers(kind, setting)));
+            }
+        }
+        return cases;
+    }
+
+    private List<BenchmarkCase> loads(final Class<?> benchmark, final int payload,
+            final String key, final int value) {
+        return able().stream().flatMap(kind -> kind.layouts().stream().map(layout -> caseOf(
+                new JmhStage(kind + (kind.hasLayouts() ? " (" + layout + ")" : "") + ", " + payload
+                        + " B, " + key + " " + value, benchmark.getName(),
+                        params(kind, Map.of("layout", layout, "payload", payload, key, value)),
+                        forks, 1, 1, seconds, WARM_UP_SHARE * seconds),
+                REST_SECONDS + (1 + WARM_UP_SHARE) * seconds))).toList();
+    }
+
+    private BenchmarkCase failovers(final PeerKind kind, final ElectionTimingPreset setting) {
+        final ElectionTiming timing = setting.timing(kind);
+        return caseOf(new JmhStage(kind + ", failovers, " + setting.label(),
+                PeerFailoverBenchmark.class.getName(),
+                params(kind, Map.of("setting", setting.label(), "heartbeatMs", timing.heartbeatMs(),
+                        "electionTimeoutMs", timing.electionTimeoutMs())),
+                forks, 0, trials, REST_SECONDS), trials * REST_SECONDS);
+    }
+
+    private static BenchmarkCase caseOf(final JmhStage stage, final double runSeconds) {
+        return stage.cases().get(0).describedAs(stage.title(), START_SECONDS + runSeconds);
+    }
+
+    private Map<String, List<String>> params(final PeerKind kind, final Map<String, Object> own) {
+        final Map<String, List<String>> params = new TreeMap<>(Map.of(
+                "peer", List.of(kind.label()), "durability", List.of(durability.label()),
+                Links.KEY, List.of(links(kind).label())));
+        own.forEach((key, value) -> params.put(key, List.of(value.toString())));
+        return params;
     }
 
     /** Describes this comparison in one line, for the progress output. */
     String describe() {
+        final List<BenchmarkCase> cases = cases();
+        final double minutes =
+                forks * cases.stream().mapToDouble(BenchmarkCase::seconds).sum() / 60;
         return "Three nodes of each of " + able().size() + " peers on this machine, "
-                + able().stream().map(plan::links).distinct().sorted()
-                        .map(links -> "links " + links.label() + ", ").collect(Collectors.joining())
-                + plan.durability().label() + ", commands of "
-                + String.join(", ", plan.payloads().stream().map(String::valueOf).toList())
-                + " bytes, " + forks + (forks == 1 ? " fork" : " forks in turns") + "; about "
-                + Math.max(1, Math.round(seconds() / 60.0)) + " min.";
+                + able().stream().map(this::links).distinct().sorted()
+                        .map(each -> "links " + each.label() + ", ").collect(Collectors.joining())
+                + durability.label() + ", commands of "
+                + String.join(", ", payloads.stream().map(String::valueOf).toList())
+                + " bytes, " + forks + (forks == 1 ? " fork" : " interleaved forks")
+                + " of each load; about " + Math.max(1, Math.round(minutes)) + " min.";
     }
 }

@@ -14,8 +14,9 @@ import io.quorate.peers.quorate.QuorateVariant;
 import io.quorate.peers.ratis.RatisPeer;
 import io.quorate.peers.zookeeper.ZooKeeperPeer;
 import io.quorate.port.Durability;
+import io.quorate.results.PeerSeries;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -84,9 +85,6 @@ public final class PeerKind implements Comparable<PeerKind> {
     private static final List<PeerKind> ALL = List.of(QUORATE, AERON_CLUSTER, ZOOKEEPER, ETCD,
             RATIS, QUORATE_IN_PROCESS, SOFAJRAFT, MICRORAFT, QUORATE_DEPLOYED,
             AERON_CLUSTER_DEPLOYED);
-    /** The layout of a peer that has just one. */
-    static final String ONLY_LAYOUT = "-";
-
     /** How commands reach the leader; only what has the same way is alike. */
     public enum Way {
         /** From a client over the network: four legs a command. */
@@ -120,7 +118,7 @@ public final class PeerKind implements Comparable<PeerKind> {
     private PeerKind(final int place, final String label, final Way way,
             final Function<Durability, String> hindrance, final ElectionTiming lowest,
             final Function<PeerConfig, Peer> starter) {
-        this(place, label, way, hindrance, lowest, List.of(ONLY_LAYOUT),
+        this(place, label, way, hindrance, lowest, List.of(PeerSeries.ONLY_LAYOUT),
                 (config, layout) -> starter.apply(config));
     }
 
@@ -198,11 +196,6 @@ public final class PeerKind implements Comparable<PeerKind> {
         };
     }
 
-    /** Returns the minimum warm-up of each window and of each restarted node, in nanoseconds. */
-    long warmUpNs() {
-        return way == Way.DEPLOYED ? TimeUnit.SECONDS.toNanos(MultiProcessPeer.WARM_UP_SECONDS) : 0;
-    }
-
     /**
      * Returns the names of the system's layouts, which are arrangements of threads, media drivers
      * and batch sizes. Commits are measured in all layouts, failovers only in the first.
@@ -273,6 +266,12 @@ public final class PeerKind implements Comparable<PeerKind> {
         return named().filter(kind -> kind.label.equals(label)).findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("there is no peer '" + label
                         + "'; there are " + labels()));
+    }
+
+    /** Finds a system that comes with Quorate, those of {@code --groups} included. */
+    static Optional<PeerKind> builtIn(final String label) {
+        return Stream.concat(named(), GROUPED.stream()).filter(kind -> kind.label.equals(label))
+                .findFirst();
     }
 
     /** All names, in the order of the table. */

@@ -1,79 +1,52 @@
 package io.quorate.peers;
 
-import io.quorate.peers.CommitResultsByPeer.Cell;
 import io.quorate.results.FigureFormat;
-import io.quorate.results.Interval;
 import io.quorate.results.Links;
+import io.quorate.results.PeerSeries.Statistic;
+import io.quorate.results.PeerSeries;
 import io.quorate.results.PerformanceTarget;
+import io.quorate.results.Quantile;
 import io.quorate.results.Quantiles;
+import io.quorate.results.Series;
 import io.quorate.results.TextTable;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * Formats the results of all forks as tables and as JMH's JSON. Of a system with several layouts,
- * the main table shows the fastest at each window.
+ * Formats the results of all forks as tables. Of a system with several layouts, the main table
+ * shows the fastest at each load.
  */
-final class PeerResultTables {
-    private static final String NONE = "-";
-    private static final String ERROR = "ERROR";
+record PeerResultTables(PeerComparisonPlan plan, PeerResults results) {
     private static final double QUIET = 0.05;            // of the processors
-
-    private final ForkPlan plan;
-    private final Map<PeerKind, List<ForkResult>> results;
-    private final CommitResultsByPeer figures;
-    private final FailoverTable failovers;
-
-    PeerResultTables(final ForkPlan plan, final Map<PeerKind, List<ForkResult>> results) {
-        this.plan = plan;
-        this.results = results;
-        figures = new CommitResultsByPeer(plan, results);
-        failovers = new FailoverTable(results);
-    }
-
-    /** Whether any measurement failed. */
-    boolean hasErrors() {
-        return results.values().stream().flatMap(List::stream)
-                .anyMatch(ForkResult::hasError);
-    }
-
-    /** Whether any peer has commits to show. */
-    boolean hasCommits() {
-        return figures.cells().findAny().isPresent();
-    }
+    private static final double COMPILING = 0.1;         // of one processor
+    private static final double NANOS_PER_MICRO = 1e3;
 
     /** Formats all tables, followed by the reasons for any missing results. */
     String text() {
-        final TextTable bars =
-                PerformanceTarget.table(new PeerPerformanceGoals(plan, figures, failovers)
-                        .held());
-        if (isOfGroups()) {
-            return "\n" + new MultiGroupResultTable(plan, results, figures).table() + notes();
-        }
-        final TextTable ratios = DeployedRatioTable.of(plan, figures);
-        return "\n" + commits() + (ratios.isEmpty() ? "" : "\n" + ratios)
-                + (plan.trials() == 0 ? "" : "\n" + failovers.table())
-                + (bars.isEmpty() ? "" : "\n" + bars) + notes();
-    }
-
-    private boolean isOfGroups() {
-        return results.keySet().stream().allMatch(PeerKind::isOfGroups);
+        final Stream<TextTable> tables = plan.kinds().stream().allMatch(PeerKind::isOfGroups)
+                ? Stream.of(new MultiGroupResultTable(plan, results).table())
+                : Stream.of(commits(), new DeployedRatioTable(plan, results).table(),
+                        new FailoverTable(plan, results).table(),
+                        PerformanceTarget.table(PeerGoal.held(plan, results)));
+        return tables.filter(table -> !table.isEmpty()).map(table -> "\n" + table)
+                .collect(Collectors.joining()) + notes();
     }
 
     private TextTable commits() {
         final TextTable table = new TextTable().right("payload").right("window").left("peer")
                 .left("client").left("links").right("commits/s").right("95 % interval")
-                .right("x quorate").right("p50 us").right("p50 interval").right("p99 us")
-                .right("bytes/op").right("CPU s/M");
-        if (results.keySet().stream().anyMatch(PeerKind::hasLayouts)) {
+                .right("x quorate").right("x interval").right("p50 us").right("p50 interval")
+                .right("p99 us").right("p99 interval").right("bytes/op").right("CPU s/M");
+        if (plan.kinds().stream().anyMatch(PeerKind::hasLayouts)) {
             table.left("layout");
         }
         for (final int payload : plan.payloads()) {
             for (final int window : plan.windows()) {
-                results.keySet().forEach(kind -> table.row(row(kind, payload, window)));
+                plan.kinds().forEach(kind -> table.row(row(kind, payload, window)));
             }
         }
         return table;
@@ -82,88 +55,75 @@ final class PeerResultTables {
     private List<Object> row(final PeerKind kind, final int payload, final int window) {
         final List<Object> cells = new ArrayList<>(List.of(payload, window, kind.label(),
                 kind.way().label(), plan.links(kind).label()));
-        final Cell fastest = figures.fastest(kind, payload, window);
-        final List<CommitMeasurement> forks = figures.of(fastest);
-        if (forks.isEmpty()) {
-            cells.add(results.get(kind).isEmpty() ? NONE : ERROR);
-            return cells;
-        }
-        cells.addAll(rate(forks));
-        cells.add(share(kind, payload, window));
-        cells.addAll(latency(forks));
-        cells.add(
-                FigureFormat.of(CommitResultsByPeer.median(forks, CommitMeasurement::bytesPerOp)));
-        cells.add(
-                FigureFormat.of(CommitResultsByPeer.median(forks,
-                        CommitMeasurement::cpuNsPerOp) / 1e3));
-        if (kind.hasLayouts()) {
-            cells.add(fastest.layout());
-        }
+        final PeerSeries series = results.series();
+        series.fastest(kind.label(), payload, window).ifPresentOrElse(fastest -> {
+            cells.addAll(cells(fastest, Statistic.THROUGHPUT));
+            cells.addAll(FigureCells.ratio(series.figure(fastest, Statistic.THROUGHPUT),
+                    series.figure(kind.measure().label(), payload, window, Statistic.THROUGHPUT)));
+            cells.addAll(cells(fastest, Statistic.P50));
+            cells.addAll(cells(fastest, Statistic.P99));
+            cells.add(FigureFormat.ratio(results.cost(CostProfiler.BYTES, fastest)));
+            cells.add(FigureFormat.ratio(results.cost(CostProfiler.CPU, fastest)));
+            if (kind.hasLayouts()) {
+                cells.add(PeerSeries.layout(fastest));
+            }
+        }, () -> cells.add(results.gap(kind)));
         return cells;
     }
 
-    /** Formats the forks' mean throughput and its interval. */
-    private static List<String> rate(final List<CommitMeasurement> forks) {
-        return withInterval(forks, CommitMeasurement::perSecond);
+    private List<String> cells(final Series throughput, final Statistic statistic) {
+        return FigureCells.of(results.series().figure(throughput, statistic),
+                statistic == Statistic.THROUGHPUT ? 1 : NANOS_PER_MICRO);
     }
 
-    /** Formats p50 with its interval, and p99, in microseconds. */
-    private static List<String> latency(final List<CommitMeasurement> forks) {
-        final List<String> cells = new ArrayList<>(withInterval(forks, fork -> fork.p50Ns() / 1e3));
-        cells.add(withInterval(forks, fork -> fork.p99Ns() / 1e3).get(0));
-        return cells;
-    }
-
-    private static List<String> withInterval(final List<CommitMeasurement> forks,
-            final ToDoubleFunction<CommitMeasurement> figure) {
-        final Interval mean = CommitResultsByPeer.figure(forks, figure).interval();
-        return List.of(FigureFormat.of(mean.estimate()), mean.range(FigureFormat::of));
-    }
-
-    private String share(final PeerKind kind, final int payload, final int window) {
-        return figures.figure(kind.measure(), payload, window, CommitMeasurement::perSecond)
-                .map(ours -> figures.figure(kind, payload, window, CommitMeasurement::perSecond)
-                        .orElseThrow().mean() / ours.mean())
-                .map(FigureFormat::ratio).orElse(NONE);
-    }
-
-    /** The table of all layouts at all windows, for systems that have several layouts. */
+    /** The table of all layouts at all loads, for systems that have several layouts. */
     TextTable layouts() {
         final TextTable table = new TextTable().right("payload").right("window")
                 .left("peer").left("layout").right("commits/s").right("95 % interval")
-                .right("p50 us").right("p50 interval").right("p99 us");
-        figures.cells().filter(cell -> cell.kind().hasLayouts()).forEach(cell -> {
-            final List<Object> cells = new ArrayList<>(List.of(cell.payload(), cell.window(),
-                    cell.kind().label(), cell.layout()));
-            cells.addAll(rate(figures.of(cell)));
-            cells.addAll(latency(figures.of(cell)));
-            table.row(cells);
-        });
+                .right("p50 us").right("p50 interval").right("p99 us").right("p99 interval");
+        for (final PeerKind kind : plan.kinds().stream().filter(PeerKind::hasLayouts).toList()) {
+            for (final int payload : plan.payloads()) {
+                for (final int window : plan.windows()) {
+                    results.series().layouts(kind.label(), payload, window)
+                            .forEach(layout -> table.row(layoutRow(layout)));
+                }
+            }
+        }
         return table;
+    }
+
+    private List<String> layoutRow(final Series layout) {
+        final Map<String, String> params = layout.params();
+        return Stream.concat(
+                Stream.of("payload", "window", "peer", "layout").map(params::get),
+                Stream.of(Statistic.values()).flatMap(each -> cells(layout, each).stream()))
+                .toList();
     }
 
     private String notes() {
         final StringBuilder text = new StringBuilder("\n");
-        results.keySet().forEach(kind -> {
-            note(text, kind, kind.hindrance(plan.durability()));
-            figures.errors(kind).forEach(error -> note(text, kind, error));
-            failovers.errors(kind).forEach(error -> note(text, kind, error));
-        });
-        results.keySet().stream().map(plan::links).distinct().sorted().map(Links::legend)
+        for (final PeerKind kind : plan.kinds()) {
+            final String hindrance = kind.hindrance(plan.durability());
+            text.append(hindrance.isEmpty() ? "" : kind + ": " + hindrance + "\n");
+        }
+        results.errors().forEach(error -> text.append(error).append('\n'));
+        plan.kinds().stream().map(plan::links).distinct().sorted().map(Links::legend)
                 .forEach(text::append);
         text.append(noise());
+        plan.kinds().forEach(kind -> text.append(compilers(kind)));
+        if (plan.forks() == 1) {
+            text.append("intervals: a single fork has none\n");
+        }
         if (plan.trials() > 0) {
-            text.append("failover: heartbeats and timeouts where they can be set; see"
-                    + " docs/BENCHMARKS.md\n");
+            text.append("failover: a median needs " + Quantile.needed(0.5) + " trials; heartbeats"
+                    + " and timeouts apply where they can be set\n");
         }
         return text.toString();
     }
 
     /** Reports how much of the machine other processes used, which slows the systems unequally. */
     private String noise() {
-        final double[] shares = results.values().stream().flatMap(List::stream)
-                .flatMap(fork -> fork.othersShares().stream()).mapToDouble(Double::doubleValue)
-                .toArray();
+        final double[] shares = results.costs(CostProfiler.OTHERS, Map.of());
         if (shares.length == 0) {
             return "";
         }
@@ -176,32 +136,12 @@ final class PeerResultTables {
                         + "       figures, above all for systems with many threads\n";
     }
 
-    private static void note(final StringBuilder text, final PeerKind kind, final String what) {
-        if (!what.isEmpty()) {
-            text.append(kind.label()).append(": ").append(what).append('\n');
-        }
-    }
-
-    /** The throughput in JMH's format, for tools that read JMH's files. */
-    String jmh() {
-        return "[\n" + figures.cells().map(this::jmh).collect(Collectors.joining(",\n"))
-                + "\n]\n";
-    }
-
-    private String jmh(final Cell cell) {
-        final List<CommitMeasurement> forks = figures.of(cell);
-        final String rates = forks.stream().map(fork -> "[" + fork.perSecond() + "]")
-                .collect(Collectors.joining(", "));
-        return "  {\"benchmark\": \"io.quorate.peers.Commits\", \"mode\": \"thrpt\", \"forks\": "
-                + forks.size() + ",\n   \"params\": {\"peer\": \"" + cell.kind().label()
-                + "\", \"links\": \"" + plan.links(cell.kind()).label()
-                + "\", \"durability\": \"" + plan.durability().label() + "\", \"payload\": \""
-                + cell.payload() + "\", \"window\": \"" + cell.window() + "\""
-                + (cell.kind().hasLayouts()
-                        ? ", \"layout\": \"" + cell.layout() + "\"" : "")
-                + "},\n   \"primaryMetric\": {\"score\": "
-                + CommitResultsByPeer.median(forks, CommitMeasurement::perSecond)
-                + ", \"scoreUnit\": \"ops/s\", \"rawData\": [" + rates + "]},\n"
-                + "   \"secondaryMetrics\": {}}";
+    /** Reports forks whose JIT compilers began again after the warm-up. They count all the same. */
+    private String compilers(final PeerKind kind) {
+        final double[] shares = results.costs(CostProfiler.COMPILERS, Map.of("peer", kind.label()));
+        final long busy = Arrays.stream(shares).filter(share -> share > COMPILING).count();
+        return busy == 0 ? "" : kind + ": JIT compilers took more than "
+                + FigureFormat.percent(COMPILING) + " of a processor in " + busy + " of "
+                + shares.length + " measurements\n";
     }
 }

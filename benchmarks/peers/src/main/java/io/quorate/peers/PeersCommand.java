@@ -1,26 +1,21 @@
 package io.quorate.peers;
 
-import io.quorate.benchmarks.cli.JmhLauncher;
 import io.quorate.benchmarks.cli.RunRecorder;
 import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.peers.etcd.EtcdPeer;
 import io.quorate.peers.locks.LocksCommand;
 import io.quorate.port.Durability;
 import io.quorate.results.Links;
-import io.quorate.results.Plot;
-import io.quorate.results.RecordedRun;
-import io.quorate.results.RunPlotBuilder;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
-import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -32,7 +27,7 @@ import picocli.CommandLine.Option;
         description = """
 
         Three nodes of each on this machine, and a client; the same commands, the same durability,
-        the same window. Each fork is a JVM with one peer, and the peers' forks are interleaved.
+        the same window. Each JMH fork measures one load on a new cluster; forks are interleaved.
         Shown are geometric means over the forks with their 95 %% intervals, and how each compares
         with Quorate used in the same way: by a client over the network, submitted to in the
         leader's process, or deployed with a process for each node. Deployed nodes and their client
@@ -70,7 +65,6 @@ public final class PeersCommand extends Verb {
     private static final int WINDOW_MAX = 16_384;
     private static final int RATE_MIN = 100;
     private static final int RATE_MAX = 10_000_000;
-    private static final double WARM_UP_SHARE = 0.75;
 
     @Option(names = "--only", paramLabel = "NAME", split = ",",
             description = "These peers alone, separated by commas: quorate,"
@@ -120,18 +114,18 @@ public final class PeersCommand extends Verb {
     private List<Integer> windows = new ArrayList<>();
 
     @Option(names = "--rates", paramLabel = "PER_SECOND", split = ",",
-            description = "Also offers commands at these rates, up to the first that a peer misses,"
+            description = "Also offers commands at these rates, with up to 1,024 outstanding,"
             + " and draws latency against offered load.")
     private List<Integer> rates = new ArrayList<>();
 
     @Option(names = "--forks", paramLabel = "N", defaultValue = "3",
-            description = "JVMs for each peer, ${DEFAULT-VALUE} unless told.")
+            description = "JVMs for each peer and load, ${DEFAULT-VALUE} unless told.")
     private int forks;
 
     @Option(names = "--seconds", paramLabel = "S", defaultValue = "2",
-            description = "How long each window is measured in each fork, ${DEFAULT-VALUE} s"
-            + " unless told; each is warmed up for three quarters of that. Before the first, a"
-            + " cluster runs all windows until its compilers rest, up to 30 s.")
+            description = "How long a fork measures its load, ${DEFAULT-VALUE} s unless told."
+            + " It first runs until the compilers rest, up to a minute, and then warms up for"
+            + " three quarters of that time.")
     private double seconds;
 
     @Option(names = "--failovers", paramLabel = "N", defaultValue = "2",
@@ -148,31 +142,39 @@ public final class PeersCommand extends Verb {
         final UserSuppliedPeers external = external();
         final List<PeerKind> kinds = kinds(external.kinds());
         final Links chosen = links(kinds, external.kinds());
-        final List<PeerComparisonPlan> sides = levels().stream()
-                .map(level -> new PeerComparisonPlan(kinds, plan(level, chosen), forks, external))
-                .toList();
-        sides.forEach(side -> out().println(side.describe()));
+        final List<PeerComparisonPlan> plans = fromInterrupted(
+                levels().stream().map(level -> plan(kinds, level, chosen)).toList());
+        noteIdleOptions(plans.get(0));
+        plans.forEach(plan -> out().println(plan.describe()));
         out().flush();
-        final Closeable lock = JmhLauncher.lockMachine();
-        try (lock) {
-            return sides.stream().mapToInt(this::measure).max().orElse(ExitCode.OK);
+        int exitCode = ExitCode.OK;
+        for (final PeerComparisonPlan plan : plans) {
+            exitCode = Math.max(exitCode, new PeerComparisonRun(plan, commandLine(plan), out())
+                    .measure(external, isResumed && plan.equals(plans.get(0))));
         }
+        return exitCode;
     }
 
-    private int measure(final PeerComparisonPlan side) {
-        final List<String> words = commandLine(side.plan());
-        try (PeerComparisonRun run = isResumed ? PeerComparisonRun.resume(words, side)
-                : PeerComparisonRun.begin(words, side)) {
-            final PeerResultTables tables = new PeerResultTables(side.plan(), run.measure());
-            out().print(tables.text());
-            run.finish(tables);
-            if (!rates.isEmpty() && !tables.hasErrors()) {
-                printLatencyByLoad(run.path());
-            }
-            out().println("recorded in " + run.path() + (tables.hasErrors()
-                    ? ", which stays INCOMPLETE" + RunRecorder.resumeHint(words) : ""));
-            out().flush();
-            return tables.hasErrors() ? ExitCode.FAILED : ExitCode.OK;
+    /** With {@code --full --resume}, leaves out the first run if it was finished. */
+    private List<PeerComparisonPlan> fromInterrupted(final List<PeerComparisonPlan> plans) {
+        return isResumed && plans.size() > 1
+                && !RunRecorder.wasInterrupted(PeerComparisonRun.NAME, commandLine(plans.get(0)))
+                        ? plans.subList(1, plans.size()) : plans;
+    }
+
+    private void noteIdleOptions(final PeerComparisonPlan plan) {
+        if (isOfGroups && failovers > 0
+                && spec.commandLine().getParseResult().hasMatchedOption("--failovers")) {
+            out().println("note: --failovers has no effect with --groups");
+        }
+        if (isFull && !payloads.isEmpty()) {
+            out().println("note: --payloads replaces the lengths of --full");
+        }
+        final List<String> elsewhere = plan.able().stream()
+                .filter(kind -> plan.links(kind) != plan.links()).map(PeerKind::label).toList();
+        if (links != null && !elsewhere.isEmpty()) {
+            out().println("note: --links " + links + " has no effect on "
+                    + String.join(", ", elsewhere) + ", whose nodes share a JVM");
         }
     }
 
@@ -241,14 +243,14 @@ public final class PeersCommand extends Verb {
         return kind.way() == PeerKind.Way.DEPLOYED;
     }
 
-    private ForkPlan plan(final Durability level, final Links chosen) {
+    private PeerComparisonPlan plan(final List<PeerKind> kinds, final Durability level,
+            final Links chosen) {
         if (forks < 1 || failovers < 0 || !(seconds >= 0.1 && seconds <= 600)) {
             throw new BadInputException("--forks must be 1 or more, --failovers 0 or more, and"
                     + " --seconds 0.1 to 600");
         }
-        final long measureNs = (long) (seconds * TimeUnit.SECONDS.toNanos(1));
-        return new ForkPlan(level, payloads(), windows(), (long) (WARM_UP_SHARE * measureNs),
-                measureNs, isOfGroups ? 0 : failovers, 0, rates(), chosen);
+        return new PeerComparisonPlan(kinds, level, chosen, payloads(), windows(), rates(), seconds,
+                isOfGroups ? 0 : failovers, forks);
     }
 
     private List<Integer> windows() {
@@ -268,17 +270,6 @@ public final class PeersCommand extends Verb {
         return rates.stream().distinct().sorted().toList();
     }
 
-    private void printLatencyByLoad(final Path folder) {
-        final List<Plot> plots = new RunPlotBuilder(List.of(RecordedRun.open(folder))).byLoad();
-        if (plots.isEmpty()) {
-            out().println("no latency by load: no peer has kept up with two of the rates");
-        }
-        for (final Plot plot : plots) {
-            out().println("\nLatency by offered load, up to the rate that each keeps up with:\n"
-                    + plot.table() + "picture " + plot.writeSvg(folder));
-        }
-    }
-
     private List<Integer> payloads() {
         if (payloads.stream().anyMatch(bytes -> bytes < Long.BYTES || bytes > PAYLOAD_MAX)) {
             throw new BadInputException("--payloads must be 8 to 65536 bytes, not " + payloads);
@@ -290,7 +281,7 @@ public final class PeersCommand extends Verb {
     /** Returns the durability levels to measure. Each level gets a separate run. */
     private List<Durability> levels() {
         if (durability == null) {
-            return isFull && !isResumed ? List.of(Durability.PAGE_CACHE, Durability.FSYNC)
+            return isFull ? List.of(Durability.PAGE_CACHE, Durability.FSYNC)
                     : List.of(Durability.PAGE_CACHE);
         }
         try {
@@ -300,11 +291,11 @@ public final class PeersCommand extends Verb {
         }
     }
 
-    private List<String> commandLine(final ForkPlan plan) {
+    private List<String> commandLine(final PeerComparisonPlan plan) {
         final List<String> words = new ArrayList<>(List.of("peers",
                 "--durability", plan.durability().label(), "--links", plan.links().label(),
                 "--forks", Integer.toString(forks), "--seconds", Double.toString(seconds),
-                "--failovers", Integer.toString(failovers)));
+                "--failovers", Integer.toString(plan.trials())));
         if (isOfGroups) {
             words.add("--groups");
         }
@@ -312,13 +303,13 @@ public final class PeersCommand extends Verb {
             words.add("--full");
         }
         if (!payloads.isEmpty()) {
-            words.addAll(List.of("--payloads", ForkPlan.joined(payloads)));
+            words.addAll(List.of("--payloads", joined(payloads)));
         }
         if (!windows.isEmpty()) {
-            words.addAll(List.of("--windows", ForkPlan.joined(windows)));
+            words.addAll(List.of("--windows", joined(windows)));
         }
         if (!rates.isEmpty()) {
-            words.addAll(List.of("--rates", ForkPlan.joined(rates)));
+            words.addAll(List.of("--rates", joined(rates)));
         }
         if (!only.isEmpty()) {
             words.addAll(Arrays.asList("--only", String.join(",", only)));
@@ -326,5 +317,9 @@ public final class PeersCommand extends Verb {
         jars.forEach(jar -> words.addAll(List.of("--peer", jar.toString())));
         programs.forEach(program -> words.addAll(List.of("--program", program)));
         return words;
+    }
+
+    private static String joined(final List<Integer> numbers) {
+        return numbers.stream().map(String::valueOf).collect(Collectors.joining(","));
     }
 }

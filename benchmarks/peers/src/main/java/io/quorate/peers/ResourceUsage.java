@@ -8,17 +8,20 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
  * What this JVM, and a peer's processes besides it, have spent so far.
  *
+ * @param clockNs        the reading of {@code System.nanoTime}, or the time between two
  * @param cpuNs          processor time of all threads, the client's included, in nanoseconds
+ * @param compilerNs     time of the JIT compilers
  * @param allocatedBytes by all threads that live
  * @param hostNs         processor time of everything on this machine, and what its hypervisor took;
  *                       0 if the system does not count it
  */
-record ResourceUsage(long cpuNs, long allocatedBytes, long hostNs) {
+record ResourceUsage(long clockNs, long cpuNs, long compilerNs, long allocatedBytes, long hostNs) {
     private static final Path COUNTED = Path.of("/proc/stat");
     private static final long TICK_NS = 10_000_000;
     private static final List<Integer> BUSY = List.of(1, 2, 3, 6, 7, 8);     // not idle, not iowait
@@ -26,7 +29,14 @@ record ResourceUsage(long cpuNs, long allocatedBytes, long hostNs) {
     static ResourceUsage of(final Peer peer) {
         final long cpuNs = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
                 .getProcessCpuTime();
-        return new ResourceUsage(cpuNs + peer.outsideCpuNs(), allocated(), host());
+        return new ResourceUsage(System.nanoTime(), cpuNs + peer.outsideCpuNs(), compilerNsOf(peer),
+                allocated(), host());
+    }
+
+    /** Returns the time of the JIT compilers of this JVM and of a peer's processes. */
+    static long compilerNsOf(final Peer peer) {
+        return peer.outsideCompilerNs() + TimeUnit.MILLISECONDS.toNanos(
+                ManagementFactory.getCompilationMXBean().getTotalCompilationTime());
     }
 
     private static long allocated() {
@@ -39,13 +49,14 @@ record ResourceUsage(long cpuNs, long allocatedBytes, long hostNs) {
     }
 
     ResourceUsage since(final ResourceUsage earlier) {
-        return new ResourceUsage(cpuNs - earlier.cpuNs, allocatedBytes - earlier.allocatedBytes,
+        return new ResourceUsage(clockNs - earlier.clockNs, cpuNs - earlier.cpuNs,
+                compilerNs - earlier.compilerNs, allocatedBytes - earlier.allocatedBytes,
                 hostNs - earlier.hostNs);
     }
 
-    /** The share of the host's processor time that other processes used within {@code tookNs}. */
-    double othersShare(final long tookNs) {
-        return Math.max(0, (double) (hostNs - cpuNs) / tookNs / processors());
+    /** The share of the host's processor time that other processes used meanwhile. */
+    double othersShare() {
+        return Math.max(0, (double) (hostNs - cpuNs) / clockNs / processors());
     }
 
     /** Counts the machine's processors; the JVM may have been told another number. */

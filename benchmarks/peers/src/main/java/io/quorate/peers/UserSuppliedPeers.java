@@ -7,6 +7,7 @@ import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
@@ -49,6 +50,13 @@ final class UserSuppliedPeers {
                         + " mine=./mine.py");
             }
             kinds.add(program(program.substring(0, equals), program.substring(equals + 1)));
+        }
+        for (final PeerKind kind : kinds) {
+            if (PeerKind.builtIn(kind.label()).isPresent()
+                    || Collections.frequency(kinds, kind) > 1) {
+                throw new IllegalArgumentException("there is a peer '" + kind + "' already; give"
+                        + " yours another name");
+            }
         }
         return new UserSuppliedPeers(kinds, jars, programs);
     }

@@ -12,12 +12,13 @@ import java.util.spi.ToolProvider;
 /** The example provider, compiled and packed as its comment says. */
 class JarPeerTest extends PeerContract {
     JarPeerTest() {
-        super(UserSuppliedPeers.of(List.of(jar()), List.of()).kinds().get(0));
+        super(UserSuppliedPeers.of(List.of(jar(Path.of("target", "mine"))), List.of())
+                .kinds().get(0));
     }
 
-    private static Path jar() {
+    static Path jar(final Path directory) {
         final Path source = Path.of("examples", "MineProvider.java");
-        final Path classes = Path.of("target", "mine", "classes");
+        final Path classes = directory.resolve("classes");
         final Path jar = classes.resolveSibling("mine.jar").toAbsolutePath();
         try {
             Files.writeString(Files.createDirectories(classes.resolve("META-INF/services"))

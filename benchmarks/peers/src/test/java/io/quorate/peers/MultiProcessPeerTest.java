@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.benchmarks.process.ChildProcess;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;
@@ -15,12 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class MultiProcessPeerTest {
-    private static final long WARM_UP_NS =
-            TimeUnit.SECONDS.toNanos(MultiProcessPeer.WARM_UP_SECONDS);
-
     @TempDir
     private Path directory;
-    private long nowNs;
 
     /** A node that does nothing; its process waits to be killed. */
     static final class Idle extends ChildProcess implements PeerNodeProcess {
@@ -54,7 +49,6 @@ class MultiProcessPeerTest {
 
     private final class IdlePeer extends MultiProcessPeer<Idle> {
         IdlePeer() {
-            super(() -> nowNs);
             for (int node = 0; node < 2; node++) {
                 start(new Idle(directory.resolve(node + ".log")));
             }
@@ -84,22 +78,17 @@ class MultiProcessPeerTest {
         }
     }
 
-    /** Otherwise a failover is measured while the node before it still loads and compiles code. */
     @Test
-    void aNodeIsBackOnceItHasCaughtUpAndItsJvmHasWarmedUp() {
+    void aNodeIsBackOnceItHasCaughtUp() {
         try (IdlePeer peer = new IdlePeer()) {
-            assertFalse(peer.isComplete());
-            nowNs += WARM_UP_NS;
             assertTrue(peer.isComplete());
 
             peer.nodes.get(0).applied = 7;
             peer.kill(1);
             peer.restart(1);
-            nowNs += WARM_UP_NS;
             assertFalse(peer.isComplete());
+
             peer.nodes.get(1).applied = 7;
-            assertFalse(peer.isComplete());
-            nowNs += WARM_UP_NS;
             assertTrue(peer.isComplete());
         }
     }

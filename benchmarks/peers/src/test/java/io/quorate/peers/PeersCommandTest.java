@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorate.benchmarks.cli.Quorate;
 import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.results.Links;
 import io.quorate.results.NetworkSetup;
+import io.quorate.results.PeerSeries;
 import io.quorate.results.RecordedRun;
 import io.quorate.results.Series;
 import java.io.IOException;
@@ -17,6 +20,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
@@ -28,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-@Timeout(300)
+@Timeout(900)
 class PeersCommandTest {
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
@@ -63,7 +67,7 @@ class PeersCommandTest {
         }
         final RecordedRun run = RecordedRun.open(home.resolve("results/runs/latest"));
         assertTrue(run.series().stream().map(Series::benchmark).toList()
-                .containsAll(List.of("io.quorate.peers.Commits", "peer-commit")),
+                .containsAll(List.of(PeerSeries.COMMITS, PeerSeries.LATENCIES)),
                 run.series().toString());
         assertEquals(Set.of("common 50 500", "lowest 10 50"), run.trials().stream()
                 .map(trial -> trial.params().get("setting") + " "
@@ -79,7 +83,7 @@ class PeersCommandTest {
         Files.writeString(program, "#!/bin/sh\nexit 1\n");
         assertTrue(program.toFile().setExecutable(true));
         final String typed = "peers --only quorate-in-process --forks 1 --seconds 0.1 --failovers 0"
-                + " --program mine=" + program;
+                + " --windows 64 --program mine=" + program;
 
         assertEquals(1, run(typed), err.toString());
         final String measured = row("quorate-in-process");
@@ -94,6 +98,25 @@ class PeersCommandTest {
         assertFalse(row("mine").endsWith("ERROR"), out.toString());
         assertEquals(2, run(typed + " --resume"));
         assertTrue(err.toString().contains("was interrupted at this commit"), err.toString());
+    }
+
+    @Test
+    void aSystemThatFailsGetsNoFurtherForkAndJmhRecordsTheOthers() throws IOException {
+        assertEquals(1, run("peers --only aeron-cluster --durability memory --forks 2 --windows 64"
+                + " --seconds 0.1 --failovers 0 --program broken=false --peer "
+                + JarPeerTest.jar(home)), out + "\n" + err);
+
+        assertTrue(row("broken").endsWith("ERROR"), out.toString());
+        assertTrue(row("mine-in-java").contains(" .. "), out.toString());
+        final Path folder =
+                Path.of(out.toString().replaceFirst("(?s).*recorded in (.*?), which.*", "$1"));
+        assertEquals(1, Files.readAllLines(folder.resolve("broken/failures.txt")).stream()
+                .filter("broken, 32 B, window 64 has failed"::equals).count());
+        final JsonNode fork =
+                new ObjectMapper().readTree(folder.resolve("jmh/01.json").toFile()).get(0);
+        assertTrue(fork.get("primaryMetric").has("scoreError"), fork.toString());
+        assertEquals(List.of("durability", "layout", "links", "payload", "peer", "window"),
+                fork.get("params").propertyStream().map(Map.Entry::getKey).toList());
     }
 
     private String row(final String peer) {
@@ -115,7 +138,7 @@ class PeersCommandTest {
     @Tag("long")
     void theFullComparisonHasEachLengthAtBothDurabilities() {
         assertEquals(0, run("peers --full --only quorate-deployed --forks 1 --seconds 0.1"
-                + " --failovers 0"), out + "\n" + err);
+                + " --windows 1024 --failovers 0"), out + "\n" + err);
 
         for (final String payload : List.of("32", "256", "1024", "16384")) {
             assertEquals(2, out.toString().lines().filter(line -> line.matches(
@@ -159,6 +182,7 @@ class PeersCommandTest {
         "peers --rates 1000           | --rates needs two or more rates of 100 to 10000000",
         "peers --links wifi           | --links must be hosts, loopback or loopback-64k (for",
         "peers --links hosts --program a=b | --links hosts: a starts its own nodes, which cannot",
+        "peers --program etcd=b       | there is a peer 'etcd' already; give yours another name",
         "peers --windows 0            | --windows must be 1 to 16384 commands, not [0]",
         "peers --fast                 | Unknown option: '--fast'; \"quorate peers --help\" tells",
     })

@@ -11,19 +11,19 @@ import java.util.SplittableRandom;
  * round in the reverse of the one before (A B, B A), so that a drift of the machine falls on all
  * alike.
  */
-public final class AbbaOrder {
+final class AbbaOrder {
     private final int sides;
     private final Random random;
     private List<Integer> last;
 
     /** For so many sides; the seed decides which is first. */
-    public AbbaOrder(final int sides, final long seed) {
+    AbbaOrder(final int sides, final long seed) {
         this.sides = sides;
         random = new Random(new SplittableRandom(seed).nextLong());  // mixes small seeds
     }
 
     /** Returns the sides, numbered from 0, in the order in which they run in the next round. */
-    public List<Integer> next() {
+    List<Integer> next() {
         final List<Integer> round = new ArrayList<>();
         if (last == null) {
             for (int i = 0; i < sides; i++) {

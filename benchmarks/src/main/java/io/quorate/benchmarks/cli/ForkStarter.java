@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.results.Git;
+import io.quorate.results.InterruptedRun;
 import io.quorate.results.RunFolder;
 import io.quorate.server.BadInputException;
 import java.nio.file.Path;
@@ -15,19 +16,22 @@ public interface ForkStarter {
     final class Failure extends IllegalStateException {
         private static final long serialVersionUID = 1;
 
+        private final String output;
+
         /** The user has seen the fork's output. */
         Failure() {
-            super("");
+            this("the reason is above", "");
         }
 
-        /** With the output that the user has not seen yet. */
-        Failure(final String output) {
-            super("\n" + output);
+        /** With the reason in one line, and the output that the user has not seen yet. */
+        Failure(final String reason, final String output) {
+            super(reason);
+            this.output = output;
         }
 
         /** Returns what is to follow the sentence about this failure; may be empty. */
         String output() {
-            return getMessage();
+            return output.isEmpty() ? "" : "\n" + output;
         }
     }
 
@@ -37,6 +41,15 @@ public interface ForkStarter {
      * @throws BadInputException if the forks' JVM refuses its flags
      */
     RunFolder newFolder(MeasurementPlan plan, MeasurementPlan.Side side);
+
+    /**
+     * Checks that new forks would measure the same as those of an interrupted run.
+     *
+     * @throws BadInputException if they would not
+     */
+    default void requireResumable(final InterruptedRun run) {
+        // the commit and the command line are the same
+    }
 
     /** The commit that the forks run. */
     default Git git() {

@@ -18,7 +18,7 @@ import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.TimeValue;
 
 /** Runs one fork by a JMH that is a process of its own, such as that of another build. */
-final class JmhProcess {
+public final class JmhProcess {
     private static final int TOLD_LINES = 15;
     private static final Pattern ITERATION = Pattern.compile("(# Warmup )?Iteration +\\d+:.*");
     private static final Pattern FAILURE = Pattern.compile(".*<(failure|forked VM failed.*)>");
@@ -34,7 +34,7 @@ final class JmhProcess {
      *
      * @param flags for the fork's JVM; two or more, as JMH splits a single one at its spaces
      */
-    static List<String> arguments(final BenchmarkCase of, final List<String> flags,
+    public static List<String> arguments(final BenchmarkCase of, final List<String> flags,
             final Path result) {
         final Options options = of.options();
         final List<String> words = new ArrayList<>(List.of(
@@ -62,7 +62,8 @@ final class JmhProcess {
      *
      * @throws ForkStarter.Failure if it has failed or left no result
      */
-    static void run(final ProcessBuilder jmh, final Path result, final OutputFormat output) {
+    public static void run(final ProcessBuilder jmh, final Path result,
+            final OutputFormat output) {
         final JmhProcess watch = new JmhProcess();
         final int exitCode;
         try {
@@ -71,9 +72,20 @@ final class JmhProcess {
             throw new UncheckedIOException("cannot run JMH: " + e.getMessage(), e);
         }
         if (exitCode != 0 || !JmhJson.isWhole(result)) {
-            throw new ForkStarter.Failure("JMH ended with exit code " + exitCode + ":\n"
-                    + String.join("\n", watch.told));
+            throw new ForkStarter.Failure(watch.reason(), "JMH ended with exit code " + exitCode
+                    + ":\n" + String.join("\n", watch.told));
         }
+    }
+
+    /** Returns the message of the fork's exception, or else the line that tells most. */
+    private String reason() {
+        if (!hasFailed) {
+            return told.isEmpty() ? "JMH ended without a word" : told.getLast();
+        }
+        final String report = FAILURE.matcher(told.getFirst()).replaceFirst("$1");
+        return !report.equals("failure") ? report : told.stream().skip(1)
+                .map(line -> line.replaceFirst("^[\\w.$]+(Exception|Violation): ", ""))
+                .findFirst().orElse(report);
     }
 
     private int await(final Process process, final OutputFormat output) throws IOException {

@@ -7,6 +7,7 @@ import io.quorate.results.JmhJson;
 import io.quorate.results.PendingFork;
 import io.quorate.results.ResultsException;
 import io.quorate.results.RunFolder;
+import io.quorate.results.Series;
 import io.quorate.server.BadInputException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +15,8 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import org.agrona.CloseHelper;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.results.BenchmarkResult;
@@ -72,6 +75,9 @@ public final class PlanRunner implements AutoCloseable {
     private void resume() {
         final List<InterruptedRun> runs = plan.sides().stream().map(side -> RunRecorder
                 .interrupted(side.name(), plan.commandLine(), side.starter().git())).toList();
+        for (int side = 0; side < runs.size(); side++) {
+            plan.sides().get(side).starter().requireResumable(runs.get(side));
+        }
         CloseHelper.quietClose(JmhLauncher.lockMachine());       // they may still be under way
         runs.forEach(run -> recorders.add(new RunRecorder(run.resume())));
     }
@@ -91,11 +97,34 @@ public final class PlanRunner implements AutoCloseable {
      * @throws IllegalStateException at the first that fails; the folders stay incomplete
      */
     public void measure(final OutputFormat output) {
-        final List<Turn> left = left();
+        runAll(output, (turn, failure) -> {
+            throw new IllegalStateException(turn.of().title() + " has failed; "
+                    + folder(turn).path() + " stays INCOMPLETE"
+                    + RunRecorder.resumeHint(plan.commandLine()) + failure.output());
+        });
+    }
+
+    /**
+     * Runs the forks that are left, and goes on with the other cases if one fails.
+     *
+     * @param onFailure is told each case that fails, and why; that case gets no further forks
+     */
+    public void measure(final OutputFormat output,
+            final BiConsumer<BenchmarkCase, String> onFailure) {
+        runAll(output, (turn, failure) -> onFailure.accept(turn.of(), failure.getMessage()));
+    }
+
+    private void runAll(final OutputFormat output,
+            final BiConsumer<Turn, ForkStarter.Failure> onFailure) {
+        final List<Turn> left = new ArrayList<>(left());
         try {
-            for (int i = 0; i < left.size() && !isOverBudget(left.get(i)); i++) {
-                announce(left.get(i), left.subList(i + 1, left.size()), output);
-                run(left.get(i), output);
+            while (!left.isEmpty() && !isOverBudget(left.get(0))) {
+                final Turn turn = left.remove(0);
+                announce(turn, left, output);
+                run(turn, output).ifPresent(failure -> {
+                    onFailure.accept(turn, failure);
+                    left.removeIf(later -> later.of().equals(turn.of()));
+                });
             }
         } finally {
             output.endRun(results.entrySet().stream()
@@ -128,7 +157,7 @@ public final class PlanRunner implements AutoCloseable {
         }
     }
 
-    private void run(final Turn turn, final OutputFormat output) {
+    private Optional<ForkStarter.Failure> run(final Turn turn, final OutputFormat output) {
         final ForkStarter starter = plan.sides().get(turn.side()).starter();
         final RunFolder folder = folder(turn);
         final long startNs = System.nanoTime();
@@ -147,12 +176,13 @@ public final class PlanRunner implements AutoCloseable {
                     .computeIfAbsent(result.getParams(), params -> new ArrayList<>())
                     .addAll(result.getBenchmarkResults()));
         } catch (final ForkStarter.Failure failure) {
-            throw new IllegalStateException(turn.of().title() + " has failed; " + folder.path()
-                    + " stays INCOMPLETE" + RunRecorder.resumeHint(plan.commandLine())
-                    + failure.output());
+            recorders.get(turn.side()).awaitExitIfInterrupted();
+            pending.noteFailure(turn.of().title() + " has failed" + failure.output());
+            return Optional.of(failure);
         }
         plannedSeconds += turn.of().seconds();
         usedSeconds += (System.nanoTime() - startNs) / 1e9;
+        return Optional.empty();
     }
 
     private void requireWhole(final Path result, final RunFolder folder) {
@@ -169,6 +199,11 @@ public final class PlanRunner implements AutoCloseable {
 
     private Path resultFile(final Turn turn) {
         return folder(turn).jmhFile(turn.number() - 1);
+    }
+
+    /** Returns what the forks of all sides have observed so far. */
+    public List<Series> series() {
+        return recorders.stream().flatMap(each -> each.folder().series().stream()).toList();
     }
 
     /** Returns the folder of each side. */

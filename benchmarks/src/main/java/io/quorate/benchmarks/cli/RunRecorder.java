@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /**
@@ -24,9 +25,10 @@ import java.util.stream.Collectors;
 public final class RunRecorder implements AutoCloseable {
     private final RunFolder folder;
     private final Thread onInterrupt = new Thread(this::interrupted, "quorate-interrupted");
+    private volatile boolean isInterrupted;
 
     /** Continues in an existing folder. */
-    public RunRecorder(final RunFolder folder) {
+    RunRecorder(final RunFolder folder) {
         this.folder = folder;
         Runtime.getRuntime().addShutdownHook(onInterrupt);
     }
@@ -53,11 +55,16 @@ public final class RunRecorder implements AutoCloseable {
      *
      * @throws BadInputException if there is none
      */
-    public static InterruptedRun interrupted(final String name, final List<String> commandLine,
+    static InterruptedRun interrupted(final String name, final List<String> commandLine,
             final Git git) {
         return InterruptedRun.newest(results(), name, commandLine, git)
                 .orElseThrow(() -> new BadInputException("no " + typed(commandLine)
                         + " was interrupted at this commit; run it without --resume"));
+    }
+
+    /** Returns whether this build has an interrupted run with this name and command line. */
+    public static boolean wasInterrupted(final String name, final List<String> commandLine) {
+        return InterruptedRun.newest(results(), name, commandLine, Git.ofThisBuild()).isPresent();
     }
 
     /** The directory of all results. */
@@ -77,7 +84,15 @@ public final class RunRecorder implements AutoCloseable {
         return read;
     }
 
+    /** Never returns after an interrupt: the fork that it ended has not failed, and is the last. */
+    void awaitExitIfInterrupted() {
+        while (isInterrupted) {
+            LockSupport.park();
+        }
+    }
+
     private void interrupted() {
+        isInterrupted = true;
         ProcessHandle.current().descendants().forEach(ProcessHandle::destroy);
         final String resumeHint = resumeHint(folder.commandLine());
         if (folder.isEmpty() && !isOneOfSeveral(folder.commandLine())) {

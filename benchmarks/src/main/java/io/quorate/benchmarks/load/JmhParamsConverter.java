@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.load;
 
 import io.quorate.results.Links;
+import io.quorate.results.PeerSeries;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +17,7 @@ public final class JmhParamsConverter {
      */
     public static final Map<String, String> ADDED_LATER = Map.of("roundTripMs", "0",
             "client", "in-process", "legs", "2", "breakers", "off", "evidence", "timeout",
-            "batch", "64", "driver", "auto");
+            "batch", "64", "driver", "auto", "layout", PeerSeries.ONLY_LAYOUT);
 
     private static final String DIR = "dir";
 

@@ -7,6 +7,8 @@ import java.util.concurrent.TimeUnit;
  * which it was due.
  */
 public final class RecordedOpenLoop extends TimedLoadLoop {
+    private static final long BACKLOG_NS_MAX = TimeUnit.SECONDS.toNanos(10);
+
     private final OpenLoop loop = new OpenLoop(this::offer);
     private final int ratePerSecond;
     private final int outstanding;
@@ -63,7 +65,8 @@ public final class RecordedOpenLoop extends TimedLoadLoop {
 
     /**
      * Stops issuing new commands, and waits until all commands due so far are completed and
-     * recorded. That takes a while if the cluster has fallen behind.
+     * recorded. That takes a while if the cluster has fallen behind. After ten seconds the rest of
+     * the backlog is given up, since the rate is missed anyway and it could take hours.
      */
     @Override
     public void drain() {
@@ -72,7 +75,9 @@ public final class RecordedOpenLoop extends TimedLoadLoop {
         schedule(endNs);
         while (completed < loop.issued()) {
             progressNs = turn(progressNs);
-            schedule(endNs);
+            if (progressNs - endNs < BACKLOG_NS_MAX) {
+                schedule(endNs);
+            }
         }
         elapsedNs = System.nanoTime() - startNs;
         loop.stop();

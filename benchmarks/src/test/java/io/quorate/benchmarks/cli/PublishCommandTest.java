@@ -4,14 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.quorate.results.Environment;
+import io.quorate.results.RunFolder;
+import io.quorate.results.RunPlan;
 import io.quorate.server.BadInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class PublishCommandTest {
     private static final Path HOME = Path.of("..");
@@ -36,32 +39,21 @@ class PublishCommandTest {
     }
 
     @Test
-    void aRunThatLacksTheFigureOfOneSystemGivesNoRow() {
-        final ReadmeTables.Row row = new ReadmeTables.Row("commits/s", "fsync",
-                Map.of("window", "1"), "peer", "commits/s");
-        final Map<String, String> ours = commits("quorate-deployed", "1", "21.85k");
+    void aRowIsRoundedOnceAndNeedsBothSystemsInOneRun(@TempDir final Path results)
+            throws IOException {
+        final RunFolder run = RunFolder.create(results, new RunPlan("peers", List.of("peers"),
+                Map.of("durability", "fsync"), 42, List.of()), Environment.capture(results));
+        Files.writeString(run.jmhFile(0), List.of(
+                commits("quorate-deployed", 32, "[4900], [5449], [6059]"),
+                commits("aeron-cluster-deployed", 32, "[1000], [1000], [1000]"),
+                commits("quorate-deployed", 1024, "[900], [900], [900]")).toString());
+        run.finish();
 
-        assertEquals(Optional.of(List.of("21.85k", "9000")),
-                row.figures(List.of(commits("aeron-cluster-deployed", "1", "9000"), ours)));
-        assertEquals(Optional.empty(),
-                row.figures(List.of(ours, commits("aeron-cluster-deployed", "1", "ERROR"),
-                        commits("aeron-cluster-deployed", "64", "9000"))));
-    }
-
-    @Test
-    void aFigureAndItsRatioCarryTheirIntervals() {
-        final ReadmeTables.Row row = new ReadmeTables.Row("commits/s", "fsync",
-                Map.of("window", "1"), "peer", "commits/s");
-        final List<Map<String, String>> printed = List.of(
-                Map.of("window", "1", "peer", "quorate-deployed", "commits/s", "18.00k",
-                        "95 % interval", "17.00k .. 19.06k"),
-                commits("aeron-cluster-deployed", "1", "9000"),
-                Map.of("window", "1", "relative to Aeron Cluster", "quorate-deployed",
-                        "commits/s ratio", "2.00", "95 % interval", "1.60 .. 2.50"));
-
-        assertEquals(Optional.of(List.of("18.0k (17.0k to 19.1k)", "9000")),
-                row.figures(printed));
-        assertEquals(Optional.of("2.0 (1.6 to 2.5)"), row.ratio(printed));
+        assertEquals(List.of("| [32 B, fsync: commits/s, 1,024 outstanding] | 5400 (4200 to 7100)"
+                + " | 1000 (1000 to 1000) | 5.4 (4.2 to 7.1) | loopback-64k |"),
+                ReadmeTables.of(List.of(new RunSummary(run.path()))).lines()
+                        .filter(line -> line.startsWith("| ["))
+                        .map(line -> line.replaceFirst("\\(results.*?\\)", "")).toList());
     }
 
     @Test
@@ -70,8 +62,12 @@ class PublishCommandTest {
         assertFalse(readme.contains("wanted") || readme.contains("Bars"), readme);
     }
 
-    private static Map<String, String> commits(final String peer, final String window,
-            final String rate) {
-        return Map.of("window", window, "peer", peer, "commits/s", rate);
+    /** A result as b527f619 wrote it. */
+    private static String commits(final String peer, final int payload, final String forks) {
+        return """
+                {"benchmark": "io.quorate.peers.Commits", "mode": "thrpt",
+                 "params": {"peer": "%s", "payload": "%d", "window": "1024"},
+                 "primaryMetric": {"scoreUnit": "ops/s", "rawData": [%s]}}
+                """.formatted(peer, payload, forks);
     }
 }

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.concurrent.locks.LockSupport;
+import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class RecordedOpenLoopTest {
@@ -54,6 +57,37 @@ class RecordedOpenLoopTest {
         assertTrue(open.latencyNs().getTotalCount() >= 1000 + 0.95 * STALL_NS / 100_000,
                 "one was due each 100 us: " + open.latencyNs().getTotalCount());
         assertEquals(open.offered(), open.latencyNs().getTotalCount());
+    }
+
+    @Test
+    @Tag("long")
+    void aBacklogThatOutlastsTenSecondsIsGivenUpAndTheRateIsMissed() {
+        final LoadTarget slow = new LoadTarget() {
+            private long offered;
+
+            @Override
+            public boolean offer(final DirectBuffer command, final int offset, final int length) {
+                offered++;
+                return true;
+            }
+
+            @Override
+            public void turn() {
+                LockSupport.parkNanos(1_000_000);
+            }
+
+            @Override
+            public long completed() {
+                return offered;
+            }
+        };
+        final RecordedOpenLoop open = new RecordedOpenLoop(slow, 10_000_000, 1, 32);
+        open.beginInterval();
+        open.complete(100);                              // a million are due by then
+        open.endInterval();
+
+        assertTrue(open.offered() < 20_000, open.offered() + " were offered");
+        assertTrue(open.achievedPerSecond() < 2000, open.achievedPerSecond() + " a second");
     }
 
     @Test

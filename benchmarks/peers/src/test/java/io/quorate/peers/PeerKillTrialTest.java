@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.port.Durability;
+import io.quorate.results.Measure;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -12,7 +13,7 @@ import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 
-class FailoverRunTest {
+class PeerKillTrialTest {
     private static final long AGONY_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long SUCCESSION_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -75,7 +76,10 @@ class FailoverRunTest {
     void whatTheDyingLeaderStillAnswersEndsNoFailover() {
         final PeerConfig config = PeerConfig.ofFailover(Durability.PAGE_CACHE,
                 new ElectionTiming(10, 50), Path.of("unused"));
-        final long tookNs = new FailoverRun(new Dying(), config, 7).trial();
+        final PeerKillTrial trial = new PeerKillTrial(new Dying(), config, 7);
+        trial.awaitRandomMoment();
+        trial.perform();
+        final long tookNs = trial.recover().times().get(Measure.FAILOVER_NS);
         assertTrue(tookNs >= SUCCESSION_NS, "after " + tookNs + " ns");
     }
 }

@@ -1,0 +1,84 @@
+package io.quorate.peers;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import org.HdrHistogram.Histogram;
+import org.openjdk.jmh.infra.BenchmarkParams;
+import org.openjdk.jmh.infra.IterationParams;
+import org.openjdk.jmh.profile.InternalProfiler;
+import org.openjdk.jmh.results.AggregationPolicy;
+import org.openjdk.jmh.results.IterationResult;
+import org.openjdk.jmh.results.Result;
+import org.openjdk.jmh.results.ScalarResult;
+
+/** Shows what a system's commits cost, as secondary metrics of JMH. */
+public final class CostProfiler implements InternalProfiler {
+    /** Processor time of client and nodes, in microseconds for each command. */
+    static final String CPU = "cost.cpu";
+    /** Bytes allocated for each command; missing if the system has other heaps than this JVM's. */
+    static final String BYTES = "cost.allocation";
+    /** Processor time of an idle node, as a share of one processor. */
+    static final String IDLE = "cost.idle";
+    /** Commands under way on average; fewer than the window if the client refused some. */
+    static final String OUTSTANDING = "load.outstanding";
+    /** The share of the machine's processors that other work took. */
+    static final String OTHERS = "noise.others";
+    /** The share of one processor that JIT compilers took. */
+    static final String COMPILERS = "noise.compilers";
+
+    private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(2);
+    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final List<Result<?>> SHOWN = new CopyOnWriteArrayList<>();
+
+    /** Made by JMH. */
+    public CostProfiler() {
+    }
+
+    /** Shows the costs of the commands that were completed since {@code before}. */
+    static void showLoad(final Peer peer, final ResourceUsage before, final Histogram latencyNs) {
+        final ResourceUsage used = ResourceUsage.of(peer).since(before);
+        final double commands = Math.max(1, latencyNs.getTotalCount());
+        show(CPU, used.cpuNs() / commands / 1e3, "us/op");
+        if (peer.isOfThisJvm()) {
+            show(BYTES, used.allocatedBytes() / commands, "B/op");
+        }
+        show(OUTSTANDING, latencyNs.getMean() * commands / used.clockNs(), "ops");
+        show(OTHERS, used.othersShare(), "share");
+        show(COMPILERS, Math.max(0, (double) used.compilerNs() / used.clockNs()), "share");
+    }
+
+    /** Waits until nothing of the load is left to do, and measures what a node takes then. */
+    static void showIdle(final Peer peer) {
+        final JitWarmUpMonitor afterLoad = new JitWarmUpMonitor(peer);
+        while (!afterLoad.isOver()) {
+            LockSupport.parkNanos(LOOK_NS);
+        }
+        final ResourceUsage before = ResourceUsage.of(peer);
+        LockSupport.parkNanos(IDLE_NS);
+        final ResourceUsage used = ResourceUsage.of(peer).since(before);
+        show(IDLE, (double) used.cpuNs() / used.clockNs() / Peer.NODES, "share");
+    }
+
+    private static void show(final String name, final double value, final String unit) {
+        SHOWN.add(new ScalarResult(name, value, unit, AggregationPolicy.AVG));
+    }
+
+    @Override
+    public String getDescription() {
+        return "Processor time and allocation of a system's commits";
+    }
+
+    @Override
+    public void beforeIteration(final BenchmarkParams benchmark, final IterationParams iteration) {
+        SHOWN.clear();
+    }
+
+    @Override
+    public Collection<? extends Result<?>> afterIteration(final BenchmarkParams benchmark,
+            final IterationParams iteration, final IterationResult result) {
+        return List.copyOf(SHOWN);
+    }
+}

@@ -1,0 +1,48 @@
+package io.quorate.peers;
+
+import io.quorate.benchmarks.process.TempDataDirectory;
+import io.quorate.port.Durability;
+import io.quorate.results.Links;
+import io.quorate.results.PeerSeries;
+import java.nio.file.Path;
+import java.util.function.BiFunction;
+import org.agrona.CloseHelper;
+import org.openjdk.jmh.annotations.Level;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Scope;
+import org.openjdk.jmh.annotations.State;
+import org.openjdk.jmh.annotations.TearDown;
+
+/** Starts and stops the system that a fork measures. {@link PeerComparisonPlan} sets the values. */
+@State(Scope.Benchmark)
+public abstract class PeerBenchmarkBase {
+    @Param({"quorate"})
+    public String peer;
+
+    @Param({"page-cache"})
+    public String durability;
+
+    @Param({"loopback"})
+    public String links;
+
+    PeerKind kind;
+    Peer cluster;
+    private TempDataDirectory directory;
+
+    /** Starts the system in a layout, with the settings for its durability and directory. */
+    final PeerConfig start(final String layout,
+            final BiFunction<Durability, Path, PeerConfig> settings) {
+        kind = PeerKind.builtIn(peer).orElseGet(() -> UserSuppliedPeers.ofThisJvm(peer));
+        directory = TempDataDirectory.in(TempDataDirectory.parent(""), "peer");
+        final PeerConfig config = settings.apply(Durability.ofLabel(durability), directory.path())
+                .on(Links.ofLabel(links));
+        cluster = layout.equals(PeerSeries.ONLY_LAYOUT) ? kind.start(config)
+                : kind.start(config, layout);
+        return config;
+    }
+
+    @TearDown(Level.Trial)
+    public void stop() {
+        CloseHelper.closeAll(cluster, directory);
+    }
+}

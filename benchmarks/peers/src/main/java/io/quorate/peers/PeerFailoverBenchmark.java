@@ -1,0 +1,64 @@
+package io.quorate.peers;
+
+import io.quorate.benchmarks.BenchmarkQuestion;
+import io.quorate.benchmarks.ForkSeed;
+import io.quorate.benchmarks.trial.TrialRunner;
+import io.quorate.results.PeerSeries;
+import java.util.concurrent.TimeUnit;
+import org.openjdk.jmh.annotations.Benchmark;
+import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.Level;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.annotations.OutputTimeUnit;
+import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.annotations.TearDown;
+import org.openjdk.jmh.infra.BenchmarkParams;
+import org.openjdk.jmh.infra.IterationParams;
+
+/** How long are a system's writes impossible when its leader is killed? */
+@BenchmarkQuestion("How long are another system's writes impossible when its leader is killed?")
+@BenchmarkMode(Mode.SingleShotTime)
+@OutputTimeUnit(TimeUnit.MILLISECONDS)
+public class PeerFailoverBenchmark extends PeerBenchmarkBase {
+    /** Names the timing below in tables and records; see {@link ElectionTimingPreset}. */
+    @Param({"common"})
+    public String setting;
+
+    @Param({"50"})
+    public int heartbeatMs;
+
+    @Param({"500"})
+    public int electionTimeoutMs;
+
+    private TrialRunner trials;
+
+    @Setup(Level.Trial)
+    public void start(final BenchmarkParams params) {
+        final ElectionTiming timing = new ElectionTiming(heartbeatMs, electionTimeoutMs);
+        final PeerConfig config = start(PeerSeries.ONLY_LAYOUT,
+                (level, directory) -> PeerConfig.ofFailover(level, timing, directory));
+        final long seed = ForkSeed.ofThisFork(ForkSeed.DEFAULT_RUN_SEED);
+        trials = new TrialRunner(new PeerKillTrial(cluster, config, seed), params, seed);
+    }
+
+    @Setup(Level.Invocation)
+    public void prepare() {
+        trials.prepare();
+    }
+
+    @Benchmark
+    public void failover() {
+        trials.perform();
+    }
+
+    @TearDown(Level.Invocation)
+    public void recover(final IterationParams iteration) {
+        trials.recover(iteration);
+    }
+
+    @TearDown(Level.Trial)
+    public void endTrials() {
+        trials.close();
+    }
+}
