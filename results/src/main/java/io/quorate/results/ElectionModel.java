@@ -17,10 +17,10 @@ import java.util.SplittableRandom;
  * @param timeoutMax  the longest.
  * @param heartbeat   the interval of heartbeats; the crash falls anywhere in it.
  * @param latency     one way between two members.
- * @param write       of a vote to the disk.
+ * @param fixed       what each election takes besides, such as writing a vote to the disk.
  */
 public record ElectionModel(int nodes, int survivors, double timeoutMin, double timeoutMax,
-        double heartbeat, double latency, double write) {
+        double heartbeat, double latency, double fixed) {
     /** One way between two members of one machine. */
     static final double LOOPBACK_MS = 0.05;
 
@@ -32,6 +32,10 @@ public record ElectionModel(int nodes, int survivors, double timeoutMin, double 
     /**
      * Returns the election model for a benchmark's {@code params}; empty unless the leader's
      * failure is detected by a timeout.
+     *
+     * <p>The thesis counts the vote's round trip alone. A measured election also waits for the
+     * old leader's last message, the pre-vote's round trip and the new leader's first message, so
+     * {@code roundTripMs} counts twice more.
      */
     public static Optional<ElectionModel> of(final Map<String, String> params) {
         final String min = params.getOrDefault("electionTimeoutMinMs", "");
@@ -42,9 +46,10 @@ public record ElectionModel(int nodes, int survivors, double timeoutMin, double 
         final int nodes = Integer.parseInt(params.getOrDefault("nodes", "3"));
         final double heartbeat = Double.parseDouble(params.getOrDefault("heartbeatMs", "0"));
         final double rate = Double.parseDouble(params.getOrDefault("rate", "0"));
+        final double roundTrip = Double.parseDouble(params.getOrDefault("roundTripMs", "0"));
         return Optional.of(new ElectionModel(nodes, nodes - 1, Double.parseDouble(min),
                 Double.parseDouble(max), rate > 0 ? Math.min(heartbeat, 1_000 / rate) : heartbeat,
-                LOOPBACK_MS, 0));
+                LOOPBACK_MS + roundTrip / 2, 2 * roundTrip));
     }
 
     private static boolean isTimed(final Map<String, String> params) {
@@ -98,7 +103,7 @@ public record ElectionModel(int nodes, int survivors, double timeoutMin, double 
     /** The expected time from the crash until the new leader's first message. */
     public double expected() {
         final double round = timeoutMin + (timeoutMax - timeoutMin) / (survivors + 1) + latency;
-        return round / (1 - splitVote()) + latency + write - heartbeat / 2;
+        return round / (1 - splitVote()) + latency + fixed - heartbeat / 2;
     }
 
     /**
@@ -119,7 +124,7 @@ public record ElectionModel(int nodes, int survivors, double timeoutMin, double 
         final double[] times = new double[elections];
         final double[] timeouts = new double[survivors];
         for (int i = 0; i < elections; i++) {
-            double time = latency + write - heartbeat * random.nextDouble();
+            double time = latency + fixed - heartbeat * random.nextDouble();
             boolean isSplit;
             int rounds = 0;
             do {

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.benchmarks.rig.Rigs;
 import io.quorate.results.ElectionModel;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,18 @@ class VirtualElectionRunnerTest {
                         2000);
 
         assertEquals(model.expected(), found.mean(), 0.05 * model.expected());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 20", "5, 40"})
+    void aDelayBetweenMembersLeavesNoResidual(final int nodes, final int roundTripMs) {
+        final ElectionModel model = ElectionModel.of(Map.of("nodes", "" + nodes,
+                "heartbeatMs", "75", "electionTimeoutMinMs", "150", "electionTimeoutMaxMs", "300",
+                "roundTripMs", "" + roundTripMs)).orElseThrow();
+        final ElectionStatistics found = ElectionStatistics.of(
+                VirtualClusterSettings.of(nodes, 150, 300, Wire.of(roundTripMs / 2.0)), 600);
+
+        assertEquals(model.quantile(0.5), found.median(), roundTripMs / 4.0);
     }
 
     @Test
