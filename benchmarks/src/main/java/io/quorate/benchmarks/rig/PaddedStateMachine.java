@@ -5,7 +5,6 @@ import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -20,14 +19,13 @@ final class PaddedStateMachine implements StateMachine {
     private static final long SPREAD = 0x9E37_79B9_7F4A_7C15L;
 
     private final RecordingStateMachine machine;
-    private final UnsafeBuffer[] pages;                  // their number is a power of two
+    private final UnsafeBuffer[] pages;
     private final boolean[] isShared;                    // with the open view
     private int restored;
 
     PaddedStateMachine(final RecordingStateMachine machine, final long bytes) {
         this.machine = machine;
-        final int count = BitUtil.findNextPositivePowerOfTwo(
-                (int) Math.max(1, bytes / PAGE_BYTES));
+        final int count = (int) Math.max(1, bytes / PAGE_BYTES);
         pages = new UnsafeBuffer[count];
         isShared = new boolean[count];
         for (int page = 0; page < count; page++) {
@@ -38,7 +36,7 @@ final class PaddedStateMachine implements StateMachine {
     @Override
     public int apply(final long index, final DirectBuffer command, final int offset,
             final int length, final MutableDirectBuffer reply) {
-        final int page = (int) (index * SPREAD >>> 32) & pages.length - 1;
+        final int page = Integer.remainderUnsigned((int) (index * SPREAD >>> 32), pages.length);
         if (isShared[page]) {
             isShared[page] = false;
             final UnsafeBuffer copy = new UnsafeBuffer(ByteBuffer.allocateDirect(PAGE_BYTES));

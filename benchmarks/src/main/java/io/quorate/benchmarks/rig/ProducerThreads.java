@@ -23,9 +23,9 @@ public final class ProducerThreads implements AutoCloseable {
         }
         this.rig = rig;
         for (int i = 0; i < count; i++) {
+            final int share = (window + i) / count;      // the shares add up to the window
             producers.add(
-                    new Producer(MemberLoadTarget.commandsOfAnotherThread(rig, window / count),
-                            window / count));
+                    new Producer(MemberLoadTarget.commandsOfAnotherThread(rig, share), share));
         }
         producers.forEach(producer -> producer.thread.start());
     }
