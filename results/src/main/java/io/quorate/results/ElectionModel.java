@@ -106,18 +106,6 @@ public record ElectionModel(int nodes, int survivors, double timeoutMin, double 
         return round / (1 - splitVote()) + latency + fixed - heartbeat / 2;
     }
 
-    /**
-     * Returns the probability that a healthy leader steps down after a pause of {@code pauseMs}. It
-     * does if its last acknowledged heartbeat is then older than the shortest election timeout. The
-     * pause starts at a random point between two heartbeats.
-     *
-     * @param pauseMs how long the leader stands still
-     */
-    public double deposed(final double pauseMs) {
-        final double late = pauseMs + heartbeat - timeoutMin;
-        return heartbeat > 0 ? Math.min(1, Math.max(0, late / heartbeat)) : late > 0 ? 1 : 0;
-    }
-
     /** Draws the times of that many elections from the model, in ascending order. */
     public double[] sample(final int elections, final long seed) {
         final SplittableRandom random = new SplittableRandom(seed);

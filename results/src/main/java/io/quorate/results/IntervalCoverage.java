@@ -163,6 +163,6 @@ public final class IntervalCoverage {
                             ? List.of(new HostPauseLog.Pauses(1000, 1)) : List.of()));
         }
         return SpuriousElectionEstimate.of(HostPauseLog.ofMinutes(minutes),
-                new ElectionModel(3, 2, 100, 200, 10, ElectionModel.LOOPBACK_MS, 0)).atMost();
+                new PauseTolerance(3, 10, 100, LeaderChecks.NONE)).atMost();
     }
 }

@@ -32,7 +32,7 @@ public record SpuriousElectionEstimate(double seen, double hours, double atMost,
 
     /** Estimates how many needless elections the sampled pauses of a leader's host would cause. */
     public static SpuriousElectionEstimate of(final HostPauseLog sample,
-            final ElectionModel model) {
+            final PauseTolerance model) {
         double seen = 0;
         double squares = 0;
         double largest = 1;
@@ -47,7 +47,7 @@ public record SpuriousElectionEstimate(double seen, double hours, double atMost,
     }
 
     /** Returns, for each burst of pauses, the needless elections that it would have caused. */
-    static List<Double> bursts(final HostPauseLog sample, final ElectionModel model) {
+    static List<Double> bursts(final HostPauseLog sample, final PauseTolerance model) {
         final List<Double> bursts = new ArrayList<>();
         long endMs = 0;                          // of the newest minute with such an election
         for (final HostPauseLog.Minute minute : sample.minutes()) {
@@ -84,8 +84,8 @@ public record SpuriousElectionEstimate(double seen, double hours, double atMost,
      * Estimates the elections that pauses longer than those observed would cause, over the sample's
      * duration. It extrapolates from each observed pause length, and returns the highest result.
      */
-    private static double beyond(final HostPauseLog sample, final ElectionModel model) {
-        final double needed = model.timeoutMin() * (model.timeoutMin() - model.heartbeat());
+    private static double beyond(final HostPauseLog sample, final PauseTolerance model) {
+        final double needed = model.squaredLimit();
         final List<HostPauseLog.Pauses> longestFirst = new ArrayList<>(sample.all());
         longestFirst.sort(Comparator.comparingDouble(HostPauseLog.Pauses::ms).reversed());
         double most = 1 / needed;

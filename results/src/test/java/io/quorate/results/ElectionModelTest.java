@@ -49,13 +49,6 @@ class ElectionModelTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"30, 0", "40, 0", "45, 0.5", "50, 1", "500, 1"})
-    void aPauseDeposesALeaderOnceItsLastAnswerIsAnElectionTimeoutOld(
-            final double pauseMs, final double chance) {
-        assertEquals(chance, new ElectionModel(3, 2, 50, 100, 10, 0.05, 0).deposed(pauseMs), 0.01);
-    }
-
-    @ParameterizedTest
     @CsvSource({"3, 2, 50, 100, 1", "5, 4, 150, 250, 10", "5, 3, 150, 300, 5"})
     void drawnElectionsAgreeWithTheFormula(final int nodes, final int survivors,
             final double min, final double max, final double latency) {

@@ -24,8 +24,8 @@ class SpuriousElectionEstimateTest {
     private static final int SAMPLES = 400;
     private static final int LONG = 2000;            // days, to see what is true
 
-    private static ElectionModel timeouts(final double min) {
-        return new ElectionModel(3, 2, min, 2 * min, min / 10, ElectionModel.LOOPBACK_MS, 0);
+    private static PauseTolerance timeouts(final double min) {
+        return new PauseTolerance(3, min / 10, min, LeaderChecks.NONE);
     }
 
     private static Histogram minute(final int number, final double... pausesMs) {
@@ -97,7 +97,7 @@ class SpuriousElectionEstimateTest {
     void theBoundHoldsForBurstsAndForTheirElectionsOnceThereAreTwenty(
             final double bursts, final double minutes, final double pauses) {
         final Random random = new Random(7);
-        final ElectionModel model = timeouts(100);
+        final PauseTolerance model = timeouts(100);
         final double trueBursts =
                 SpuriousElectionEstimate.bursts(days(LONG, random, bursts, minutes,
                         pauses), model).size() / (double) LONG;
@@ -169,7 +169,7 @@ class SpuriousElectionEstimateTest {
     @Test
     void theBoundIsAboveTheTruthInNineteenOfTwentySamples() {
         final Random random = new Random(5);
-        final ElectionModel model = timeouts(50);
+        final PauseTolerance model = timeouts(50);
         double truth = 0;
         for (int i = 0; i < 100_000; i++) {
             truth += 0.2 * 60 * model.deposed(length(random)) / 100_000;

@@ -66,7 +66,7 @@ record GridMeasurement(boolean isSimulated, int elections, long seed, HostPauseL
     private SweepCell cell(final SweepGrid.Point point, final long n, final double p50Ms,
             final double p99Ms, final double maxMs, final double simP50Ms) {
         final SpuriousElectionEstimate needless = SpuriousElectionEstimate.of(pauses,
-                point.model());
+                point.tolerance());
         return new SweepCell(mode(point), point.nodes(), point.heartbeatMs(), point.timeoutMinMs(),
                 point.timeoutMaxMs(), n, p50Ms, p99Ms, maxMs, simP50Ms, needless.seen(),
                 needless.hours(), needless.atMost());

@@ -1,6 +1,8 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.results.ElectionModel;
+import io.quorate.results.LeaderChecks;
+import io.quorate.results.PauseTolerance;
 import io.quorate.server.BadInputException;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,6 +42,11 @@ final class SweepGrid {
             final Map<String, String> params = new TreeMap<>();
             params().forEach((name, values) -> params.put(name, values.get(0)));
             return ElectionModel.of(params).orElseThrow();
+        }
+
+        /** Returns which pauses depose a leader with these settings. */
+        PauseTolerance tolerance() {
+            return new PauseTolerance(nodes, heartbeatMs, timeoutMinMs, LeaderChecks.NONE);
         }
 
         @Override

@@ -144,7 +144,7 @@ final class TuneCommand extends Verb {
     }
 
     private SpuriousElectionEstimate needless(final int timeoutMs, final HostPauseLog pauses) {
-        return SpuriousElectionEstimate.of(pauses, point(timeoutMs).model());
+        return SpuriousElectionEstimate.of(pauses, point(timeoutMs).tolerance());
     }
 
     /**

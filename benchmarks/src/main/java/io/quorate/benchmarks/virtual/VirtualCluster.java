@@ -21,6 +21,7 @@ import io.quorate.wire.Message;
 import io.quorate.wire.VoteReply;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -156,6 +157,16 @@ public final class VirtualCluster implements ExactTiming {
     /** Appends a command to a leader's log. */
     public void propose(final SimulatedNode leader, final UnsafeBuffer command) {
         cluster.propose(leader, command);
+    }
+
+    /** Transfers the leadership; again if a lost message lets the transfer fail. */
+    void startNewTerm() {
+        final long term = leader().raft().term();
+        while (leader().raft().term() == term) {
+            final Future<?> transfer = leader().agent().transfer(0);
+            leader().wakeSoon();
+            until(() -> transfer.isDone() && isSettled());
+        }
     }
 
     /** Raises each member's term by up to {@code apart}, at random; returns the highest term. */

@@ -6,7 +6,6 @@ import io.quorate.sim.cluster.SimulatedNode;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Future;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -133,7 +132,7 @@ public final class VirtualElectionRunner {
         dead.clear();
         cluster.until(cluster::isSettled);
         if (schedule.needsNewTerm()) {
-            startNewTerm();
+            cluster.startNewTerm();
         }
         final SimulatedNode leader = cluster.leader();
         for (final SimulatedNode node : cluster.nodes()) {
@@ -150,16 +149,6 @@ public final class VirtualElectionRunner {
         cluster.until(() -> cluster.sent() > sentBefore);
         cluster.pass(schedule.drawWaitNs(cluster.random()));
         return leader;
-    }
-
-    /** Transfers the leadership; again if a lost message lets the transfer fail. */
-    private void startNewTerm() {
-        final long term = cluster.leader().raft().term();
-        while (cluster.leader().raft().term() == term) {
-            final Future<?> transfer = cluster.leader().agent().transfer(0);
-            cluster.leader().wakeSoon();
-            cluster.until(() -> transfer.isDone() && cluster.isSettled());
-        }
     }
 
     /** Makes the logs unequal: each follower gets one entry less than the one before. */

@@ -6,8 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.virtual.VirtualClusterSettings;
 import io.quorate.benchmarks.virtual.VirtualElectionRunner;
-import io.quorate.results.ElectionModel;
 import io.quorate.results.HostPauseLog;
+import io.quorate.results.LeaderChecks;
+import io.quorate.results.PauseTolerance;
 import io.quorate.server.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -136,7 +137,7 @@ class TuneCommandTest {
         final int counted = new VirtualElectionRunner(settings).falseElections(
                 new long[] {TimeUnit.MILLISECONDS.toNanos(pauseMs)}, 0.1, seconds);
         final double expected = 0.1 * seconds
-                * new ElectionModel(3, 2, 50, 100, 10, 0.05, 0).deposed((double) pauseMs);
+                * new PauseTolerance(3, 10, 50, LeaderChecks.NONE).deposed((double) pauseMs);
         assertEquals(expected, counted, 0.15 * expected + 8, "pauses of " + pauseMs + " ms");
     }
 }

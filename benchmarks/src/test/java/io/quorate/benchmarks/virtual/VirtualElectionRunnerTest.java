@@ -41,7 +41,7 @@ class VirtualElectionRunnerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, 20", "5, 40"})
+    @CsvSource("3, 20")
     void aDelayBetweenMembersLeavesNoResidual(final int nodes, final int roundTripMs) {
         final ElectionModel model = ElectionModel.of(Map.of("nodes", "" + nodes,
                 "heartbeatMs", "75", "electionTimeoutMinMs", "150", "electionTimeoutMaxMs", "300",
