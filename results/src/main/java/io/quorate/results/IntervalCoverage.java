@@ -49,6 +49,10 @@ public final class IntervalCoverage {
         FLOOR_RATIO("a ratio relative to the floor"),
         /** The figure that is held against a goal. */
         GOAL("a goal's figure"),
+        /** The median of a sweep's cell, whose short forks have skewed times. */
+        CELL_MEDIAN("the median of a sweep's cell"),
+        /** The tail of a sweep's cell, with seeds as forks. */
+        CELL_TAIL("p99 in virtual time"),
         /** The one-sided bound of {@link SpuriousElectionEstimate}. */
         NEEDLESS_ELECTIONS("the most needless elections");
 
@@ -90,6 +94,8 @@ public final class IntervalCoverage {
             case FLOOR_RATIO -> holds(byFloor(RATIO).over(byFloor(1)).interval(), RATIO);
             case GOAL -> holds(PerformanceTarget.of("goal", true, 1, Double.NaN, byFloor(RATIO))
                     .interval(), RATIO);
+            case CELL_MEDIAN -> holds(cell(6).p50(), electionMs(0.5));
+            case CELL_TAIL -> holds(cell(400).p99(), electionMs(0.99));
             case NEEDLESS_ELECTIONS -> mostNeedlessElections() >= 60 * STALLS_PER_MINUTE;
         };
     }
@@ -127,6 +133,16 @@ public final class IntervalCoverage {
     private Series trials(final int forks, final int trials) {
         return series(BenchmarkMetric.headline("failover"), new SingleValueObservations(
                 Stream.generate(() -> fork(1, trials)).limit(forks).toList()));
+    }
+
+    private ElectionTimes cell(final int electionsPerFork) {
+        return ElectionTimes.ofForks(Stream.generate(() -> random.doubles(electionsPerFork)
+                .map(q -> 1e6 * electionMs(q)).toArray()).limit(5).toList());
+    }
+
+    /** Returns quantile {@code q} of the earlier of two timeouts of 50 to 100 ms. */
+    private static double electionMs(final double q) {
+        return 100 - 50 * Math.sqrt(1 - q);
     }
 
     private Series latencies() {
