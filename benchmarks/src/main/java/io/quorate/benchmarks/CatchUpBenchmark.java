@@ -81,10 +81,6 @@ public class CatchUpBenchmark extends ClusterParams {
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        if (nodes < 3) {
-            throw new IllegalArgumentException("nodes=" + nodes + " leaves no majority while a"
-                    + " follower is away: set nodes=3 or more");
-        }
         rig = launch(params);
         liveTarget = MemberLoadTarget.commands(rig, window);
         fastTarget = MemberLoadTarget.commands(rig, FAST);

@@ -44,6 +44,7 @@ public abstract class ClusterParams {
 
     /** Launches the cluster that JMH's parameters describe. */
     static ClusterRig launch(final BenchmarkParams params) {
+        ParameterRanges.check(params);
         return ClusterRig.launch(config(JmhParamsConverter.of(params)));
     }
 

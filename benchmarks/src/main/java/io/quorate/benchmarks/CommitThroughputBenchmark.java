@@ -6,7 +6,6 @@ import io.quorate.benchmarks.load.RecordedClosedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.MemberLoadTarget;
 import io.quorate.benchmarks.rig.NetworkLoadTarget;
-import io.quorate.benchmarks.rig.ParameterLabels;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -75,7 +74,7 @@ public class CommitThroughputBenchmark extends LoadParams {
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        ParameterLabels.require("client", client, "in-process", "network");
+        ParameterRanges.check(params);
         rig = ClusterRig.launch(config(settings(params)));
         rig.awaitLeader();
         target = client.equals("network") ? new NetworkLoadTarget(rig, window)

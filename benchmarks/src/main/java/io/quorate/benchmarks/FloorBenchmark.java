@@ -3,7 +3,6 @@ package io.quorate.benchmarks;
 import io.quorate.benchmarks.floor.FloorRig;
 import io.quorate.benchmarks.load.RecordedClosedLoop;
 import io.quorate.benchmarks.process.TempDataDirectory;
-import io.quorate.benchmarks.rig.ParameterLabels;
 import io.quorate.results.Links;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -74,7 +73,7 @@ public class FloorBenchmark {
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        ParameterLabels.require("driver", driver, "auto", "own-thread");
+        ParameterRanges.check(params);
         rig = new FloorRig(transport, Links.ofOneJvm(links), payload, legs,
                 driver.equals("own-thread"), TempDataDirectory.parent(dir));
         client = new RecordedClosedLoop("floor", params, rig, window, payload);

@@ -19,6 +19,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
  * What do the time stamps and the histogram of a closed loop cost a command? {@code recorded} is
@@ -71,7 +72,8 @@ public class HarnessBenchmark {
     }
 
     @Setup(Level.Trial)
-    public void start() {
+    public void start(final BenchmarkParams params) {
+        ParameterRanges.check(params);
         command = new UnsafeBuffer(ByteBuffer.allocateDirect(payload));
         client = new ClosedLoop(target, window, payload);
     }

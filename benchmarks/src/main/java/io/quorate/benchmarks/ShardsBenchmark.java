@@ -34,6 +34,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
  * How many writes a second does a cluster commit whose keys are spread over several groups? Three
@@ -71,7 +72,8 @@ public class ShardsBenchmark {
     private volatile Reply failure;
 
     @Setup(Level.Trial)
-    public void start() {
+    public void start(final BenchmarkParams params) {
+        ParameterRanges.check(params);
         for (int i = 0; i < WRITES; i++) {
             final String key = "key-" + i;
             keys.add(key.getBytes(StandardCharsets.UTF_8));

@@ -36,6 +36,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
  * How long do the shards of a killed member not answer? Three members, each a process with the
@@ -80,7 +81,8 @@ public class ShardsFailoverBenchmark {
     private long memoryBytes;
 
     @Setup(Level.Trial)
-    public void start() {
+    public void start(final BenchmarkParams params) {
+        ParameterRanges.check(params);
         random = new SplittableRandom(ForkSeed.ofThisFork(seed));
         cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(MEMBERS)
                 .links(Links.ofLabel(links)).set("priority.hold", "1s")

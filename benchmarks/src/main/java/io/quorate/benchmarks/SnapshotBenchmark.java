@@ -67,10 +67,6 @@ public class SnapshotBenchmark extends LoadParams {
         client = new RecordedClosedLoop(isInstall ? "snapshot-installed"
                 : params.getBenchmark().endsWith(".taken") ? "snapshot-taken" : "snapshot-none",
                 params, target, window, payload);
-        if (isInstall && nodes < 3) {
-            throw new IllegalArgumentException("nodes=" + nodes + " leaves no majority while a"
-                    + " member is away: set nodes=3 or more");
-        }
     }
 
     /** Crashes a member, and purges the entries that it will need from the leader's log. */

@@ -1,7 +1,6 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.benchmarks.rig.RigConfig;
-import io.quorate.benchmarks.trial.FailoverTrial;
+import io.quorate.benchmarks.ParameterRanges;
 import io.quorate.results.Links;
 import io.quorate.results.NetworkSetup;
 import io.quorate.server.BadInputException;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -64,7 +64,7 @@ public final class BenchmarkCatalogue {
             final Options typed) {
         final SortedMap<String, List<String>> params = defaults(benchmark);
         params.replaceAll((name, values) -> typed.getParameter(name).hasValue()
-                ? List.copyOf(typed.getParameter(name).get())
+                ? typed.getParameter(name).get().stream().distinct().toList()
                 : values);
         return params;
     }
@@ -109,12 +109,28 @@ public final class BenchmarkCatalogue {
         checkThreads(benchmarks, typed);
         checkProfilers(benchmarks, typed);
         for (final BenchmarkListEntry benchmark : benchmarks) {
-            final SortedMap<String, List<String>> params = params(benchmark, typed);
-            checkNumbers(benchmark, params);
-            checkLinks(benchmark, params);
-            if (params.containsKey("storage")) {
-                combinations(params).forEach(BenchmarkCatalogue::checkCluster);
+            for (final Map<String, String> params : combinations(params(benchmark, typed))) {
+                whyNot(benchmark, params).ifPresent(why -> {
+                    throw new BadInputException(why);
+                });
             }
+        }
+    }
+
+    /** Refuses the first of these cases that cannot run. */
+    static void check(final List<BenchmarkCase> cases) {
+        cases.forEach(each -> check(List.of(each.benchmark()), each.ofOneFork(), List.of()));
+    }
+
+    /** Returns why a benchmark cannot run with these parameters; empty if it can. */
+    static Optional<String> whyNot(final BenchmarkListEntry benchmark,
+            final Map<String, String> params) {
+        try {
+            checkNumbers(benchmark, params);
+            ParameterRanges.check(benchmark.getUsername(), params);
+            return Optional.empty();
+        } catch (final IllegalArgumentException e) {
+            return Optional.of(e.getMessage());
         }
     }
 
@@ -173,38 +189,23 @@ public final class BenchmarkCatalogue {
         }
     }
 
-    /** Refuses unknown links, and test hosts for members that share a JVM. */
-    private static void checkLinks(final BenchmarkListEntry benchmark,
-            final Map<String, List<String>> params) {
-        final boolean isDeployed = TestHostLauncher.needHosts(List.of(defaults(benchmark)));
-        try {
-            for (final String label : params.getOrDefault(Links.KEY, List.of())) {
-                if (isDeployed) {
-                    Links.ofLabel(label);
-                } else {
-                    Links.ofOneJvm(label);
-                }
-            }
-        } catch (final IllegalArgumentException e) {
-            throw new BadInputException(e.getMessage(), e);
-        }
-    }
-
     /** Refuses a value that the parameter's field can't take. */
     private static void checkNumbers(final BenchmarkListEntry benchmark,
-            final Map<String, List<String>> params) {
+            final Map<String, String> params) {
         stateFields(benchmark).filter(field -> params.containsKey(field.getName())
                 && (field.getType() == int.class || field.getType() == long.class))
-                .forEach(field -> params.get(field.getName()).forEach(value -> {
+                .forEach(field -> {
+                    final String value = params.get(field.getName());
                     try {
                         final var unused = field.getType() == int.class
                                 ? Integer.parseInt(value) : Long.parseLong(value);
                     } catch (final NumberFormatException e) {
-                        throw new BadInputException(field.getName() + "=" + value + " is no whole"
-                                + " number that fits; give digits alone, such as " + field.getName()
-                                + "=" + field.getAnnotation(Param.class).value()[0], e);
+                        throw new IllegalArgumentException(field.getName() + "=" + value
+                                + " is no whole number that fits; give digits alone, such as "
+                                + field.getName() + "="
+                                + field.getAnnotation(Param.class).value()[0], e);
                     }
-                }));
+                });
     }
 
     /** Returns the {@code @Param} fields of a benchmark and of its state classes. */
@@ -218,18 +219,6 @@ public final class BenchmarkCatalogue {
                     .filter(field -> field.isAnnotationPresent(Param.class));
         } catch (final ClassNotFoundException nested) {
             return Stream.empty();                       // JMH names nested classes with dots
-        }
-    }
-
-    private static void checkCluster(final Map<String, String> params) {
-        try {
-            final RigConfig config = RigConfig.of(params);
-            if (params.containsKey("warm")) {       // its trials fail the leader
-                FailoverTrial.requireFailoverPossible(config);
-                FailoverTrial.faultOf(params.getOrDefault("fault", "crash"));
-            }
-        } catch (final IllegalArgumentException e) {
-            throw new BadInputException(e.getMessage(), e);
         }
     }
 

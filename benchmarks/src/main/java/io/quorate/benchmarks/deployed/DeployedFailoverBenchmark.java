@@ -2,9 +2,9 @@ package io.quorate.benchmarks.deployed;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.ForkSeed;
+import io.quorate.benchmarks.ParameterRanges;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
-import io.quorate.benchmarks.trial.FailoverTrial;
 import io.quorate.benchmarks.trial.TrialRunner;
 import io.quorate.results.Links;
 import java.util.Comparator;
@@ -43,7 +43,6 @@ import org.openjdk.jmh.infra.IterationParams;
 @Warmup(iterations = 1)
 @Measurement(iterations = 20)
 public class DeployedFailoverBenchmark {
-    private static final int MIB_MIN = 128;              // less is too little for a member
     private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(10);
     private static final int IDLE_ROUNDS = 3;
 
@@ -74,11 +73,7 @@ public class DeployedFailoverBenchmark {
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        FailoverTrial.requireMajorityWithoutOne(nodes);
-        if (touchedMib < MIB_MIN) {
-            throw new IllegalArgumentException("touchedMib must be " + MIB_MIN + " or more, not "
-                    + touchedMib);
-        }
+        ParameterRanges.check(params);
         final long forkSeed = ForkSeed.ofThisFork(seed);
         cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(nodes).security(security)
                 .links(Links.ofLabel(links)).driver(driver).touchedHeap((long) touchedMib << 20));

@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.deployed;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
+import io.quorate.benchmarks.ParameterRanges;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.results.Links;
@@ -19,6 +20,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
  * How soon do three members that are launched together answer a first {@code put}? Members and
@@ -49,7 +51,8 @@ public class StartUpBenchmark {
     private ProcessCluster cluster;
 
     @Setup(Level.Trial)
-    public void prepare() throws IOException, InterruptedException {
+    public void prepare(final BenchmarkParams params) throws IOException, InterruptedException {
+        ParameterRanges.check(params);
         launcher = ServerLauncher.prepared(archive);
     }
 

@@ -67,14 +67,7 @@ public final class FloorRig implements LoadTarget {
      */
     public FloorRig(final String transport, final Links links, final int payload, final int legs,
             final boolean hasDriverThread, final Path parent) {
-        if (legs != LEGS_IN_PROCESS && legs != LEGS_OF_NETWORK) {
-            throw new IllegalArgumentException("legs must be 2, or 4 for a client on the network,"
-                    + " not " + legs);
-        }
-        if (legs == LEGS_OF_NETWORK && payload > REQUEST_BYTES_MAX) {
-            throw new IllegalArgumentException("with legs=4, payload must be up to "
-                    + REQUEST_BYTES_MAX + " bytes, not " + payload);
-        }
+        requireLegs(legs, payload);
         final List<String> channels = channels(transport);
         directory = TempDataDirectory.in(parent, "floor");
         driver = MediaDriver.launchEmbedded(driverContext()
@@ -98,6 +91,18 @@ public final class FloorRig implements LoadTarget {
                 aeron.addExclusivePublication(channels.get(0), REQUESTS),
                 aeron.addSubscription(channels.get(1 + FOLLOWERS), COUNTS), payload);
         awaitConnections();
+    }
+
+    /** Refuses legs that the floor cannot have, or not with that payload. */
+    public static void requireLegs(final int legs, final int payload) {
+        if (legs != LEGS_IN_PROCESS && legs != LEGS_OF_NETWORK) {
+            throw new IllegalArgumentException("legs must be 2, or 4 for a client on the network,"
+                    + " not " + legs);
+        }
+        if (legs == LEGS_OF_NETWORK && payload > REQUEST_BYTES_MAX) {
+            throw new IllegalArgumentException("with legs=4, payload must be up to "
+                    + REQUEST_BYTES_MAX + " bytes, not " + payload);
+        }
     }
 
     private static MediaDriver.Context driverContext() {

@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.micro;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
+import io.quorate.benchmarks.ParameterRanges;
 import io.quorate.port.LogStorage;
 import io.quorate.port.Outbound;
 import io.quorate.port.Storage;
@@ -28,20 +29,23 @@ import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
  * What does the protocol itself cost a command, without disk, network and threads? A leader appends
  * a batch to a log in memory, sends it to its followers, and receives acknowledgements from a
  * majority. With {@code batch=1} each command pays for a whole duty cycle. The baseline appends the
- * same batch to the same log.
+ * same commands to the same log, always in batches of {@value #STEP}.
  */
 @BenchmarkQuestion(
         "What does the protocol itself cost a command, without a disk, a wire or a thread?")
 public class CoreStepBenchmark extends MicroBenchmark {
+    /** The commands that one invocation commits, in whole batches. */
+    public static final int STEP = 64;
+
     private static final long CLUSTER = 1;
     private static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final int KEPT = 1 << 16;
-    private static final int STEP = 64;
 
     @Param({"3", "5", "7"})
     public int nodes;
@@ -89,7 +93,8 @@ public class CoreStepBenchmark extends MicroBenchmark {
     }
 
     @Setup(Level.Trial)
-    public void elect() {
+    public void elect(final BenchmarkParams params) {
+        ParameterRanges.check(params);
         command = new UnsafeBuffer(ByteBuffer.allocateDirect(payload));
         raft = new Raft(RaftConfig.of(CLUSTER, 1, IntStream.rangeClosed(1, nodes).boxed().toList(),
                 TIMEOUT_NS / 10, TIMEOUT_NS, 2 * TIMEOUT_NS, 1), new Storage(log,

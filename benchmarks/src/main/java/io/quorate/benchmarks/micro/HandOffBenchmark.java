@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.micro;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
+import io.quorate.benchmarks.ParameterRanges;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.node.Answer;
@@ -26,6 +27,7 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
+import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.Control;
 
 /**
@@ -41,7 +43,9 @@ import org.openjdk.jmh.infra.Control;
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
 public class HandOffBenchmark extends MicroBenchmark {
-    private static final int PRODUCERS_MAX = 4;
+    /** The threads that the group has for producers. */
+    public static final int PRODUCERS_MAX = 4;
+
     private static final int WINDOW = 256;
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(1);
 
@@ -55,11 +59,8 @@ public class HandOffBenchmark extends MicroBenchmark {
     private ClusterRig rig;
 
     @Setup(Level.Trial)
-    public void start() {
-        if (producers < 1 || producers > PRODUCERS_MAX) {
-            throw new IllegalArgumentException(
-                    "producers must be 1 to " + PRODUCERS_MAX + ", not " + producers);
-        }
+    public void start(final BenchmarkParams params) {
+        ParameterRanges.check(params);
         rig = ClusterRig.launch(RigConfig.of(Map.of("nodes", "1", "transport", "loopback",
                 "storage", "memory", "durability", "memory",
                 "payload", Integer.toString(payload))));

@@ -2,6 +2,7 @@ package io.quorate.benchmarks.micro;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.ForkSeed;
+import io.quorate.benchmarks.ParameterRanges;
 import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.node.Adapters;
 import io.quorate.port.Durability;
@@ -20,6 +21,7 @@ import org.openjdk.jmh.annotations.OperationsPerInvocation;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.TearDown;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
  * What does an entry cost a log: appended one by one, appended as a run that came from a leader,
@@ -29,7 +31,9 @@ import org.openjdk.jmh.annotations.TearDown;
  */
 @BenchmarkQuestion("What does an entry cost a log, appended and read, in memory and in files?")
 public class LogBenchmark extends MicroBenchmark {
-    private static final int ENTRIES = 128;
+    /** The entries that one invocation appends, in whole batches. */
+    public static final int ENTRIES = 128;
+
     private static final int READ = 64;
     private static final int KEPT = 1 << 16;
 
@@ -54,10 +58,8 @@ public class LogBenchmark extends MicroBenchmark {
     private long readFrom = 1;
 
     @Setup(Level.Trial)
-    public void open() {
-        if (batch < 1 || ENTRIES % batch != 0) {
-            throw new IllegalArgumentException("batch must divide " + ENTRIES + ", not " + batch);
-        }
+    public void open(final BenchmarkParams params) {
+        ParameterRanges.check(params);
         directory = TempDataDirectory.in(TempDataDirectory.parent(""), "log");
         disk = Adapters.storage(storage).open(StorageFactory.Settings.of(directory.path(), 1, 1,
                 "memory".equals(storage) ? Durability.MEMORY : Durability.PAGE_CACHE, true));

@@ -12,6 +12,7 @@ import io.quorate.results.Measure;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.openjdk.jmh.results.Result;
 
 /**
  * Runs one failover at a time on a rig: injects a fault into the leader under an open-loop load,
@@ -51,6 +52,11 @@ public final class FailoverTrial implements RepeatableTrial {
      */
     public static void requireFailoverPossible(final RigConfig config) {
         requireMajorityWithoutOne(config.nodes());
+        requireRoundTripFits(config);
+    }
+
+    /** Refuses a round trip that is too long to elect or to keep a leader. */
+    public static void requireRoundTripFits(final RigConfig config) {
         requireAboveRoundTrip(config, "electionTimeoutMinMs", config.electionTimeoutMinMs(),
                 "a leader gives up before its followers can answer");
         final DetectorSettings detector = config.detection().detector();

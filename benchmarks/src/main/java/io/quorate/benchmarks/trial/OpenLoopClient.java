@@ -22,6 +22,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * client is closed with its rig.
  */
 public final class OpenLoopClient implements FailoverTimer.Load {
+    /** The most requests in a second. */
+    public static final int RATE_MAX = 100_000;
+
     private static final int WINDOW = 1024;                  // of a session, at most
     private static final int UNANSWERED_MAX = 1 << 16;
     private static final Duration GIVE_UP = Duration.ofSeconds(20);
@@ -47,9 +50,9 @@ public final class OpenLoopClient implements FailoverTimer.Load {
      * @param ratePerSecond requests in a second, 1 to 100,000
      */
     public OpenLoopClient(final ClusterRig rig, final int ratePerSecond) {
-        if (ratePerSecond < 1 || ratePerSecond > 100_000) {
+        if (ratePerSecond < 1 || ratePerSecond > RATE_MAX) {
             throw new IllegalArgumentException(
-                    "rate must be 1 to 100000 requests per second, not " + ratePerSecond);
+                    "rate must be 1 to " + RATE_MAX + " requests per second, not " + ratePerSecond);
         }
         this.rig = rig;
         this.ratePerSecond = ratePerSecond;

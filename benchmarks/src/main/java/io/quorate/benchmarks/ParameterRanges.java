@@ -1,0 +1,216 @@
+package io.quorate.benchmarks;
+
+import io.quorate.benchmarks.detect.ComparedDetector;
+import io.quorate.benchmarks.detect.DisturbanceKind;
+import io.quorate.benchmarks.floor.FloorRig;
+import io.quorate.benchmarks.load.ClientTarget;
+import io.quorate.benchmarks.load.ClosedLoop;
+import io.quorate.benchmarks.load.JmhParamsConverter;
+import io.quorate.benchmarks.micro.CoreStepBenchmark;
+import io.quorate.benchmarks.micro.HandOffBenchmark;
+import io.quorate.benchmarks.micro.LogBenchmark;
+import io.quorate.benchmarks.process.TempDataDirectory;
+import io.quorate.benchmarks.rig.ParameterLabels;
+import io.quorate.benchmarks.rig.RigConfig;
+import io.quorate.benchmarks.trial.ElectionTrial;
+import io.quorate.benchmarks.trial.FailoverTrial;
+import io.quorate.benchmarks.trial.OpenLoopClient;
+import io.quorate.benchmarks.trial.WarmupMode;
+import io.quorate.node.ReadLevel;
+import io.quorate.node.config.ShardCountFile;
+import io.quorate.raft.Configuration;
+import io.quorate.results.Links;
+import io.quorate.security.SecurityMode;
+import io.quorate.server.RemoteCluster;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.openjdk.jmh.infra.BenchmarkParams;
+
+/**
+ * Refuses parameters with which a benchmark cannot run, or would report a wrong figure. It starts
+ * nothing, so a command can ask before its first fork.
+ */
+public final class ParameterRanges {
+    private static final int ANY = Integer.MAX_VALUE;
+    private static final int PAYLOAD_MAX = 1 << 20;
+
+    private final String name;                           // such as Snapshot.installed
+    private final Map<String, String> params;
+
+    private ParameterRanges(final String benchmark, final Map<String, String> params) {
+        name = benchmark.replaceFirst(".*\\.(\\w+)Benchmark", "$1");
+        this.params = params;
+    }
+
+    /** Checks the parameters of a fork. */
+    public static void check(final BenchmarkParams params) {
+        check(params.getBenchmark(), JmhParamsConverter.of(params));
+    }
+
+    /**
+     * Checks all parameters of the benchmark with that full name.
+     *
+     * @throws IllegalArgumentException naming the parameter and the remedy
+     */
+    public static void check(final String benchmark, final Map<String, String> params) {
+        new ParameterRanges(benchmark, params).check();
+    }
+
+    private void check() {
+        switch (name.substring(0, name.indexOf('.'))) {
+            case "ElectionLatency", "FailoverTime" -> checkLeaderLoss();
+            case "CatchUp", "CommitLatency", "CommitThroughput", "LeaderCheckCost",
+                    "MembershipChange", "Producers", "Read", "Snapshot" -> checkRig();
+            case "DeployedCommits", "DeployedFailover", "Restart", "ShardsFailover", "StartUp" ->
+                checkProcesses();
+            case "RemoteCommits", "RemoteLatency", "RemoteReads" -> checkRemote();
+            case "Floor" -> checkFloor();
+            case "Harness", "ReadHandOff", "Shards" -> checkInOneJvm();
+            case "Cipher", "CoreStep", "Crc", "Detector", "Frame", "HandOff", "Log", "LogLength",
+                    "LogSync", "MajoritySync", "Opening", "Quorum", "Session", "SnapshotFile",
+                    "TermLookup" -> checkPart();
+            default -> {
+                // a benchmark of another module checks its own
+            }
+        }
+    }
+
+    private void checkLeaderLoss() {
+        FailoverTrial.requireFailoverPossible(RigConfig.of(params));
+        checkRig();
+        parse("warm", WarmupMode::ofLabel);
+        parse("cause", ElectionTrial.Cause::ofLabel);
+        parse("fault", FailoverTrial::faultOf);
+    }
+
+    private void checkRig() {
+        final RigConfig config = RigConfig.of(params);
+        if (config.nodes() > 1) {
+            FailoverTrial.requireRoundTripFits(config);
+        }
+        if (name.startsWith("CatchUp") || name.equals("Snapshot.installed")) {
+            require(config.nodes() >= 3, "nodes", "3 or more, for a majority while one is away");
+        }
+        checkDirectory();
+        checkLoad(is("client", "network"));
+        oneOf("client", "in-process", "network");
+        parse("member", label -> ParameterLabels.require("member", label.toLowerCase(Locale.ROOT),
+                "leader", "follower", "observer"));
+        require(config.nodes() > 1 || !is("member", "follower"), "nodes",
+                "2 or more for member=follower");
+        parse("window", window -> range("producers", 1, Integer.parseInt(window)));
+        range("behind", 0, ANY);
+        range("megabytes", 0, ANY);
+    }
+
+    private void checkProcesses() {
+        oneOf(Links.KEY, "hosts", "loopback", "loopback-64k");
+        checkLoad(true);
+        range("nodes", 1, Configuration.VOTERS_MAX);
+        if (name.startsWith("DeployedFailover")) {
+            FailoverTrial.requireMajorityWithoutOne((int) number("nodes"));
+        }
+        parse("security", label -> ParameterLabels.find("security", label, SecurityMode.values(),
+                SecurityMode::label));
+        oneOf("driver", "auto", "own-thread");
+        oneOf("archive", "on", "off");
+        range("touchedMib", 128, ANY);                   // less is too little for a member
+        range("shards", 1, ShardCountFile.MAX);
+        parse("shards", shards -> require(number("shards") == 1 || number("shards") % 3 == 0,
+                "shards", "1 or a multiple of 3, as each member leads a third"));
+    }
+
+    private void checkRemote() {
+        require(!is("cluster", ""), "cluster", "a file that names the members");
+        checkLoad(!name.startsWith("RemoteReads"));
+        parse("member", id -> require(number("member") == 0 || RemoteCluster
+                .of(Path.of(params.get("cluster"))).members().stream()
+                .anyMatch(peer -> peer.id() == number("member")),
+                "member", "an id of the cluster's file, or 0 for the leader"));
+    }
+
+    private void checkFloor() {
+        checkInOneJvm();
+        checkDirectory();
+        oneOf("transport", "aeron-udp", "aeron-ipc");
+        oneOf("driver", "auto", "own-thread");
+        FloorRig.requireLegs((int) number("legs"), (int) number("payload"));
+    }
+
+    private void checkInOneJvm() {
+        parse(Links.KEY, Links::ofOneJvm);
+        checkLoad(false);
+        range("shards", 1, ShardCountFile.MAX);
+    }
+
+    private void checkLoad(final boolean hasSession) {
+        final boolean isOfTrials = name.matches("(FailoverTime|MembershipChange)\\..*");
+        range("window", 1, hasSession ? ClientTarget.WINDOW_MAX : ANY);
+        range("payload", ClosedLoop.PAYLOAD_MIN, ANY);
+        range("rate", 1, isOfTrials ? OpenLoopClient.RATE_MAX : 10_000_000);
+        parse("level", label -> ParameterLabels.find("level", label.toLowerCase(Locale.ROOT),
+                ReadLevel.values(), ParameterLabels::of));
+    }
+
+    private void checkPart() {
+        checkDirectory();
+        parse("contender", ComparedDetector::ofLabel);
+        parse("weather", DisturbanceKind::ofLabel);
+        List.of("bytes", "entries").forEach(key -> range(key, 0, Long.MAX_VALUE));
+        List.of("batch", "sessions", "terms").forEach(key -> range(key, 1, ANY));
+        range("nodes", 1, name.startsWith("CoreStep") ? Configuration.VOTERS_MAX : ANY);
+        range("mebibytes", 0, ANY);
+        range("producers", 1, HandOffBenchmark.PRODUCERS_MAX);
+        range("payload", name.startsWith("HandOff") ? Long.BYTES : 0,
+                name.startsWith("Frame") ? ANY : PAYLOAD_MAX);
+        if (params.containsKey("dir")) {                 // it is about files
+            oneOf("storage", "mapped", "chronicle");
+        } else {
+            oneOf("storage", "memory", "mapped", "chronicle");
+        }
+        if (name.startsWith("Log.") || name.equals("CoreStep.commit")) {
+            final int of = name.startsWith("Log.") ? LogBenchmark.ENTRIES : CoreStepBenchmark.STEP;
+            require(of % number("batch") == 0, "batch", "a divisor of " + of);
+        }
+    }
+
+    private void checkDirectory() {
+        final Path parent = TempDataDirectory.parent(params.getOrDefault("dir", ""));
+        parse("dir", dir -> require(Files.isDirectory(parent) && Files.isWritable(parent), "dir",
+                "a directory that can be written to"));
+    }
+
+    private void range(final String key, final long min, final long max) {
+        parse(key, value -> require(number(key) >= min && number(key) <= max, key,
+                min + (max >= ANY ? " or more" : " to " + max)));
+    }
+
+    private void oneOf(final String key, final String... labels) {
+        parse(key, label -> ParameterLabels.require(key, label, labels));
+    }
+
+    /** Hands a parameter's value to a parser that throws, if the benchmark has that parameter. */
+    private void parse(final String key, final Consumer<String> parser) {
+        Optional.ofNullable(params.get(key)).ifPresent(parser);
+    }
+
+    private boolean is(final String key, final String value) {
+        return value.equalsIgnoreCase(params.get(key));
+    }
+
+    private long number(final String key) {
+        return Long.parseLong(params.get(key));
+    }
+
+    private void require(final boolean holds, final String key, final String wanted) {
+        if (!holds) {
+            throw new IllegalArgumentException(key + "=" + params.get(key) + " does not fit " + name
+                    + ": it must be " + wanted);
+        }
+    }
+}

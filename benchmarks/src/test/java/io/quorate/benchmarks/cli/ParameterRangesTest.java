@@ -1,0 +1,63 @@
+package io.quorate.benchmarks.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class ParameterRangesTest {
+    private static List<String> refusals(final String typed) {
+        return BenchmarkCase.of(JmhLauncher.parse(typed.split(" ", -1))).stream()
+                .flatMap(each -> BenchmarkCatalogue.whyNot(each.benchmark(), each.params())
+                        .stream()).toList();
+    }
+
+    @Test
+    void everyBenchmarkCanRunAtItsDefaults() {
+        assertEquals(List.of(), refusals("-e Remote"));
+    }
+
+    @Test
+    void everyParameterButSeedAndClusterRefusesMinusOne() {
+        for (final BenchmarkCase each : BenchmarkCase.of(
+                JmhLauncher.parse("-e", "RemoteReads", "-p", "cluster=any"))) {
+            for (final String key : each.params().keySet()) {
+                final Map<String, String> params = new TreeMap<>(each.params());
+                params.put(key, "-1");
+
+                assertEquals(!key.matches("seed|cluster"),
+                        BenchmarkCatalogue.whyNot(each.benchmark(), params).isPresent(),
+                        each.title() + " " + key);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {
+        "DeployedCommits -p payload=0; payload=0 does not fit DeployedCommits.commit: it must be 8",
+        "DeployedCommits -p window=0; it must be 1 to 1024",
+        "DeployedCommits -p nodes=0; it must be 1 to 31",
+        "DeployedCommits -p links=hosts-lossy; links must be hosts, loopback or loopback-64k",
+        "DeployedFailover -p nodes=2; has no majority",
+        "ShardsFailover -p shards=4; a multiple of 3",
+        "StartUp -p archive=false; archive must be on or off",
+        "CommitThroughput -p client=network -p window=2048; it must be 1 to 1024",
+        "CommitThroughput -p roundTripMs=1000; must be above roundTripMs=1000",
+        "FailoverTime -p rate=300000; it must be 1 to 100000",
+        "Producers -p window=4; producers=8 does not fit",
+        "ReadBenchmark -p nodes=1; 2 or more for member=follower",
+        "SnapshotBenchmark -p nodes=2; nodes=2 does not fit Snapshot.installed",
+        "RemoteReads -p cluster=any -p level=fresh; level must be",
+        "LogSync -p storage=memory; storage must be mapped or chronicle",
+        "CoreStep -p batch=100; a divisor of 64"})
+    void whatCannotRunIsRefusedWithItsReason(final String typed, final String reason) {
+        final String refusal = refusals(typed).get(0);
+
+        assertTrue(refusal.contains(reason), refusal);
+    }
+}
