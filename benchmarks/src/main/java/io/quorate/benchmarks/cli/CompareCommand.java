@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -132,6 +133,12 @@ final class CompareCommand extends Verb {
 
     @Override
     public Integer call() {
+        final Comparison.Options options = options();    // throws before anything is measured
+        if (isJson) {
+            noteIdle("--json is printed instead", List.of("--csv", "--md"));
+        } else if (isCsv) {
+            noteIdle("--csv is printed instead", List.of("--md"));
+        }
         builds = builds();
         final long folders = builds.isEmpty()
                 ? sides.stream().filter(CompareCommand::isRun).count() : 0;
@@ -144,20 +151,20 @@ final class CompareCommand extends Verb {
         }
         if (folders != 0) {
             noteIdle("recorded runs are only read", OF_FORKS);
-            return compare(sides.stream().map(Path::of).toList());
+            return compare(sides.stream().map(Path::of).toList(), options);
         }
         final MeasurementPlan plan = prepare();
         // Other builds run by their own jars, and each of those moves to the hosts by itself.
         final OptionalInt onHosts = builds.isEmpty()
                 ? TestHostLauncher.runIfNeeded(BenchmarkCase.params(plan.cases()), typed())
                 : OptionalInt.empty();
-        return onHosts.isPresent() ? onHosts.getAsInt() : compare(run(plan));
+        return onHosts.isPresent() ? onHosts.getAsInt() : compare(run(plan), options);
     }
 
-    private int compare(final List<Path> runs) {
+    private int compare(final List<Path> runs, final Comparison.Options options) {
         boolean fails = false;
         for (final Path other : runs.subList(1, runs.size())) {
-            final Comparison comparison = Comparison.of(runs.get(0), other, options());
+            final Comparison comparison = Comparison.of(runs.get(0), other, options);
             out().print(text(comparison));
             fails |= fails(comparison);
         }
@@ -202,8 +209,11 @@ final class CompareCommand extends Verb {
         }
         final ComparisonRoundPlan round = stages.stages(sides);
         final MeasurementPlan asTyped = plan(round, named());
-        asTyped.cases().forEach(each ->
-                BenchmarkCatalogue.check(List.of(each.benchmark()), each.ofOneFork(), List.of()));
+        BenchmarkCatalogue.check(FailoverDelay.fitted(asTyped.cases(), note -> {}));
+        requireEqualDurability(asTyped);
+        ParameterEffects.replaced(stages.params()).forEach(this::note);
+        Stream.concat(sides.stream(), Stream.ofNullable(config)).forEach(side ->
+                ParameterEffects.replaced(List.of(side.split(",", -1))).forEach(this::note));
         if (builds.isEmpty()) {
             noteIdle("it is for builds, and these are configurations", List.of("--config"));
             round.replacedDifferences(named()).forEach(key -> note("the sides differ in " + key
@@ -214,26 +224,36 @@ final class CompareCommand extends Verb {
             words().flush();
             build.prepare();
         }
-        final List<ParameterPreset> able = withoutLackingDelay(named());
-        final MeasurementPlan plan = plan(round, defaultLinks(asTyped, round)
-                .map(links -> able.stream().map(side -> withDefault(side, links)).toList())
-                .orElse(able));
+        final MeasurementPlan plan = withPossibleDelay(defaultLinks(asTyped, round).map(links ->
+                plan(round, named().stream().map(side -> withDefault(side, links)).toList()))
+                .orElse(asTyped));
         round.notes(named()).forEach(this::note);
         builds.forEach(build -> noteLimits(build, plan.cases()));
         return plan;
     }
 
-    /** The preset {@code wan} had no delay in older builds, and must still run with them. */
-    private List<ParameterPreset> withoutLackingDelay(final List<ParameterPreset> presets) {
-        if (!"wan".equals(config) || builds.stream().allMatch(ComparedBuild::delaysFailovers)) {
-            return presets;
+    /** Refuses now what {@link Comparison} would refuse after all forks have run. */
+    private void requireEqualDurability(final MeasurementPlan plan) {
+        final long kinds = plan.sides().stream().map(side -> side.cases().stream()
+                .map(each -> each.params().getOrDefault("durability", ""))
+                .collect(Collectors.toSet())).distinct().count();
+        if (kinds > 1 && !isDifferentAllowed) {
+            throw new BadInputException("the sides differ in durability; such runs are compared"
+                    + " only with --allow-different");
         }
-        note("one of the builds cannot delay a failover, so all run wan without its round trip");
-        return presets.stream().map(side -> {
-            final SortedMap<String, List<String>> params = new TreeMap<>(side.params());
-            params.remove(ComparedBuild.ROUND_TRIP);
-            return new ParameterPreset(side.name(), params);
-        }).toList();
+    }
+
+    /** If the failovers of one side cannot have their round trip, those of no side have one. */
+    private MeasurementPlan withPossibleDelay(final MeasurementPlan plan) {
+        final Optional<String> obstacle = builds.stream().filter(build -> !build.delaysFailovers())
+                .map(build -> build.name() + " cannot delay them").findFirst()
+                .filter(why -> plan.cases().stream().anyMatch(FailoverDelay::isDelayedFailover))
+                .or(() -> FailoverDelay.obstacle(plan.cases()));
+        obstacle.map(FailoverDelay::note).ifPresent(this::note);
+        return obstacle.isEmpty() ? plan : new MeasurementPlan(plan.commandLine(),
+                plan.sides().stream().map(side -> new MeasurementPlan.Side(side.name(),
+                        FailoverDelay.without(side.cases()), side.starter())).toList(),
+                plan.seed(), plan.budget());
     }
 
     private MeasurementPlan plan(final ComparisonRoundPlan round,

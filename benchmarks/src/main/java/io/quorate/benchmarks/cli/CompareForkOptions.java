@@ -39,6 +39,11 @@ final class CompareForkOptions {
         return benchmark != null;
     }
 
+    /** The values of {@code -p}, as they were typed. */
+    List<String> params() {
+        return params;
+    }
+
     /**
      * Validates the options, and returns the stages that they describe.
      *

@@ -39,8 +39,6 @@ import org.openjdk.jmh.runner.format.OutputFormat;
  * @param git  its commit, if that is known
  */
 record ComparedBuild(String name, Path home, Path jar, Git git) implements ForkStarter {
-    static final String ROUND_TRIP = "roundTripMs";
-
     private static final int TOLD_LINES = 15;
     private static final String JAR = "benchmarks/target/benchmarks.jar";
 
@@ -103,7 +101,7 @@ record ComparedBuild(String name, Path home, Path jar, Git git) implements ForkS
     /** Returns whether this prepared build can delay the messages of a failover. */
     boolean delaysFailovers() {
         return benchmarks().stream().anyMatch(each -> each.getUsername().contains("FailoverTime")
-                && BenchmarkCatalogue.defaults(each).containsKey(ROUND_TRIP));
+                && BenchmarkCatalogue.defaults(each).containsKey(FailoverDelay.ROUND_TRIP));
     }
 
     /** Returns whether the forks of this prepared build derive seeds of their own. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.server.BadInputException;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -32,7 +33,6 @@ record ComparisonRoundPlan(String benchmark, Map<String, List<String>> typed,
     private static final String FAILOVER = "FailoverTimeBenchmark";
     private static final String COMMITS = "CommitThroughputBenchmark";
     private static final String CHECKED_COMMITS = "LeaderCheckCostBenchmark";
-    private static final String CHECK_INTERVAL = "checkIntervalMs";
 
     /**
      * JMH's options for iterations, as they were typed; each is null if it was not.
@@ -54,6 +54,23 @@ record ComparisonRoundPlan(String benchmark, Map<String, List<String>> typed,
                     isOfTrials ? stage.seconds() : requireNonNullElse(seconds, stage.seconds()),
                     isOfTrials ? stage.seconds()
                             : requireNonNullElse(warmupSeconds, stage.warmupSeconds()));
+        }
+
+        /** Returns a sentence for each of these options that is idle in these cases. */
+        List<String> notes(final List<BenchmarkCase> cases) {
+            final long ofTrials = cases.stream().filter(BenchmarkCase::isOfTrials).count();
+            final List<String> notes = new ArrayList<>();
+            if (ofTrials > 0 && (seconds != null || warmupSeconds != null)) {
+                notes.add(ParameterEffects.TIMES_OF_TRIALS);
+            }
+            if (trials != null && ofTrials == 0) {
+                notes.add("--trials has no effect: none of these benchmarks has trials; use -i");
+            }
+            if (trials != null && ofTrials == cases.size()
+                    && (warmups != null || measured != null)) {
+                notes.add("-wi and -i have no effect: --trials replaces them in these benchmarks");
+            }
+            return notes;
         }
     }
 
@@ -112,8 +129,9 @@ record ComparisonRoundPlan(String benchmark, Map<String, List<String>> typed,
                 ParameterEffects.impliedDetector(given).ifPresent(detector -> notes.add(
                         side.name() + ": " + ParameterEffects.selection(given, detector)));
             }
-            notes.addAll(ParameterEffects.notes(cases, given));
-            if (benchmark == null && given.contains("electionTimeoutMinMs")) {
+            notes.addAll(ParameterEffects.notes(cases, given(side)));
+            notes.addAll(iterations.notes(cases));
+            if (benchmark == null && given.stream().anyMatch(key -> key.startsWith("electionTime"))) {
                 notes.add("commits are measured with election timeouts of " + COMMIT_TIMEOUT_MS
                         + " ms or more, so that no pause of the machine deposes the leader");
             }
@@ -153,7 +171,7 @@ record ComparisonRoundPlan(String benchmark, Map<String, List<String>> typed,
         final Map<String, List<String>> commit = new TreeMap<>(params);
         commit.putIfAbsent("window", List.of("64"));
         if (!hasChecks(params)) {
-            commit.put(CHECK_INTERVAL, List.of("0"));
+            commit.put(ParameterEffects.CHECK_INTERVAL, List.of("0"));
         }
         // a leader that a neighbour's burst deposes measures no throughput
         raise(commit, "electionTimeoutMinMs", COMMIT_TIMEOUT_MS);

@@ -11,6 +11,7 @@ import io.quorate.server.Verb;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -62,10 +63,10 @@ final class ExperimentCommand extends Verb {
 
     @Override
     public Integer call() {
-        final MeasurementPlan plan = MeasurementPlan.of(RunPlotBuilder.EXPERIMENT,
-                typed().stream().filter(word -> !word.equals(RESUME)).toList(), stages());
-        ParameterEffects.notes(plan.cases(), BenchmarkCatalogue.parse(params).keySet())
-                .forEach(note -> out().println("note: " + note));
+        final List<BenchmarkCase> cases = cases(note -> out().println("note: " + note));
+        final MeasurementPlan plan = MeasurementPlan.of(
+                typed().stream().filter(word -> !word.equals(RESUME)).toList(),
+                new MeasurementPlan.Side(RunPlotBuilder.EXPERIMENT, cases, new JmhFork()));
         out().println(plan.turns().size() + " forks in turns, about " + plan.seconds() + " s.");
         out().flush();
         final Path folder = PlanRunner.record(plan, isResumed).get(0);
@@ -78,6 +79,18 @@ final class ExperimentCommand extends Verb {
         out().println("report  " + report.place());
         out().flush();
         return ExitCode.OK;
+    }
+
+    /** Returns what is to run, and notes what has no effect in it. */
+    List<BenchmarkCase> cases(final Consumer<String> notes) {
+        final List<BenchmarkCase> cases = FailoverDelay.fitted(JmhStage.cases(stages()), notes);
+        ParameterEffects.replaced(params).forEach(notes);
+        ParameterEffects.notes(cases, BenchmarkCatalogue.parse(params)).forEach(notes);
+        final List<BenchmarkCase> checked = cases.stream().filter(each -> ParameterEffects
+                .hasChecks(each.params().getOrDefault(ParameterEffects.DETECTOR, ""))).toList();
+        ParameterEffects.notes(checked, Map.of(ParameterEffects.CHECK_INTERVAL, List.of()))
+                .forEach(note -> notes.accept("--checks: " + note));
+        return cases;
     }
 
     /** Returns a stage for each benchmark in each cell. */

@@ -57,8 +57,7 @@ record ExperimentGrid(List<Integer> heartbeatsMs, List<Integer> checksMs, int tr
         }
         BenchmarkCatalogue.requireKnown(BenchmarkCatalogue.matching(
                 stages.stream().map(JmhStage::benchmark).toList(), List.of()), typed.keySet());
-        stages.forEach(stage -> BenchmarkCatalogue.check(stage.chosen(), stage.options(),
-                List.of()));
+        BenchmarkCatalogue.check(FailoverDelay.fitted(JmhStage.cases(stages), note -> {}));
         return stages;
     }
 

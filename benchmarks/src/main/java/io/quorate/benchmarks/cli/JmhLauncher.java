@@ -6,6 +6,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import io.quorate.JvmFlags;
 import io.quorate.benchmarks.load.JmhParamsConverter;
 import io.quorate.benchmarks.load.LatencyProfiler;
+import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.benchmarks.profile.ElectionPhasesProfiler;
 import io.quorate.benchmarks.profile.JfrProfiler;
 import io.quorate.server.BadInputException;
@@ -23,6 +24,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
@@ -65,6 +68,8 @@ public final class JmhLauncher {
         }
         BenchmarkCatalogue.checkThreads(chosen, typed);
         BenchmarkCatalogue.checkProfilers(chosen, typed);
+        final boolean canAllRun = review(typed, params(List.of(arguments)),
+                TestHosts.isOnClient() ? note -> {} : note -> System.err.println("note: " + note));
         ForkJvmProbe.of(typed).check();
         final CommandLineOptions options = TestHostLauncher.parseWithFallback(List.of(arguments),
                 new PrintWriter(System.out, true, StandardCharsets.UTF_8));
@@ -77,14 +82,44 @@ public final class JmhLauncher {
             if (new Runner(withFlags(options, List.of()).build()).run().stream()
                     .map(result -> result.getParams().getBenchmark()
                             + JmhParamsConverter.of(result.getParams()))
-                    .distinct().count() < BenchmarkCase.of(options).size()) {
-                throw new IllegalStateException("a benchmark has failed, and has no row in the"
-                        + " table; the reason is above");
+                    .distinct().count() < BenchmarkCase.of(options).size() || !canAllRun) {
+                throw new IllegalStateException("a benchmark has failed, and has no valid row in"
+                        + " the table; the reason is above");
             }
             return 0;
         } catch (final RunnerException e) {
             throw failed(e);
         }
+    }
+
+    /**
+     * Notes what has no effect and what cannot run, and returns whether all cases can run. JMH
+     * still measures the others, as it would by itself.
+     *
+     * @throws BadInputException if none can run
+     */
+    static boolean review(final Options typed, final Map<String, List<String>> given,
+            final Consumer<String> notes) {
+        final List<BenchmarkCase> cases = BenchmarkCase.of(typed);
+        final List<String> obstacles = cases.stream().flatMap(each ->
+                BenchmarkCatalogue.whyNot(each.benchmark(), each.params()).stream()).toList();
+        if (obstacles.size() == cases.size()) {
+            throw new BadInputException(obstacles.get(0));
+        }
+        obstacles.stream().distinct().forEach(why -> notes.accept("a part will fail: " + why));
+        ParameterEffects.notes(cases, given).forEach(notes);
+        ParameterEffects.notesOnOptions(cases, typed).forEach(notes);
+        return obstacles.isEmpty();
+    }
+
+    /** Returns the parameters among JMH's arguments, in any spelling of {@code -p}. */
+    static Map<String, List<String>> params(final List<String> arguments) {
+        final Options typed = parse(arguments.toArray(String[]::new));
+        final Map<String, List<String>> params = new TreeMap<>();
+        arguments.stream().map(word -> word.replaceFirst("^--?p=?", "").replaceFirst("=.*", ""))
+                .filter(name -> typed.getParameter(name).hasValue())
+                .forEach(name -> params.put(name, List.copyOf(typed.getParameter(name).get())));
+        return params;
     }
 
     /** An error for a failure of JMH, with a remedy if one is known. */

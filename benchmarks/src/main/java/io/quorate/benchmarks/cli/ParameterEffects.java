@@ -1,44 +1,46 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.benchmarks.profile.ElectionPhasesProfiler;
 import io.quorate.detector.DetectorKind;
-import io.quorate.results.Links;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.openjdk.jmh.runner.options.Options;
 
 /** Makes the parameters that a user gives take effect, or says where they have none. */
 final class ParameterEffects {
     static final String DETECTOR = "detector";
-
-    /** The parameters that only one failure detector reads. */
-    private static final Map<String, DetectorKind> OF_A_DETECTOR = Map.of(
-            "checkIntervalMs", DetectorKind.LEADER_CHECK,
-            "checkTimeoutMs", DetectorKind.LEADER_CHECK,
-            "checkRetries", DetectorKind.LEADER_CHECK,
-            "phiThreshold", DetectorKind.PHI,
-            "rttLosses", DetectorKind.RTT);
+    static final String CHECK_INTERVAL = "checkIntervalMs";
+    static final String TIMES_OF_TRIALS =
+            "-r and -w have no effect where an iteration is one trial";
 
     private ParameterEffects() {
     }
 
     /** Returns the detector that these parameters belong to, unless they name one themselves. */
     static Optional<String> impliedDetector(final Collection<String> given) {
-        final List<DetectorKind> kinds = given.stream().filter(OF_A_DETECTOR::containsKey)
-                .map(OF_A_DETECTOR::get).distinct().sorted().toList();
+        final List<List<DetectorKind>> readers = given.stream()
+                .filter(IdleParameters.READERS::containsKey).map(IdleParameters.READERS::get)
+                .toList();
+        final List<DetectorKind> kinds = readers.stream()    // one that is needed anyway will do
+                .map(each -> each.stream().filter(kind -> readers.contains(List.of(kind)))
+                        .findFirst().orElse(each.get(0)))
+                .distinct().sorted().toList();
         return kinds.isEmpty() || given.contains(DETECTOR) ? Optional.empty()
                 : Optional.of(DetectorKind.label(kinds).replace(',', '+'));
     }
 
     /** Returns the sentence that tells of an {@link #impliedDetector}. */
     static String selection(final Collection<String> given, final String detector) {
-        return "running with " + DETECTOR + "=" + detector + ", as only that reads "
-                + given.stream().filter(OF_A_DETECTOR::containsKey).sorted()
+        return "running with " + DETECTOR + "=" + detector + ", which reads "
+                + given.stream().filter(IdleParameters.READERS::containsKey).sorted()
                         .collect(Collectors.joining(", "));
     }
 
@@ -48,10 +50,11 @@ final class ParameterEffects {
     }
 
     /** Returns a sentence for each benchmark and reason for which a given parameter is idle. */
-    static List<String> notes(final List<BenchmarkCase> cases, final Collection<String> given) {
+    static List<String> notes(final List<BenchmarkCase> cases,
+            final Map<String, List<String>> given) {
         final Map<String, Set<String>> idle = new LinkedHashMap<>();
         for (final BenchmarkCase each : cases) {
-            given.forEach(name -> whyIdle(name, each.params()).ifPresent(why -> idle
+            given.forEach((name, values) -> whyIdle(name, values, each).ifPresent(why -> idle
                     .computeIfAbsent(BenchmarkCatalogue.shortName(each.benchmark()) + why,
                             where -> new TreeSet<>())
                     .add(name)));
@@ -61,26 +64,43 @@ final class ParameterEffects {
                 + each.getKey()).toList();
     }
 
-    private static Optional<String> whyIdle(final String name, final Map<String, String> params) {
+    private static Optional<String> whyIdle(final String name, final List<String> values,
+            final BenchmarkCase in) {
+        final Map<String, String> params = in.params();
+        final boolean hasChecks = !params.getOrDefault(CHECK_INTERVAL, "0").equals("0");
         if (!params.containsKey(name)) {
-            final boolean isImplied =
-                    name.equals(DETECTOR) && params.containsKey("checkIntervalMs");
-            return isImplied ? Optional.empty() : Optional.of(", which has no such parameter");
+            final DetectorKind own =
+                    hasChecks ? DetectorKind.LEADER_CHECK : DetectorKind.ELECTION_TIMEOUT;
+            final boolean isSoAnyway = name.equals(DETECTOR) && params.containsKey(CHECK_INTERVAL)
+                    && values.equals(List.of(own.label()));
+            return isSoAnyway ? Optional.empty() : Optional.of(", which has no such parameter");
         }
-        if (OF_A_DETECTOR.containsKey(name)) {
-            return ifIt(params, DETECTOR, kind -> !kind.contains(OF_A_DETECTOR.get(name).label()));
+        if (name.equals(CHECK_INTERVAL) && !hasChecks && !values.contains("0")) {
+            return Optional.of(" on a side without leader checks");
         }
-        return switch (name) {
-            case "dir" -> ifIt(params, "storage", "memory"::equals);
-            case Links.KEY -> ifIt(params, "transport", kind -> !kind.equals("aeron-udp"));
-            case "driver" -> ifIt(params, "transport", "loopback"::equals);
-            default -> Optional.empty();
-        };
+        return new IdleParameters(BenchmarkCatalogue.shortName(in.benchmark()), params).why(name);
     }
 
-    private static Optional<String> ifIt(final Map<String, String> params, final String other,
-            final Predicate<String> makesIdle) {
-        return Optional.ofNullable(params.get(other)).filter(makesIdle)
-                .map(value -> " with " + other + "=" + value);
+    /** Returns a sentence for each {@code KEY=VALUE} that a later one of its key replaces. */
+    static List<String> replaced(final List<String> pairs) {
+        final Map<String, String> last = new HashMap<>();
+        pairs.forEach(pair -> last.put(pair.replaceFirst("=.*", ""), pair));
+        return pairs.stream().filter(pair -> !last.containsValue(pair)).map(pair -> pair
+                + " has no effect: " + last.get(pair.replaceFirst("=.*", "")) + " replaces it")
+                .toList();
+    }
+
+    /** Returns a sentence for each of JMH's typed options that is idle in some of these cases. */
+    static List<String> notesOnOptions(final List<BenchmarkCase> cases, final Options typed) {
+        final List<String> notes = new ArrayList<>();
+        if ((typed.getMeasurementTime().hasValue() || typed.getWarmupTime().hasValue())
+                && cases.stream().anyMatch(BenchmarkCase::isOfTrials)) {
+            notes.add(TIMES_OF_TRIALS);
+        }
+        if (cases.stream().anyMatch(each -> !each.isOfTrials()) && typed.getProfilers().stream()
+                .anyMatch(each -> each.getKlass().equals(ElectionPhasesProfiler.class.getName()))) {
+            notes.add("-prof phases has no effect where no election or failover is timed");
+        }
+        return notes;
     }
 }

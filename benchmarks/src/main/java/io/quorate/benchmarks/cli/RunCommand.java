@@ -17,8 +17,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
@@ -98,11 +100,15 @@ final class RunCommand extends Verb {
             RemoteCluster.of(cluster);                   // throws before anything is recorded
             all.addAll(List.of("-e", "^(?!" + REMOTE + ")", "-p", "cluster=" + cluster));
         }
+        final Map<String, List<String>> given =
+                new TreeMap<>(config == null ? Map.of() : ParameterPreset.of(config).params());
+        given.putAll(JmhLauncher.params(arguments));
         if (config == null && cluster == null && isForBars(arguments)) {
             config = ParameterPreset.BARS;
         }
         if (config != null) {
             all.addAll(configured(ParameterPreset.of(config)));
+            ParameterEffects.replaced(List.of(config.split(",", -1))).forEach(this::note);
         }
         selectDetector(all);
         final List<String> timeouts = timeoutsThatFit(all);
@@ -120,6 +126,10 @@ final class RunCommand extends Verb {
         final Set<BenchmarkListEntry> chosen =
                 BenchmarkCatalogue.matching(typed.getIncludes(), typed.getExcludes());
         check(typed, chosen);
+        final List<BenchmarkCase> cases = FailoverDelay.fitted(BenchmarkCase.of(typed), this::note);
+        BenchmarkCatalogue.check(cases);
+        ParameterEffects.notes(cases, given).forEach(this::note);
+        ParameterEffects.notesOnOptions(cases, typed).forEach(this::note);
         noteIdle(typed);
         if (isFlame) {
             flameGraphs();                           // throws before anything is recorded
@@ -142,15 +152,11 @@ final class RunCommand extends Verb {
     }
 
     private void noteIdle(final Options typed) {
-        final List<BenchmarkCase> cases = BenchmarkCase.of(typed);
-        final Set<String> given = new TreeSet<>(paramNames(arguments));
-        if (config != null && !config.equals(ParameterPreset.BARS)) {
-            given.addAll(ParameterPreset.of(config).params().keySet());
+        if (!typed.shouldFailOnError().orElse(true)) {
+            note("-foe false has no effect: a recorded run ends at the first fork that fails");
         }
-        ParameterEffects.notes(cases, given).forEach(this::note);
-        if ((typed.getMeasurementTime().hasValue() || typed.getWarmupTime().hasValue())
-                && cases.stream().anyMatch(BenchmarkCase::isOfTrials)) {
-            note("-r and -w have no effect where an iteration is one trial; -i counts the trials");
+        if (typed.getWarmupMode().hasValue() && typed.getWarmupMode().get().isBulk()) {
+            note("-wm warms up no other benchmark, as each fork has one; name them with -wmb");
         }
     }
 
@@ -163,8 +169,9 @@ final class RunCommand extends Verb {
     private int record(final CommandLineOptions typed) throws IOException {
         final ForkStarter starter = new JmhFork(typed, (fork, folder) ->
                 isFlame ? withFlames(fork, folder.resolve(FLAMES)) : fork);
+        final List<BenchmarkCase> cases = FailoverDelay.fitted(BenchmarkCase.of(typed), said -> {});
         final MeasurementPlan plan = MeasurementPlan.of(commandLine(),
-                new MeasurementPlan.Side(name, BenchmarkCase.of(typed), starter));
+                new MeasurementPlan.Side(name, cases, starter));
         try (PlanRunner runner = PlanRunner.open(plan, isResumed)) {
             runner.measure(format(typed));
             final Path folder = runner.finish().get(0);
@@ -261,7 +268,7 @@ final class RunCommand extends Verb {
         if (chosen.isEmpty()) {
             throw none(typed.getIncludes());
         }
-        BenchmarkCatalogue.check(chosen, typed, paramNames(arguments));
+        BenchmarkCatalogue.requireKnown(chosen, paramNames(arguments));
     }
 
     /** The error for a pattern that selects no benchmark. */
@@ -283,13 +290,7 @@ final class RunCommand extends Verb {
 
     /** The names of the parameters that were typed, as {@code -p NAME=VALUES}. */
     static List<String> paramNames(final List<String> arguments) {
-        final List<String> names = new ArrayList<>();
-        for (int i = 1; i < arguments.size(); i++) {
-            if (arguments.get(i - 1).equals("-p")) {
-                names.add(arguments.get(i).replaceFirst("=.*", ""));
-            }
-        }
-        return names;
+        return List.copyOf(JmhLauncher.params(arguments).keySet());
     }
 
     private List<String> commandLine() {

@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -76,5 +77,17 @@ class JmhLauncherTest {
 
         assertTrue(JmhLauncher.foreignLock(lock).startsWith("JMH's lock " + lock + " belongs to "
                 + Files.getOwner(lock).getName() + " and may not be opened"));
+    }
+
+    @Test
+    void plainJmhNamesAnUnknownParameterAndThePartThatCannotRun() {
+        final String[] words = {"Floor", "-p", "windw=1", "-p", "window=0,1"};
+        final List<String> notes = new ArrayList<>();
+
+        assertFalse(JmhLauncher.review(JmhLauncher.parse(words),
+                JmhLauncher.params(List.of(words)), notes::add));
+        assertEquals(List.of(
+                "a part will fail: window=0 does not fit Floor.floor: it must be 1 or more",
+                "windw has no effect in Floor.floor, which has no such parameter"), notes);
     }
 }

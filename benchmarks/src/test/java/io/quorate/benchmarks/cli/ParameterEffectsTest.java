@@ -3,6 +3,7 @@ package io.quorate.benchmarks.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -11,7 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class ParameterEffectsTest {
     @ParameterizedTest
     @CsvSource({"checkIntervalMs, leader-check", "phiThreshold nodes, phi",
-        "rttLosses checkRetries, any(leader-check+rtt)", "checkIntervalMs detector,", "nodes,"})
+        "rttLosses checkRetries, any(leader-check+rtt)", "checkIntervalMs detector,", "nodes,",
+        "rttLosses checkIntervalMs, rtt", "phiThreshold checkTimeoutMs, any(leader-check+phi)"})
     void aDetectorsParameterSelectsItUnlessOneIsNamed(final String given, final String detector) {
         assertEquals(Optional.ofNullable(detector),
                 ParameterEffects.impliedDetector(List.of(given.split(" ", -1))));
@@ -25,13 +27,28 @@ class ParameterEffectsTest {
                 + " FailoverTime.failover, which has no such parameter",
         "CommitThroughput -p storage=memory -p dir=x; dir has no effect in"
                 + " CommitThroughput.commit with storage=memory",
+        "FailoverTime -p detector=rtt -p checkIntervalMs=5; ''",
+        "Election -p cause=cold-start -p detector=phi -p evidence=connection; detector, evidence"
+                + " have no effect in ElectionLatency.elect with cause=cold-start",
+        "FailoverTime -p evidence=connection -p detector=phi; detector has no effect in"
+                + " FailoverTime.failover with evidence=connection",
+        "FailoverTime -p evidence=connection -p detector=phi -p fault=pause; evidence has no effect"
+                + " in FailoverTime.failover with fault=pause",
+        "LeaderCheckCost -p detector=leader-check; ''",
+        "LeaderCheckCost -p=detector=phi --p checkTimeoutMs=5; checkTimeoutMs, detector have no"
+                + " effect in LeaderCheckCost.commit, which has no such parameter",
+        "CommitThroughput -p nodes=1 -p roundTripMs=5; roundTripMs has no effect in"
+                + " CommitThroughput.commit with nodes=1",
+        "DeployedCommits -p nodes=1 -p links=loopback; ''",
+        "CatchUp -p behind=5000; behind has no effect in CatchUp.baseline, whose timed part does"
+                + " not depend on that",
         "FailoverTime -p detector=any(phi+leader-check) -p checkRetries=2; ''"})
     void aParameterWithoutEffectIsNamedWithTheReason(final String typed, final String note) {
         final String[] words = typed.split(" ", -1);
 
         assertEquals(note, String.join("\n", ParameterEffects.notes(
                 BenchmarkCase.of(JmhLauncher.parse(words)),
-                RunCommand.paramNames(List.of(words)))));
+                JmhLauncher.params(List.of(words)))));
     }
 
     @Test
@@ -46,7 +63,30 @@ class ParameterEffectsTest {
         assertEquals("7", checked.get(0).params().get("seed"));
         assertEquals("20", checked.get(1).params().get("checkIntervalMs"));
         assertEquals("0", plain.get(1).params().get("checkIntervalMs"));
-        assertEquals(List.of("checkIntervalMs-20: running with detector=leader-check, as only that"
+        assertEquals(List.of("checkIntervalMs-20: running with detector=leader-check, which"
                 + " reads checkIntervalMs"), round.notes(sides));
+    }
+
+    @Test
+    void everyKeyOfEveryPresetOfAClusterReachesAFailover() {
+        for (final String name : ParameterPreset.NAMES) {
+            final Map<String, List<String>> params = ParameterPreset.of(name).params();
+            final List<BenchmarkCase> cases =
+                    new JmhStage(name, "FailoverTime", params, 1, 0, 1, 1).cases();
+
+            BenchmarkCatalogue.check(cases);
+            assertEquals(List.of(), ParameterEffects.notes(cases, params), name);
+        }
+    }
+
+    @Test
+    void aRoundTripThatFailoversCannotBearStillReachesTheCommits() {
+        final List<BenchmarkCase> cases = FailoverDelay.fitted(BenchmarkCase.of(JmhLauncher.parse(
+                "FailoverTime|CommitLatency", "-p", "roundTripMs=1,50")), note -> {});
+
+        assertEquals(List.of("CommitLatency.commit 1", "CommitLatency.commit 50",
+                "FailoverTime.failover 0"), cases.stream().map(each -> each.title() + " "
+                        + String.join(",", each.ofOneFork().getParameter("roundTripMs").get()))
+                        .toList());
     }
 }

@@ -141,10 +141,13 @@ class RecordedForksTest {
     }
 
     @Test
-    void plainJmhFailsIfABenchmarkHasNoResult() {
+    void plainJmhFailsIfABenchmarkHasNoResultThoughAnotherHasOneInEachMode() {
+        final String typed = "CipherBenchmark.seal -p bytes=32,2147483647 -bm avgt,thrpt -f 0"
+                + " -wi 0 -i 1 -r 1ms -v SILENT";       // no array can be that long
+
         assertEquals(ExitCode.FAILED,
                 new Quorate(new PrintWriter(out, true), new PrintWriter(err, true))
-                        .run("ElectionLatency", "-p", "heartbeatMs=100", "-f", "1"));
+                        .run(typed.split(" ", -1)));
         assertTrue(err.toString().contains("a benchmark has failed"), err.toString());
     }
 

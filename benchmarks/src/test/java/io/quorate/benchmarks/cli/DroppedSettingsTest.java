@@ -1,0 +1,97 @@
+package io.quorate.benchmarks.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.server.ExitCode;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.jar.JarOutputStream;
+import java.util.zip.ZipEntry;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.openjdk.jmh.annotations.Mode;
+
+/** What commands say before their first fork. With nothing to resume, they end right there. */
+class DroppedSettingsTest {
+    private static final String PLANNED = "run it without --resume";
+
+    private static String said(final String typed) {
+        final StringWriter said = new StringWriter();
+        final PrintWriter out = new PrintWriter(said, true);
+        assertEquals(ExitCode.BAD_INPUT, new Quorate(out, out).run(typed.split(" ", -1)));
+        return said.toString();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {
+        "compare wan wan --json --md; --md has no effect: --json is printed instead",
+        "compare wan wan --csv --md; --md has no effect: --csv is printed instead",
+        "compare wan nodes=3,nodes=5; nodes=3 has no effect: nodes=5 replaces it",
+        "compare wan wan -p rate=5 -p rate=6; rate=5 has no effect: rate=6 replaces it",
+        "compare wan wan -r 2s; -r and -w have no effect where an iteration is one trial",
+        "compare wan wan --benchmark Floor --trials 5; --trials has no effect",
+        "compare wan wan --benchmark Election --trials 5 -wi 2; -wi and -i have no effect",
+        "compare nodes=3 electionTimeoutMaxMs=200; commits are measured with election timeouts of",
+        "compare es-tight detector=phi; detector has no effect in LeaderCheckCost.commit",
+        "compare es-tight detector=rtt,checkIntervalMs=5; on a side without leader checks",
+        "compare roundTripMs=1 roundTripMs=50; failovers run with roundTripMs=0, because election",
+        "experiment --short -p roundTripMs=10; run with roundTripMs=0, because checkTimeoutMs=10",
+        "experiment --short -p rate=5 -p rate=6; rate=5 has no effect: rate=6 replaces it",
+        "experiment --short -p cause=cold-start; --checks: checkIntervalMs has no effect in Elect",
+        "run Election|CommitLatency -p roundTripMs=50; failovers run with roundTripMs=0",
+        "run Election -p=phiThreshold=4; running with detector=phi",
+        "run Election --config bars; client, legs, window have no effect in ElectionLatency.elect",
+        "run Crc --config bytes=1,bytes=2; bytes=1 has no effect: bytes=2 replaces it",
+        "run Crc -prof phases; -prof phases has no effect",
+        "run Crc -foe false; -foe false has no effect",
+        "run Crc -wm BULK; -wm warms up no other benchmark"})
+    void aCommandWithAnIdlePartIsPlannedWithANote(final String typed, final String note) {
+        final String said = said(typed + " --resume");
+
+        assertTrue(said.contains(note) && said.contains(PLANNED), said);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {
+        "ElectionLatency -p heartbeatMs=100; must be above heartbeatMs=100",
+        "run Election -p roundTripMs=50 --resume; must be above roundTripMs=50",
+        "run DeployedCommits -p window=0 --resume; window=0 does not fit",
+        "compare wan wan --effect 0 --resume; the smallest effect of interest",
+        "compare nodes=3 durability=fsync --resume; only with --allow-different",
+        "experiment --short -p rate=0 --resume; rate=0 does not fit"})
+    void aCommandThatCannotWorkIsRefusedBeforeAnyFork(final String typed, final String reason) {
+        final String said = said(typed);
+
+        assertTrue(said.contains(reason) && !said.contains(PLANNED), said);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--config wan", "--config wan --benchmark Election",
+        "-p roundTripMs=5"})
+    void aBuildThatCannotDelayAFailoverIsStillCompared(final String typed,
+            @TempDir final Path directory) throws IOException {
+        final Path jar = directory.resolve("old.jar");
+        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
+            out.putNextEntry(new ZipEntry("META-INF/BenchmarkList"));
+            for (final var entry : BenchmarkCatalogue.matching(List.of(), List.of())) {
+                if (entry.getMode() == Mode.SingleShotTime) {
+                    entry.getParams().get().remove("roundTripMs");
+                }
+                out.write((entry.toLine() + "\n").getBytes(StandardCharsets.UTF_8));
+            }
+        }
+
+        final String said = said("compare " + jar + " " + jar + " " + typed + " --resume");
+
+        assertTrue(said.contains("run with roundTripMs=0, because old cannot delay them")
+                && said.contains(PLANNED), said);
+    }
+}
