@@ -177,14 +177,13 @@ record ComparedBuild(String name, Path home, Path jar, Git git) implements ForkS
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(JvmFlags.list());
-        if (jar.endsWith(JAR)) {                         // some benchmarks start its server
-            command.add("-Dquorate.home=" + jar.getParent().getParent().getParent());
-        }
+        // Some benchmarks start the server of their home. A copied jar gets a home without one, or
+        // it would find the server of whatever checkout this is.
+        command.add("-Dquorate.home=" + (jar.endsWith(JAR) ? jar.getParent().getParent().getParent()
+                : result.toAbsolutePath().getParent()));
         command.addAll(List.of("-jar", jar.toString()));
         command.addAll(JmhProcess.arguments(of, flags, result));
-        // Elsewhere, a jar without a home would find the server of whatever checkout this is.
-        JmhProcess.run(new ProcessBuilder(command).directory(result.getParent().toFile()), result,
-                output);
+        JmhProcess.run(new ProcessBuilder(command), result, output);
         return List.of();
     }
 

@@ -20,6 +20,7 @@ import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 
@@ -60,28 +61,44 @@ class ComparedBuildTest {
         public static void main(final String[] words) throws IOException {
             Files.writeString(Path.of(words[List.of(words).indexOf("-rff") + 1]), "[]");
             System.out.println("Iteration   1: <failure>\nmember 2 has died"
+                    + "\nhome " + System.getProperty("quorate.home")
+                    + "\nin " + Path.of("").toAbsolutePath()
                     + "\n\tat".repeat(100));
         }
     }
 
     @Test
     void aForkThatLeavesNoResultFailsTheRunWithItsCause() throws IOException {
+        final String message = failureOf(directory.resolve("failing.jar"));
+
+        assertTrue(message.contains("\nmember 2 has died"), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"copy/b.jar, ''", "before/benchmarks/target/benchmarks.jar, before"})
+    void aJarFindsNoServerButItsOwnAndRelativePathsKeepTheirMeaning(final String jar,
+            final String home) throws IOException {
+        final String message = failureOf(directory.resolve(jar));
+
+        assertTrue(message.contains("\nhome " + directory.resolve(home) + "\nin "
+                + Path.of("").toAbsolutePath() + "\n"), message);
+    }
+
+    private String failureOf(final Path jar) throws IOException {
         final Manifest manifest = new Manifest();
         manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
         manifest.getMainAttributes().put(Attributes.Name.MAIN_CLASS, FailedJmh.class.getName());
         manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH,
                 FailedJmh.class.getProtectionDomain().getCodeSource().getLocation().toString());
-        final Path jar = directory.resolve("failing.jar");
+        Files.createDirectories(jar.getParent());
         new JarOutputStream(Files.newOutputStream(jar), manifest).close();
         final BenchmarkCase commits =
                 new JmhStage("commits", "CommitThroughput", Map.of(), 1, 0, 1, 1).cases().get(0);
 
-        final String message = assertThrows(ForkStarter.Failure.class,
+        return assertThrows(ForkStarter.Failure.class,
                 () -> ComparedBuild.of(jar.toString()).orElseThrow().run(commits, List.of(),
                         directory.resolve("00.json"), ProgressLine.of(1)))
                 .output();
-
-        assertTrue(message.contains("\nmember 2 has died"), message);
     }
 
     @Test
