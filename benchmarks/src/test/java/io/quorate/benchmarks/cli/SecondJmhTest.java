@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.OneJmhAtATime;
+import io.quorate.results.Environment;
+import io.quorate.results.RunFolder;
+import io.quorate.results.RunPlan;
 import io.quorate.server.ExitCode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -14,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -84,6 +88,19 @@ class SecondJmhTest {
     @Test
     void aRunSaysWhatIsWrongAndLeavesNoFolder() throws Exception {
         assertRefused("run", "HarnessBenchmark", "-f", "1");
+    }
+
+    @Test
+    void aRunThatIsStillUnderWayIsNotTakenOverByResume() {
+        final Path running = RunFolder.create(RunRecorder.results(), new RunPlan("run",
+                List.of("run", "--name", "run", "Crc"), new TreeMap<>(), 0, List.of()),
+                Environment.capture(home)).path();
+
+        assertEquals(ExitCode.FAILED, new Quorate(new PrintWriter(new StringWriter()),
+                new PrintWriter(err, true)).run("run", "Crc", "--resume"), err.toString());
+
+        assertTrue(err.toString().contains("another run of JMH is under way"), err.toString());
+        assertTrue(Files.exists(running), "a run that was taken over is deleted if it is empty");
     }
 
     @Test
