@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * A grid of settings under way or finished: {@code cells.csv} in a folder of its own, a line for
@@ -43,11 +44,6 @@ public final class Sweep {
         }
     }
 
-    /** Whether a folder holds a sweep. */
-    public static boolean isIn(final Path folder) {
-        return Files.isRegularFile(folder.resolve(FILE));
-    }
-
     private void read(final Path file) throws IOException {
         final String text = Files.readString(file);
         final String whole = withAllColumns(text.substring(0, text.lastIndexOf('\n') + 1));
@@ -70,11 +66,16 @@ public final class Sweep {
         }
     }
 
-    /** Adds an empty last column to lines that an earlier version wrote. */
+    /** Adds the columns that an earlier version did not write, with empty values. */
     private static String withAllColumns(final String lines) {
-        final String header = SweepCell.SHORTER_HEADER + "\n";
-        return lines.startsWith(header) ? SweepCell.HEADER + "\n"
-                + lines.substring(header.length()).replace("\n", ",\n") : lines;
+        final String header = lines.lines().findFirst().orElse("");
+        if (!SweepCell.HEADER.startsWith(header + ",")
+                || header.split(",", -1).length < SweepCell.COLUMNS_MIN) {
+            return lines;
+        }
+        final String empty = SweepCell.HEADER.substring(header.length()).replaceAll("[^,]", "");
+        return lines.lines().skip(1).map(line -> line + empty + "\n")
+                .collect(Collectors.joining("", SweepCell.HEADER + "\n", ""));
     }
 
     public Path folder() {
@@ -92,18 +93,18 @@ public final class Sweep {
         cells.put(cell.key(), cell);
     }
 
-    /** Returns a view with only the cells that have these keys. */
-    public Sweep only(final Collection<String> keys) {
+    /** Returns a view with only these cells, in this order. */
+    public Sweep only(final Collection<SweepCell> chosen) {
         final Sweep some = new Sweep(folder);
-        some.cells.putAll(cells);
-        some.cells.keySet().retainAll(keys);
+        chosen.forEach(cell -> some.cells.put(cell.key(), cell));
         return some;
     }
 
-    /** Returns a view with only the cells measured at {@code rate} commands a second. */
-    public Sweep ofRate(final int rate) {
-        return only(cells.values().stream().filter(cell -> cell.rate() == rate)
-                .map(SweepCell::key).toList());
+    /** Returns a view of each group of cells that compete: same cluster, load and conditions. */
+    List<Sweep> groups() {
+        return cells.values().stream().collect(Collectors.groupingBy(
+                cell -> cell.mode() + "," + cell.nodes(), LinkedHashMap::new, Collectors.toList()))
+                .values().stream().map(this::only).toList();
     }
 
     /** All cells measured so far. */
@@ -135,7 +136,8 @@ public final class Sweep {
         final Map<String, Object> page = new LinkedHashMap<>();
         page.put("title", "sweep " + folder.getFileName());
         page.put("answer", List.of());
-        page.put("tables", List.of());
+        page.put("tables", List.of(Map.of("title", "Elections", "text", SweepTable.of(this),
+                "command", command)));
         page.put("figures", new SweepCharts(this, command).all());
         page.put("environment", List.of());
         page.put("caveats", List.of("sim cells are elections in virtual time: only the pauses that"

@@ -2,8 +2,10 @@ package io.quorate.results;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
@@ -19,21 +21,26 @@ final class SweepCharts {
 
     List<ReportChart> all() {
         final List<ReportChart> figures = new ArrayList<>();
-        final List<SweepCell> all = sweep.cells();
-        final boolean isOneLoad = all.stream().mapToInt(SweepCell::rate).distinct().count() < 2;
-        for (final String mode : all.stream().map(SweepCell::kind).distinct().toList()) {
-            for (final int rate : all.stream().mapToInt(SweepCell::rate).distinct().toArray()) {
-                figures.addAll(maps(isOneLoad ? mode : mode + "-" + load(rate), all.stream()
-                        .filter(cell -> cell.kind().equals(mode) && cell.rate() == rate).toList()));
-            }
-        }
-        for (final int rate : all.stream().mapToInt(SweepCell::rate).distinct().toArray()) {
-            final Sweep some = sweep.ofRate(rate);
-            if (!some.front().isEmpty()) {
-                figures.add(pareto(isOneLoad ? "pareto" : "pareto-" + load(rate), some));
+        final List<String> names = new ArrayList<>();
+        for (final Sweep group : sweep.groups()) {
+            final SweepCell first = group.cells().get(0);
+            final String name = ifVarying(first, cell -> load(cell.rate()))
+                    + ifVarying(first, cell -> cell.nodes() + "-nodes");
+            names.add(name);
+            final long same = names.stream().filter(name::equals).count();   // other conditions
+            final String suffix = same == 1 ? name : name + "-" + same;
+            figures.addAll(maps(first.kind() + suffix, group.cells()));
+            if (!group.front().isEmpty()) {
+                figures.add(pareto("pareto" + suffix, first.kind() + suffix, group));
             }
         }
         return figures;
+    }
+
+    /** Returns a part of a chart's name; empty if it would be the same for all cells. */
+    private String ifVarying(final SweepCell cell, final Function<SweepCell, String> part) {
+        return sweep.cells().stream().map(part).distinct().count() > 1 ? "-" + part.apply(cell)
+                : "";
     }
 
     private static String load(final int rate) {
@@ -42,7 +49,8 @@ final class SweepCharts {
 
     private List<ReportChart> maps(final String mode, final List<SweepCell> cells) {
         return Stream.of(
-                map(mode + "-p50", mode + ": median election, ms", "ms", cells, SweepCell::p50Ms),
+                map(mode + "-p50", mode + ": median election, ms", "ms", cells,
+                        cell -> cell.times().p50().estimate()),
                 map(mode + "-p99", mode + ": p99 of elections, ms", "ms", cells, SweepCell::p99Ms),
                 map(mode + "-false", mode + ": most needless elections in an hour (95 %)",
                         "/h", cells, SweepCell::falsePerHour))
@@ -51,8 +59,10 @@ final class SweepCharts {
 
     private ReportChart map(final String id, final String title, final String unit,
             final List<SweepCell> cells, final ToDoubleFunction<SweepCell> value) {
-        final List<Integer> xs =
-                cells.stream().map(SweepCell::heartbeatMs).distinct().sorted().toList();
+        final List<String> xs = cells.stream().sorted(Comparator
+                .comparingInt(SweepCell::heartbeatMs)
+                .thenComparingInt(cell -> cell.checks().intervalMs()))
+                .map(SweepCharts::column).distinct().toList();
         final List<String> ys = cells.stream().sorted(Comparator
                 .comparingInt(SweepCell::timeoutMinMs).thenComparingInt(SweepCell::timeoutMaxMs))
                 .map(SweepCharts::range).distinct().toList();
@@ -60,12 +70,13 @@ final class SweepCharts {
         for (final SweepCell cell : cells) {
             final double at = value.applyAsDouble(cell);
             if (Double.isFinite(at)) {
-                points.add(new double[] {xs.indexOf(cell.heartbeatMs()), ys.indexOf(range(cell)),
+                points.add(new double[] {xs.indexOf(column(cell)), ys.indexOf(range(cell)),
                     ReportLabels.round(at)});
             }
         }
         return new ReportChart(id, "heat", title, "A cell that is empty was dropped, or its sample"
-                + " does not speak of this.", command, Map.of("x", "heartbeat ms", "y",
+                + " does not speak of this." + legend(cells), command,
+                Map.of("x", "heartbeat ms", "y",
                         "election timeout ms", "xs", xs, "ys", ys, "cells", points, "unit", unit));
     }
 
@@ -73,23 +84,39 @@ final class SweepCharts {
         return cell.timeoutMinMs() + ".." + cell.timeoutMaxMs();
     }
 
-    private ReportChart pareto(final String id, final Sweep some) {
-        return new ReportChart(id, "scatter", "What speed costs: p99 of elections against"
-                + " needless ones", "On the line, nothing is both faster and calmer. Labels are"
-                        + " heartbeat and shortest timeout.", command, Map.of("x", "p99 ms", "y",
-                                "most needless elections / h", "points", points(some.cells()),
-                                "front", points(some.front())));
+    private static String column(final SweepCell cell) {
+        return cell.heartbeatMs() + checks(cell);
     }
 
-    private static List<Object> points(final List<SweepCell> cells) {
-        final List<Object> points = new ArrayList<>();
+    private static String checks(final SweepCell cell) {
+        return cell.checks().isOn() ? ", " + cell.checks() : "";
+    }
+
+    private static String legend(final List<SweepCell> cells) {
+        return cells.stream().anyMatch(cell -> cell.checks().isOn())
+                ? " Checks are given as interval/timeout/retries." : "";
+    }
+
+    private ReportChart pareto(final String id, final String name, final Sweep some) {
+        return new ReportChart(id, "scatter", name + ": p99 of elections against needless ones",
+                "On the line, nothing is both faster and calmer. Labels are heartbeat and timeout."
+                        + legend(some.cells()),
+                command, Map.of("x", "p99 ms", "y", "most needless elections / h",
+                        "points", points(some.cells()), "front", points(some.front())));
+    }
+
+    /** Cells with equal figures become one point that names them all. */
+    private static List<List<Object>> points(final List<SweepCell> cells) {
+        final Map<List<Double>, String> labels = new LinkedHashMap<>();
         for (final SweepCell cell : cells) {
             if (cell.p99Ms() > 0 && cell.watchedHours() > 0) {
-                points.add(List.of(ReportLabels.round(cell.p99Ms()),
-                        ReportLabels.round(cell.falsePerHour()),
-                        cell.heartbeatMs() + " / " + cell.timeoutMinMs()));
+                labels.merge(List.of(ReportLabels.round(cell.p99Ms()),
+                        ReportLabels.round(cell.falsePerHour())),
+                        cell.heartbeatMs() + " / " + range(cell) + checks(cell),
+                        (one, other) -> one + "; " + other);
             }
         }
-        return points;
+        return labels.entrySet().stream().map(point -> List.<Object>of(point.getKey().get(0),
+                point.getKey().get(1), point.getValue())).toList();
     }
 }

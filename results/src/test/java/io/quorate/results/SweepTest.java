@@ -10,6 +10,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -54,27 +56,56 @@ class SweepTest {
     }
 
     @Test
-    void cellsOfEarlierVersionsAreReadAndOthersHaveTheirConditionsInTheirKeys()
-            throws IOException {
+    void cellsOfEarlierVersionsAreReadAndReported() throws IOException {
         Files.writeString(folder.resolve("cells.csv"), "mode,nodes,heartbeat_ms,timeout_min_ms,"
                 + "timeout_max_ms,n,p50_ms,p99_ms,max_ms,sim_p50_ms,false_elections,watched_hours\n"
                 + "sim,3,5,50,100,2000,70.1,97.2,99.1,70.1,2,1\n");
         final SweepCell before = Sweep.open(folder).cells().get(0);
         assertEquals(6.296, before.falsePerHour(), 0.001);
         assertEquals(List.of(before), Sweep.open(folder).cells());
+        assertEquals(List.of("sim", 0), List.of(before.kind(), before.rate()));
+        assertTrue(Files.readString(Sweep.open(folder).report("")).contains("97.2"));
+    }
 
-        final SweepCell now = new SweepCell(SweepCell.mode(true, 1000, "seed=42"), 3, 5, 50, 100,
-                2000, 70, 97, 99, 70, 2, 1, 9.5);
-        assertEquals(now, SweepCell.parse(now.line()));
-        assertFalse(now.key().equals(before.key()));
-        assertEquals(List.of("sim", 1000, 0), List.of(now.kind(), now.rate(), before.rate()));
+    @Test
+    void aFileWithoutIntervalsIsReportedAndTakesNewCells() throws IOException {
+        Files.writeString(folder.resolve("cells.csv"), "mode,nodes,heartbeat_ms,timeout_min_ms,"
+                + "timeout_max_ms,n,p50_ms,p99_ms,max_ms,sim_p50_ms,false_elections,watched_hours,"
+                + "most_per_hour\nsim;rate=1000;seed=7,3,5,50,100,2000,70.1,97.2,99,70.1,2,1,8\n");
+        Sweep.open(folder).add(checked(3, 10));
+        final Sweep sweep = Sweep.open(folder);
+
+        assertEquals(checked(3, 10), sweep.cells().get(1));
+        assertEquals(List.of("70.1", "70.0 (68.0 to 72.0)"), TextTable.read(SweepTable.of(sweep))
+                .stream().map(row -> row.get("p50 ms")).toList());
+        assertTrue(Files.readString(sweep.report("")).contains("\"id\":\"sim-2-p50\""));
+    }
+
+    private static SweepCell checked(final int nodes, final int intervalMs) {
+        return new SweepCell(SweepCell.mode(true, 1000, "seed=42"), nodes, 5, 50, 100,
+                new LeaderChecks(intervalMs, 30, 3),
+                new ElectionTimes(2000, 5, new Interval(70, 68, 72), new Interval(97, 96, 98), 99),
+                new Interval(71, 69, 73), 2, 1, 9.5);
     }
 
     @Test
     void theBoundThatWasMeasuredWithACellIsTheOneThatRanksIt() {
-        final SweepCell burst =
-                new SweepCell("sim", 3, 5, 50, 100, 2000, 70, 97, 99, 70, 2, 1, 9.5);
-        assertEquals(9.5, burst.falsePerHour());
+        assertEquals(9.5, checked(3, 10).falsePerHour());
+    }
+
+    @Test
+    void noTwoCellsAreDrawnOnOneSpot() {
+        final Sweep sweep = Sweep.open(folder);
+        List.of(checked(3, 10), checked(3, 50), checked(5, 10)).forEach(sweep::add);
+        final Map<String, Map<String, ?>> charts = new SweepCharts(sweep, "").all().stream()
+                .collect(Collectors.toMap(ReportChart::id, ReportChart::data));
+
+        assertEquals(Json.text(List.of(new double[] {0, 0, 70}, new double[] {1, 0, 70})),
+                Json.text(charts.get("sim-3-nodes-p50").get("cells")));
+        assertEquals(List.of("5, checks 10/30/3"), charts.get("sim-5-nodes-p50").get("xs"));
+        assertEquals(List.of(List.of(97.0, 9.5,
+                "5 / 50..100, checks 10/30/3; 5 / 50..100, checks 50/30/3")),
+                charts.get("pareto-3-nodes").get("points"));
     }
 
     @Test

@@ -60,7 +60,8 @@ final class HostPauseStore {
             final Duration missing = wanted.minusMillis(Math.round(hours * MILLIS_PER_HOUR));
             if (lock == null && hours > 0) {
                 say("Another process is sampling: " + TuneCommand.time(hours) + " of "
-                        + Files.readString(lockFile) + " are there. This is the answer so far.");
+                        + Files.readString(lockFile) + " are there. This is the answer so far"
+                        + (missing.toMillis() > 0 ? "; --sample has no effect meanwhile." : "."));
             } else if (lock == null) {
                 throw new BadInputException("another process has just begun to sample into " + hlog
                         + "; ask again in a minute");

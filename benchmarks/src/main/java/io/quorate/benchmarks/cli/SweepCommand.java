@@ -3,10 +3,9 @@ package io.quorate.benchmarks.cli;
 import io.quorate.benchmarks.doctor.HostPauseSampler;
 import io.quorate.results.FigureFormat;
 import io.quorate.results.HostPauseLog;
-import io.quorate.results.Quantile;
 import io.quorate.results.Sweep;
 import io.quorate.results.SweepCell;
-import io.quorate.results.TextTable;
+import io.quorate.results.SweepTable;
 import io.quorate.server.BadInputException;
 import io.quorate.server.Durations;
 import io.quorate.server.ExitCode;
@@ -17,16 +16,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code quorate sweep}: a grid of heartbeats and timeouts, in virtual time or on this machine. */
 @Command(name = "sweep",
-        header = "Measures a grid of heartbeats and election timeouts, and what speed costs.",
+        header = "Measures a grid of heartbeats, timeouts and checks, and what speed costs.",
         synopsisHeading = "%nUsage: ",
         description = """
 
@@ -35,23 +35,33 @@ import picocli.CommandLine.Parameters;
         are those that a sample of this host's pauses would cause; cells are ranked by the most
         that the sample allows in an hour (95 %%).
 
-        Cells are kept as they come in: the same command goes on where it was interrupted. Cells
-        that cannot be run, or that the budget has no time for, are named. For one answer instead
-        of a grid see quorate tune.
+        On this machine the forks of all cells are interleaved. The same command goes on where it
+        was interrupted. Cells that cannot be run, or that the budget has no time for, are named.
+        For one answer instead of a grid see quorate tune.
         """,
         footer = """
 
         Examples:
           quorate sweep heartbeat=5,10,25,50 timeout=50,100,150,300 --sim
+          quorate sweep checkIntervalMs=0,10,50 --sim
           quorate sweep heartbeat=5,10 timeout=50,100 --budget 15m""")
 final class SweepCommand extends Verb {
     private static final int SAMPLE_SECONDS = 30;
+    /** What to do instead of each option that {@code tune} has only without a grid. */
+    private static final Map<String, String> INSTEAD = Map.of(
+            "--sample", "take the sample with quorate tune alone, and name it with --pauses",
+            "--background", "take the sample with quorate tune alone, and name it with --pauses",
+            "--busy", "run quorate tune --busy, and name its pauses-busy.hlog with --pauses",
+            "--needless", "a grid chooses no cell, so leave it out",
+            "--nodes", "write nodes=N",
+            "--measured", "use --trials N without --sim");
 
     @Option(names = "--sim", description = "In virtual time.")
     private boolean isSimulated;
 
     @Option(names = "--budget", paramLabel = "TIME", defaultValue = "15m",
-            description = "No cell begins later than that.")
+            description = "Cells that do not fit into this time are left for the next run of the"
+            + " same command; ${DEFAULT-VALUE} unless told.")
     private String budget;
 
     @Option(names = "--elections", paramLabel = "N", defaultValue = "2000",
@@ -67,49 +77,93 @@ final class SweepCommand extends Verb {
     private long seed;
 
     @Option(names = "--pauses", paramLabel = "FILE",
-            description = "Counts needless elections by this sample, such as quorate tune keeps;"
-            + " unless told, by the one that the sweep began with.")
+            description = "Counts needless elections by this sample, or by that in a folder of"
+            + " quorate tune; unless told, by the one that the sweep began with.")
     private Path pauseFile;
 
     @Parameters(arity = "1..*", paramLabel = "KEY=V1,V2",
             description = "heartbeat, timeout (the shortest, in ms; the longest is twice that"
             + " unless electionTimeoutMaxMs is given), nodes, rate (commands a second; 0 and 1000"
-            + " unless told: an idle and a loaded cluster side by side).")
+            + " unless told: an idle and a loaded cluster side by side). Leader checks are"
+            + " selected by checkIntervalMs (0 for none), checkTimeoutMs or checkRetries; these are"
+            + " 10, 30 and 3 unless told.")
     private List<String> words;
 
-    private final List<String> dropped = new ArrayList<>();
+    // The options of tune alone are parsed only to be refused with the reason.
+    @Option(names = {"--sample", "--needless", "--nodes", "--measured"}, hidden = true)
+    private List<String> valuesOfTune;
+
+    @Option(names = {"--background", "--busy"}, hidden = true)
+    private List<Boolean> flagsOfTune;
 
     @Override
     public Integer call() {
-        final long endNs = System.nanoTime() + Durations.parse(budget).toNanos();
+        refuseOptionsOfTune();
+        final Duration time = Durations.parse(budget);
         final SweepGrid grid = new SweepGrid(words);
-        final String mode = isSimulated ? "sim" : "real";
-        final Sweep sweep = Sweep.open(Path.of(System.getProperty("quorate.home", ""), "results",
-                "runs", "sweeps", mode + "_" + grid.name()));
-        final String idle = isSimulated ? "--trials" : "--elections";
-        if (spec.commandLine().getParseResult().hasMatchedOption(idle)) {
-            out().println("note: " + idle + " has no effect " + (isSimulated
-                    ? "with --sim; use --elections" : "without --sim; use --trials"));
-        }
-        final GridMeasurement runner = new GridMeasurement(isSimulated, isSimulated ? elections
-                : trials,
-                seed, pauses(sweep.folder()), typed());
-        final List<String> keys = new ArrayList<>();
-        for (final SweepGrid.Point point : grid.points()) {
-            final String key = runner.key(point);
-            if (!point.obstacle().isEmpty()) {
-                dropped.add(point + " (" + point.obstacle() + ")");
-            } else if (sweep.has(key)) {
-                keys.add(key);
-            } else if (System.nanoTime() - endNs > 0) {
-                dropped.add(point + " (no time left)");
-            } else {
-                sweep.add(runner.measure(point));
-                keys.add(key);
-            }
-        }
-        print(sweep.only(keys));
+        final List<SweepPoint> points = runnable(grid);
+        final ElectionCount count = count();
+        final Sweep sweep = Sweep.open(RunRecorder.results().resolve(
+                Path.of("runs", "sweeps", (isSimulated ? "sim_" : "real_") + grid.name())));
+        printNotes(grid, sweep);
+        final GridMeasurement measurement =
+                new GridMeasurement(isSimulated, count, seed, pauses(sweep.folder()), typed());
+        measurement.measure(measurement.unfinished(sweep, points), time, sweep::add);
+        print(grid, sweep, measurement);
         return ExitCode.OK;
+    }
+
+    private void refuseOptionsOfTune() {
+        if (valuesOfTune != null || flagsOfTune != null) {
+            throw new BadInputException(typed().stream().map(word -> word.split("=", 2)[0])
+                    .filter(INSTEAD::containsKey)
+                    .map(option -> option + " does not go with a grid: " + INSTEAD.get(option))
+                    .collect(Collectors.joining("; ")));
+        }
+    }
+
+    private List<SweepPoint> runnable(final SweepGrid grid) {
+        final List<SweepPoint> points = grid.points().stream()
+                .filter(point -> point.obstacle(isSimulated).isEmpty()).toList();
+        if (points.isEmpty()) {
+            final SweepPoint first = grid.points().get(0);
+            throw new BadInputException("no cell can be run: " + first.obstacle(isSimulated) + " ("
+                    + first + ")");
+        }
+        return points;
+    }
+
+    private ElectionCount count() {
+        final String used = isSimulated ? "--elections" : "--trials";
+        final String idle = isSimulated ? "--trials" : "--elections";
+        final ElectionCount count = new ElectionCount(isSimulated ? elections : trials);
+        if (count.asked() < 1) {
+            throw new BadInputException(used + " must be 1 or more, not " + count.asked());
+        }
+        if (spec.commandLine().getParseResult().hasMatchedOption(idle)) {
+            note(idle + " has no effect " + (isSimulated ? "with" : "without") + " --sim; use "
+                    + used);
+        }
+        count.note(used).ifPresent(this::note);
+        return count;
+    }
+
+    private void printNotes(final SweepGrid grid, final Sweep sweep) {
+        grid.notes().forEach(this::note);
+        if (isSimulated && grid.points().stream()
+                .anyMatch(point -> point.checks().isOn() && point.rate() > 0)) {
+            note("in virtual time, rate has no effect on cells with checks, because a command"
+                    + " answers no check");
+        }
+        if (sweep.cells().stream()
+                .anyMatch(cell -> !cell.mode().endsWith(GridMeasurement.METHOD))) {
+            note("the cells of an earlier version stay in cells.csv but are not used, because they"
+                    + " were measured in another way");
+        }
+    }
+
+    private void note(final String sentence) {
+        out().println("note: " + sentence);
     }
 
     /** Returns the pause sample that this sweep began with, so that all cells use the same one. */
@@ -129,9 +183,11 @@ final class SweepCommand extends Verb {
                 throw new UncheckedIOException("cannot keep this host's pauses in " + own, e);
             }
         }
-        final HostPauseLog sample = HostPauseLog.read(pauseFile == null ? own : pauseFile);
+        final Path file = pauseFile == null ? own
+                : Files.isDirectory(pauseFile) ? pauseFile.resolve(TuneCommand.QUIET) : pauseFile;
+        final HostPauseLog sample = HostPauseLog.read(file);
         if (sample.hours() == 0) {
-            throw new BadInputException("there are no pauses in " + pauseFile);
+            throw new BadInputException("there are no pauses in " + file);
         }
         out().println("Needless elections are counted by " + TuneCommand.time(sample.hours())
                 + " of this host's pauses, the longest of " + FigureFormat.of(sample.longestMs())
@@ -140,33 +196,26 @@ final class SweepCommand extends Verb {
         return sample;
     }
 
-    private void print(final Sweep sweep) {
-        final Set<SweepCell> front = new HashSet<>();
-        sweep.cells().stream().map(cell -> cell.rate()).distinct()
-                .forEach(rate -> front.addAll(sweep.ofRate(rate).front()));
-        final TextTable table = new TextTable().left("").right("nodes").right("heartbeat ms")
-                .right("timeout ms").right("commands/s").right("n").right("p50 ms").right("p99 ms")
-                .right("max ms").right("virtual p50").right("needless/h, at most").left("");
-        for (final SweepCell cell : sweep.cells()) {
-            table.row(cell.kind(), cell.nodes(), cell.heartbeatMs(),
-                    cell.timeoutMinMs() + ".." + cell.timeoutMaxMs(),
-                    cell.rate() == 0 ? "idle" : cell.rate(), cell.n(),
-                    FigureFormat.of(cell.p50Ms()), FigureFormat.of(cell.p99Ms()),
-                    FigureFormat.of(cell.maxMs()),
-                    FigureFormat.of(cell.simP50Ms()), FigureFormat.of(cell.falsePerHour()),
-                    front.contains(cell) ? "Pareto"
-                            : cell.disagrees() ? "unlike virtual time" : "");
+    private void print(final SweepGrid grid, final Sweep sweep, final GridMeasurement measurement) {
+        final List<SweepCell> cells = new ArrayList<>();
+        final List<String> dropped = new ArrayList<>();
+        for (final SweepPoint point : grid.points()) {
+            final Optional<SweepCell> cell = measurement.find(sweep, point);
+            cell.ifPresent(cells::add);
+            if (!point.obstacle(isSimulated).isEmpty()) {
+                dropped.add(point + " (" + point.obstacle(isSimulated) + ")");
+            } else if (cell.isEmpty()) {
+                dropped.add(point + " (no time left)");
+            } else if (measurement.isCutShort(cell.get())) {
+                dropped.add("all but " + cell.get().times().forks() + " forks of " + point
+                        + " (no time left)");
+            }
         }
-        out().println();
-        out().println(table);
-        if (front.isEmpty() && !sweep.cells().isEmpty()) {
-            out().println("No cell is marked Pareto: that takes a p99, which needs "
-                    + Quantile.needed(0.99) + " elections of each cell.");
-        }
-        out().println("Times are from the leader's crash until another member hears the next one."
-                + "\n" + (dropped.isEmpty() ? "No cell was dropped."
-                        : "Dropped: " + String.join(", ", dropped)));
-        out().println("figures in " + sweep.report(RunRecorder.typed(typed())));
+        final Sweep shown = sweep.only(cells);
+        out().println("\n" + SweepTable.of(shown));
+        out().println(dropped.isEmpty() ? "No cell was dropped."
+                : "Dropped:\n  " + String.join("\n  ", dropped));
+        out().println("figures in " + shown.report(RunRecorder.typed(typed())));
         out().flush();
     }
 }

@@ -1,9 +1,10 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.results.ElectionTimes;
 import io.quorate.results.FigureFormat;
 import io.quorate.results.HostPauseLog;
+import io.quorate.results.LeaderChecks;
 import io.quorate.results.SpuriousElectionEstimate;
-import io.quorate.results.SweepCell;
 import io.quorate.results.TextTable;
 import io.quorate.server.BadInputException;
 import io.quorate.server.Durations;
@@ -34,7 +35,7 @@ import picocli.CommandLine.Option;
         "At most" is the 95 %% bound by the sample alone: where no pause was long enough it is 3 in
         the time sampled, and only a longer sample lowers it. Pauses come in bursts, so it counts
         bursts, each weighted by its elections. "Likely" takes pauses of twice the length to be four
-        times as rare, also beyond the longest that was seen.
+        times as rare, also beyond the longest that was seen. Brackets hold 95 %% intervals.
         """,
         footer = """
 
@@ -43,6 +44,7 @@ import picocli.CommandLine.Option;
           quorate tune --sample 1h --background
           quorate tune --needless 1
           quorate tune heartbeat=5,10,25 timeout=50,100,300 --sim
+          quorate tune checkIntervalMs=0,10,50 --sim
           quorate tune --busy --measured 40""")
 final class TuneCommand extends Verb {
     /** The sample of the host as it is. */
@@ -95,6 +97,10 @@ final class TuneCommand extends Verb {
             description = "Also measures N elections of the answer on this machine.")
     private int measured;
 
+    // The options of a grid are parsed only to be refused with the reason.
+    @Option(names = {"--sim", "--budget", "--trials", "--seed"}, arity = "0..1", hidden = true)
+    private List<String> ofAGrid;
+
     /** Where samples are kept. */
     static Path folder() {
         return Path.of(System.getProperty("quorate.home", ""), "results", "runs", "pauses");
@@ -102,10 +108,7 @@ final class TuneCommand extends Verb {
 
     @Override
     public Integer call() throws IOException {
-        if (!(needlessPerDay > 0) || elections < 1 || measured < 0 || nodes < 3 || nodes > 15) {
-            throw new BadInputException("--needless and --elections must be above 0, --measured"
-                    + " not below it, and --nodes 3 to 15");
-        }
+        checkOptions();
         final HostPauseStore kept = new HostPauseStore(
                 Files.createDirectories(folder).resolve(isBusy ? BUSY : QUIET), isBusy, out());
         final Duration wanted = Durations.parse(length);
@@ -117,19 +120,55 @@ final class TuneCommand extends Verb {
         kept.fill(wanted);
         final HostPauseLog pauses = kept.read();
         final int chosen = withinProvisionalBounds(choose(pauses), pauses);
-        final GridMeasurement virtual = new GridMeasurement(true, elections, 42, pauses,
-                List.of("tune"));
-        final SweepCell answer = printChoices(chosen, pauses, virtual);
-        printAnswer(answer, pauses);
+        final SweepPoint answer = point(TIMEOUTS_MS[chosen]);
+        printAnswer(answer, printChoices(chosen, pauses), pauses);
         if (measured > 0) {
-            final SweepCell real = new GridMeasurement(false, measured, 42, pauses, List.of("tune",
-                    "--measured", "" + measured)).measure(point(TIMEOUTS_MS[chosen]));
-            out().println("Measured on this machine: " + FigureFormat.of(real.p50Ms())
-                    + " ms at the median of " + real.n() + ", " + FigureFormat.of(real.maxMs())
-                    + " ms at worst.");
+            measure(answer);
         }
         out().flush();
         return ExitCode.OK;
+    }
+
+    private void checkOptions() {
+        if (ofAGrid != null) {
+            throw new BadInputException("--sim, --budget, --trials and --seed need a grid; add one,"
+                    + " such as heartbeat=5,10");
+        }
+        if (!(needlessPerDay > 0) || elections < 1 || measured < 0 || nodes < 3 || nodes > 15) {
+            throw new BadInputException("--needless and --elections must be above 0, --measured"
+                    + " not below it, and --nodes 3 to 15");
+        }
+        final String obstacle = point(PROVISIONAL_MIN_MS).obstacle(false);
+        if (measured > 0 && isBackground) {
+            note("--measured has no effect with --background; run it again without --background"
+                    + " when the sample is complete");
+        } else if (measured > 0 && !obstacle.isEmpty()) {
+            throw new BadInputException("--measured cannot run: " + obstacle);
+        }
+        new ElectionCount(elections).note("--elections").ifPresent(this::note);
+    }
+
+    private void note(final String sentence) {
+        out().println("note: " + sentence);
+    }
+
+    private void measure(final SweepPoint answer) {
+        final ElectionCount count = new ElectionCount(measured);
+        count.note("--measured").ifPresent(this::note);
+        out().flush();
+        final ElectionTimes real = new SweepPlan(List.of(answer), count, MeasurementPlan.SEED,
+                Duration.ofNanos(Long.MAX_VALUE), typed()).run().get(0);
+        out().println("Measured on this machine, in " + real.n() + " elections of an idle cluster: "
+                + describe(real) + ".");
+    }
+
+    /** Names the median and p99; the longest time stands in if there are too few for a p99. */
+    private static String describe(final ElectionTimes times) {
+        return (Double.isNaN(times.p50().estimate()) ? ""
+                : FigureFormat.of(times.p50()) + " ms at the median, ")
+                + (Double.isNaN(times.p99().estimate())
+                        ? FigureFormat.of(times.max()) + " ms at worst"
+                        : FigureFormat.of(times.p99()) + " ms at p99");
     }
 
     private static int withinProvisionalBounds(final int choice, final HostPauseLog pauses) {
@@ -138,9 +177,9 @@ final class TuneCommand extends Verb {
                         Math.min(PROVISIONAL_MAX_MS, TIMEOUTS_MS[choice])));
     }
 
-    private SweepGrid.Point point(final int timeoutMs) {
-        return new SweepGrid.Point(nodes, Math.max(1, timeoutMs / HEARTBEATS), timeoutMs,
-                2 * timeoutMs, 0);
+    private SweepPoint point(final int timeoutMs) {
+        return new SweepPoint(nodes, Math.max(1, timeoutMs / HEARTBEATS), timeoutMs,
+                2 * timeoutMs, 0, LeaderChecks.NONE);
     }
 
     private SpuriousElectionEstimate needless(final int timeoutMs, final HostPauseLog pauses) {
@@ -161,33 +200,34 @@ final class TuneCommand extends Verb {
         return TIMEOUTS_MS.length - 1;
     }
 
-    private SweepCell printChoices(final int chosen, final HostPauseLog pauses,
-            final GridMeasurement virtual) {
+    private ElectionTimes printChoices(final int chosen, final HostPauseLog pauses) {
         final TextTable table = new TextTable().right("heartbeat ms").right("timeout ms")
                 .right("replaced p50 ms").right("p99 ms").right("needless: in the sample")
                 .right("likely a day").right("at most a day").left("");
-        SweepCell answer = null;
+        ElectionTimes answer = null;
         for (int i = Math.max(0, chosen - AROUND); i <= Math.min(TIMEOUTS_MS.length - 1,
                 chosen + AROUND); i++) {
-            final SweepCell cell = virtual.measure(point(TIMEOUTS_MS[i]));
+            final SweepPoint point = point(TIMEOUTS_MS[i]);
+            final ElectionTimes times = GridMeasurement.virtual(point, new ElectionCount(elections),
+                    MeasurementPlan.SEED);
             final SpuriousElectionEstimate needless = needless(TIMEOUTS_MS[i], pauses);
-            table.row(cell.heartbeatMs(), cell.timeoutMinMs() + ".." + cell.timeoutMaxMs(),
-                    ms(cell.p50Ms()), ms(cell.p99Ms()),
+            table.row(point.heartbeatMs(), point.timeoutMinMs() + ".." + point.timeoutMaxMs(),
+                    FigureFormat.of(times.p50()), FigureFormat.of(times.p99()),
                     FigureFormat.of(needless.seen()), perDay(needless.likely()),
                     perDay(needless.atMost()), i == chosen ? "<- this one" : "");
-            answer = i == chosen ? cell : answer;
+            answer = i == chosen ? times : answer;
         }
         out().println();
         out().println(table);
         return answer;
     }
 
-    private void printAnswer(final SweepCell answer, final HostPauseLog pauses) {
+    private void printAnswer(final SweepPoint answer, final ElectionTimes times,
+            final HostPauseLog pauses) {
         final SpuriousElectionEstimate needless = needless(answer.timeoutMinMs(), pauses);
         out().println("Heartbeat " + answer.heartbeatMs() + " ms, timeout " + answer.timeoutMinMs()
                 + " to " + answer.timeoutMaxMs() + " ms: a crashed leader is replaced in "
-                + ms(answer.p50Ms()) + " ms at the median, " + ms(answer.p99Ms())
-                + " ms at p99; from " + time(pauses.hours()) + " of this host's pauses ("
+                + describe(times) + "; from " + time(pauses.hours()) + " of this host's pauses ("
                 + pauses.days() + "), at most " + perDay(needless.atMost())
                 + " needless elections a day (95 % bound), and likely "
                 + perDay(needless.likely()) + ".");
@@ -208,10 +248,6 @@ final class TuneCommand extends Verb {
                     + " a day: ./quorate tune --sample "
                     + hours + "h --background" + (isBusy ? " --busy" : ""));
         }
-    }
-
-    private static String ms(final double value) {
-        return value < 1000 ? FigureFormat.of(value) : Long.toString(Math.round(value));
     }
 
     private static String perDay(final double perHour) {

@@ -1,12 +1,17 @@
 package io.quorate.benchmarks.cli;
 
+import static io.quorate.results.LeaderChecks.NONE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.results.LeaderChecks;
 import io.quorate.server.BadInputException;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,38 +19,62 @@ import org.junit.jupiter.params.provider.CsvSource;
 class SweepGridTest {
     @Test
     void everyCombinationIsAPointAndTheLongestTimeoutIsTwiceTheShortest() {
-        final List<SweepGrid.Point> points =
+        final List<SweepPoint> points =
                 new SweepGrid(List.of("heartbeat=5,10ms", "timeout=50,100", "nodes=5"))
                         .points();
 
         assertEquals(8, points.size());
-        assertTrue(points.contains(new SweepGrid.Point(5, 10, 100, 200, 0)));
+        assertTrue(points.contains(new SweepPoint(5, 10, 100, 200, 0, NONE)));
     }
 
     @Test
     void anIdleClusterAndOneUnderLoadStandSideBySide() {
-        final List<SweepGrid.Point> points =
+        final List<SweepPoint> points =
                 new SweepGrid(List.of("heartbeat=10", "timeout=50")).points();
 
-        assertEquals(List.of(0, 1000), points.stream().map(SweepGrid.Point::rate).toList());
+        assertEquals(List.of(0, 1000), points.stream().map(SweepPoint::rate).toList());
         assertEquals(List.of(10.0, 1.0),
-                points.stream().map(point -> point.model().heartbeat()).toList());
+                points.stream().map(point -> point.virtual().heartbeatNs() / 1e6).toList());
     }
 
     @Test
     void whatCannotRunSaysWhy() {
-        final List<SweepGrid.Point> points =
+        final List<SweepPoint> points =
                 new SweepGrid(List.of("heartbeat=50,100", "timeout=50")).points();
 
-        assertTrue(points.stream().allMatch(point -> point.obstacle().contains("above")));
-        assertFalse(new SweepGrid.Point(3, 10, 50, 40, 0).obstacle().isEmpty());
-        assertTrue(new SweepGrid.Point(3, 10, 50, 50, 0).obstacle().isEmpty());
+        assertTrue(points.stream().allMatch(point -> point.obstacle(true).contains("above")));
+        assertFalse(new SweepPoint(3, 10, 50, 50, 0, NONE).obstacle(true).isEmpty());
+        assertTrue(new SweepPoint(3, 10, 50, 51, 0, NONE).obstacle(true).isEmpty());
     }
 
     @Test
     void theSameGridHasTheSameFolder() {
         assertEquals(new SweepGrid(List.of("heartbeat=5", "timeout=50")).name(),
                 new SweepGrid(List.of("electionTimeoutMinMs=50", "heartbeatMs=5")).name());
+    }
+
+    @Test
+    void aVeryLargeGridStillHasAFolderOfItsOwn() {
+        final String many = IntStream.range(100, 200).mapToObj(ms -> "" + ms)
+                .collect(Collectors.joining(",", "timeout=", ""));
+        assertEquals(250, new SweepGrid(List.of(many)).name().length());
+        assertNotEquals(new SweepGrid(List.of(many)).name(),
+                new SweepGrid(List.of(many, "nodes=5")).name());
+    }
+
+    @Test
+    void anIntervalOfZeroIsOneCellWithoutChecks() {
+        assertEquals(List.of(NONE, new LeaderChecks(50, 30, 1), new LeaderChecks(50, 30, 2)),
+                new SweepGrid(List.of("checkIntervalMs=0,50", "checkRetries=1,2", "rate=0"))
+                        .points().stream().map(SweepPoint::checks).toList());
+    }
+
+    @Test
+    void anyKeyOfTheChecksSelectsThemAndTheLoadLeavesTheirHeartbeatAlone() {
+        final SweepPoint point =
+                new SweepGrid(List.of("checkTimeoutMs=20", "rate=1000")).points().get(0);
+        assertEquals(new LeaderChecks(10, 20, 3), point.checks());
+        assertEquals(10_000_000, point.virtual().heartbeatNs());
     }
 
     @ParameterizedTest

@@ -72,6 +72,8 @@ class TuneCommandTest {
         assertTrue(answer.contains("A sample of 12 hours with no pause that long would prove at"
                 + " most 6.00 a day: ./quorate tune --sample 12h"),
                 answer);
+        assertTrue(answer.matches("(?s).*replaced in \\S+ \\(\\S+ to \\S+\\) ms at the median.*"),
+                answer);
         assertFalse(answer.contains("provisional"), answer);
     }
 
@@ -107,8 +109,9 @@ class TuneCommandTest {
     @Tag("long")
     @Timeout(120)
     void aSampleInTheBackgroundLeavesItsAnswerInAFile() throws IOException {
-        final String said = tune(ExitCode.OK, "--sample", "1s", "--background");
-        ProcessHandle.of(Long.parseLong(said.replaceFirst("(?s)Process (\\d+) .*", "$1")))
+        final String said = tune(ExitCode.OK, "--sample", "1s", "--background", "--measured", "10");
+        assertTrue(said.contains("note: --measured has no effect with --background"), said);
+        ProcessHandle.of(Long.parseLong(said.replaceFirst("(?s).*Process (\\d+) .*", "$1")))
                 .ifPresent(sampler -> sampler.onExit().join());
         assertTrue(Files.readString(folder.resolve("tune.txt")).contains("Heartbeat "));
     }
@@ -124,6 +127,9 @@ class TuneCommandTest {
     void whatCannotBeIsRefused() {
         assertTrue(tune(ExitCode.BAD_INPUT, "--needless", "0").contains("must be above 0"));
         assertTrue(tune(ExitCode.BAD_INPUT, "--sample", "long").contains("is no time"));
+        assertTrue(tune(ExitCode.BAD_INPUT, "--sim").contains("need a grid"));
+        assertTrue(tune(ExitCode.BAD_INPUT, "--nodes", "9", "--measured", "10")
+                .contains("--measured cannot run: nodes must be 3 to 7"));
     }
 
     /** The formula by which needless elections are counted, against the node's own code. */

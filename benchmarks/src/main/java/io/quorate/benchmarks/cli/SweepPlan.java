@@ -1,0 +1,79 @@
+package io.quorate.benchmarks.cli;
+
+import io.quorate.results.ElectionTimes;
+import io.quorate.results.InterruptedRun;
+import io.quorate.results.LeaderChecks;
+import io.quorate.results.RecordedRun;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The one run that measures points of a grid on this machine, with their forks interleaved.
+ *
+ * @param commandLine what was typed, by which an interrupted run is found again
+ */
+record SweepPlan(List<SweepPoint> points, ElectionCount count, long seed, Duration budget,
+        List<String> commandLine) {
+    private static final double RESTART_SECONDS = 0.25;
+
+    /**
+     * Returns the plan of the first points that fit the budget; the very first always does. It
+     * reads no clock, so that an interrupted command makes the same plan again.
+     */
+    SweepPlan withinBudget() {
+        double seconds = 0;
+        int fitting = 0;
+        for (final SweepPoint point : points) {
+            seconds += count.forks()
+                    * (BenchmarkCase.START_SECONDS + count.perFork() * trialSeconds(point));
+            fitting += fitting == 0 || seconds <= budget.toSeconds() ? 1 : 0;
+        }
+        return new SweepPlan(points.subList(0, fitting), count, seed, budget, commandLine);
+    }
+
+    private static double trialSeconds(final SweepPoint point) {
+        final LeaderChecks checks = point.checks();
+        final double detectMs = checks.isOn() ? checks.suspicionMs() + checks.intervalMs()
+                : (point.timeoutMinMs() + point.timeoutMaxMs()) / 2.0;
+        return RESTART_SECONDS + (3 * point.heartbeatMs() + detectMs) / 1000;
+    }
+
+    /**
+     * Returns the plan for the runner. Its name depends on the points, because forks are resumed
+     * by their numbers, and the same command may lack other cells the next time.
+     */
+    MeasurementPlan forks() {
+        final String name = "sweep-" + Integer.toHexString(points.toString().hashCode());
+        return new MeasurementPlan(commandLine, MeasurementPlan.of(name, commandLine,
+                points.stream().map(this::stage).toList()).sides(), seed, budget);
+    }
+
+    private JmhStage stage(final SweepPoint point) {
+        final Map<String, List<String>> params = new TreeMap<>(Map.of("seed", List.of("" + seed)));
+        point.params().forEach((name, value) -> params.put(name, List.of(value)));
+        final JmhStage stage = new JmhStage(point.toString(), point.benchmark(), params,
+                count.forks(), 0, count.perFork(), trialSeconds(point));
+        BenchmarkCatalogue.check(stage.chosen(), stage.options(), List.of());
+        return stage;
+    }
+
+    /** Runs the forks, or those that an interrupted run left; returns the times of each point. */
+    List<ElectionTimes> run() {
+        final MeasurementPlan plan = forks();
+        final MeasurementPlan.Side side = plan.sides().get(0);
+        final boolean isResumed = InterruptedRun.newest(RunRecorder.results(), side.name(),
+                commandLine, side.starter().git()).isPresent();
+        final RecordedRun run = RecordedRun.open(PlanRunner.record(plan, isResumed).get(0));
+        return points.stream().map(point -> times(point, run)).toList();
+    }
+
+    private static ElectionTimes times(final SweepPoint point, final RecordedRun run) {
+        return run.series().stream().filter(series -> series.metric().name().equals("election")
+                && series.benchmark().contains(point.benchmark())
+                && series.params().entrySet().containsAll(point.params().entrySet()))
+                .findFirst().map(ElectionTimes::of).orElseThrow(() ->
+                        new IllegalStateException(run.path() + " has no election of " + point));
+    }
+}

@@ -1,0 +1,90 @@
+package io.quorate.benchmarks.cli;
+
+import io.quorate.benchmarks.rig.RigConfig;
+import io.quorate.benchmarks.virtual.VirtualClusterSettings;
+import io.quorate.results.ElectionModel;
+import io.quorate.results.LeaderChecks;
+import io.quorate.results.PauseTolerance;
+import io.quorate.results.SweepCell;
+import java.util.Map;
+import java.util.TreeMap;
+
+/**
+ * The settings of one cell of a sweep.
+ *
+ * @param rate commands a second; 0 for an idle cluster
+ */
+record SweepPoint(int nodes, int heartbeatMs, int timeoutMinMs, int timeoutMaxMs, int rate,
+        LeaderChecks checks) {
+    private static final double DELAY_MS = 0.05;
+    private static final int REAL_NODES_MAX = 7;
+    private static final int VIRTUAL_NODES_MAX = 15;
+
+    /** Returns the benchmark that measures this point on this machine. */
+    String benchmark() {
+        return rate == 0 ? "ElectionLatencyBenchmark" : "FailoverTimeBenchmark";
+    }
+
+    /** Returns this point as parameters of its benchmark. */
+    Map<String, String> params() {
+        final Map<String, String> params = new TreeMap<>(detectorParams());
+        params.putAll(Map.of("nodes", "" + nodes, "heartbeatMs", "" + heartbeatMs,
+                "electionTimeoutMinMs", "" + timeoutMinMs,
+                "electionTimeoutMaxMs", "" + timeoutMaxMs));
+        if (rate > 0) {
+            params.put("rate", "" + rate);
+        }
+        return params;
+    }
+
+    private Map<String, String> detectorParams() {
+        return !checks.isOn() ? Map.of("detector", "election-timeout")
+                : Map.of("detector", "leader-check", "checkIntervalMs", "" + checks.intervalMs(),
+                        "checkTimeoutMs", "" + checks.timeoutMs(),
+                        "checkRetries", "" + checks.retries());
+    }
+
+    /**
+     * Returns the simulator's settings. Each command restarts an election timeout, so a shorter
+     * heartbeat stands for the load. With leader checks the heartbeat stays as it is: they ignore
+     * commands, and the random wait before an election is a part of the heartbeat.
+     */
+    VirtualClusterSettings virtual() {
+        return VirtualClusterSettings
+                .of(nodes, timeoutMinMs, timeoutMaxMs, VirtualClusterSettings.Wire.of(DELAY_MS))
+                .heartbeatMs(checks.isOn() ? heartbeatMs
+                        : ElectionModel.of(params()).orElseThrow().heartbeat())
+                .detection(RigConfig.of(detectorParams()).detection());
+    }
+
+    /** Returns which pauses depose a leader with these settings. */
+    PauseTolerance tolerance() {
+        return new PauseTolerance(nodes, heartbeatMs, timeoutMinMs, checks);
+    }
+
+    /** Whether a cell has these settings. */
+    boolean isOf(final SweepCell cell) {
+        return equals(new SweepPoint(cell.nodes(), cell.heartbeatMs(), cell.timeoutMinMs(),
+                cell.timeoutMaxMs(), cell.rate(), cell.checks()));
+    }
+
+    /** Returns why this point cannot be run; empty if it can. */
+    String obstacle(final boolean isSimulated) {
+        if (nodes < 3 || nodes > (isSimulated ? VIRTUAL_NODES_MAX : REAL_NODES_MAX)) {
+            return "nodes must be 3 to " + REAL_NODES_MAX + ", or to " + VIRTUAL_NODES_MAX
+                    + " in virtual time";
+        }
+        if (timeoutMinMs <= heartbeatMs) {
+            return "the timeout must be above the heartbeat";
+        }
+        return timeoutMaxMs > timeoutMinMs ? "" : "the longest timeout must be above the shortest,"
+                + " or votes split for ever in virtual time";
+    }
+
+    @Override
+    public String toString() {
+        return nodes + " nodes, heartbeat " + heartbeatMs + " ms, timeout " + timeoutMinMs + ".."
+                + timeoutMaxMs + " ms, " + (checks.isOn() ? checks + ", " : "")
+                + (rate == 0 ? "idle" : rate + " commands/s");
+    }
+}
