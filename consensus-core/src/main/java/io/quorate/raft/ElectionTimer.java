@@ -265,6 +265,16 @@ final class ElectionTimer {
         return isWatchingLeader && !isLeaderSuspected ? detector.deadlineNs() : electionAtNs;
     }
 
+    /**
+     * Returns the detector's next deadline if that is before {@code otherwiseNs}. Checks go on
+     * while an election waits for its delay or for preferred members, as an answer calls it off.
+     */
+    long nextDueNs(final long otherwiseNs) {
+        final long dueNs = detector.deadlineNs();
+        return isWatchingLeader && dueNs - state.nowNs() > 0 && dueNs - otherwiseNs < 0 ? dueNs
+                : otherwiseNs;
+    }
+
     /** The number of the check to send to the leader, or {@link FailureDetector#NO_CHECK}. */
     long dueCheck() {
         return watchedLeader() != 0 ? detector.dueCheck() : FailureDetector.NO_CHECK;

@@ -275,7 +275,7 @@ public final class Raft {
             case PRE_CANDIDATE, CANDIDATE ->
                 election.tally.nextDueNs(election.timer.deadlineNs());
             case FOLLOWER -> election.bootstrap.nextDueNs(
-                    reads.requester.nextDueNs(election.dueNs()));
+                    reads.requester.nextDueNs(election.timer.nextDueNs(election.dueNs())));
         };
     }
 

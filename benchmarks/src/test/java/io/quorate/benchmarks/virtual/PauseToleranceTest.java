@@ -26,6 +26,11 @@ class PauseToleranceTest {
     }
 
     @Test
+    void aFollowerWakesForItsNextCheckWhileItWaitsToStartAnElection() {
+        pausesDeposeALeaderAsOftenAsPredicted(3, 100, 1000, "20/10/1", false, 30, 0.36);
+    }
+
+    @Test
     void commandsDoNotKeepALeaderFromSteppingDown() {
         pausesDeposeALeaderAsOftenAsPredicted(3, 10, 50, "0/0/0", true, 45, 0.5);
     }
@@ -40,7 +45,6 @@ class PauseToleranceTest {
         "3,  20, 1000, 20/30/2, false,  79, 0",
         "3,  20, 1000, 20/30/2, false,  90, 0.5",
         "3,  20, 1000, 20/30/2, false, 101, 1",
-        "3, 100, 1000, 20/10/1, false,  30, 0.36",     // it may wake during the random wait
         "5, 100, 1000, 10/20/1, false,  45, 0.58",
     })
     void pausesDeposeALeaderAsOftenAsPredicted(final int nodes, final int heartbeatMs,
@@ -76,11 +80,7 @@ class PauseToleranceTest {
         }
         leader.stand(pauseMs * MS, false);
         cluster.pass(pauseMs * MS);
-        // A real member polls. A simulated one that suspects its leader sleeps past its next check.
-        for (int i = 0; i < 25; i++) {
-            cluster.nodes().forEach(SimulatedNode::wakeSoon);
-            cluster.pass(MS);
-        }
+        cluster.pass(25 * MS);
         cluster.until(cluster::isSettled);
         return cluster.leader().raft().term() > term;
     }
