@@ -21,6 +21,11 @@ import org.agrona.DirectBuffer;
  * node share its RPC server, its connections and its timers. Each has a log of its own in RocksDB.
  */
 public final class JRaftMultiGroupPeer extends MultiGroupPeer {
+    static {
+        // With the default limit of this pool, 48 groups in a new JVM stop answering for ever.
+        System.setProperty("jraft.closure.threadpool.size.max", "2000");
+    }
+
     private final AnsweredCommandQueue inbox = new AnsweredCommandQueue();
     private final List<RpcServer> servers = new ArrayList<>();
     private final List<List<JRaftMember>> members = new ArrayList<>();       // by group

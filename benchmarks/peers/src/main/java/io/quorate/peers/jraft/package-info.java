@@ -7,6 +7,7 @@
  * leadership otherwise.
  *
  * <p><b>Groups.</b> SOFAJRaft's groups run as in its own store, RheaKV: those of a node share its
- * RPC server, connections and timers, and each has a log of its own in RocksDB.
+ * RPC server, connections and timers, and each has a log of its own in RocksDB. The pool of
+ * callbacks, which all three nodes share here, may grow to 2,000 threads.
  */
 package io.quorate.peers.jraft;
