@@ -7,6 +7,7 @@ import io.quorate.results.PeerSeries;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.CompilerControl;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
@@ -44,16 +45,19 @@ public class PeerCommitsBenchmark extends PeerBenchmarkBase {
         loop = new ClosedLoop(new PeerLoadTarget(cluster), window, payload);
         load = new PeerLoad(cluster, loop);
         recorder = new RecordedClosedLoop(PeerSeries.LATENCIES, params, loop);
-        load.warmUp(payload, window);
     }
 
     @Setup(Level.Iteration)
-    public void begin() {
+    public void begin(final IterationParams iteration) {
+        if (iteration.getType() == IterationType.MEASUREMENT) {
+            load.runUntilCompilersRest(this::commit);
+        }
         load.begin();
         before = ResourceUsage.of(cluster);
     }
 
     @Benchmark
+    @CompilerControl(CompilerControl.Mode.DONT_INLINE)   // so JMH runs the code of the warm-up
     @OperationsPerInvocation(PeerLoad.CHUNK)
     public void commit() {
         loop.complete(PeerLoad.CHUNK);

@@ -7,6 +7,7 @@ import io.quorate.results.PeerSeries;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
+import org.openjdk.jmh.annotations.CompilerControl;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.annotations.OutputTimeUnit;
@@ -15,6 +16,7 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
+import org.openjdk.jmh.runner.IterationType;
 
 /**
  * How long does a system's commit take while commands come at a fixed rate? Each latency counts
@@ -45,15 +47,19 @@ public class PeerLatencyBenchmark extends PeerBenchmarkBase {
                 rate, OUTSTANDING, payload);
         load = new PeerLoad(cluster, loop);
         recorder = new RecordedClosedLoop("peer-open", params, loop);
-        load.warmUp(payload, 1, OUTSTANDING);            // a low rate would take many minutes
+        load.warmUpAtFullSpeed(payload);
     }
 
     @Setup(Level.Iteration)
-    public void begin() {
+    public void begin(final IterationParams iteration) {
+        if (iteration.getType() == IterationType.MEASUREMENT) {
+            load.runUntilCompilersRest(this::commit);
+        }
         load.begin();
     }
 
     @Benchmark
+    @CompilerControl(CompilerControl.Mode.DONT_INLINE)   // so JMH runs the code of the warm-up
     public void commit() {
         recorder.complete(1);
     }

@@ -17,7 +17,7 @@ final class PeerLoad {
     /** The window of a client, unless the load needs a larger one. */
     static final int CLIENT_WINDOW = 1024;
 
-    private static final long SLICE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long SLICE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final Peer peer;
     private final TimedLoadLoop loop;
@@ -29,20 +29,36 @@ final class PeerLoad {
         this.loop = loop;
     }
 
-    /** Runs closed loops at these windows in turn until the JIT compilers rest. Call it first. */
-    void warmUp(final int payload, final int... windows) {
+    /** Warms the system up faster than a low rate would, by closed loops. Call it first. */
+    void warmUpAtFullSpeed(final int payload) {
         final JitWarmUpMonitor warmUp = new JitWarmUpMonitor(peer);
         for (int i = 0; !warmUp.isOver(); i++) {
-            final ClosedLoop slice =
-                    new ClosedLoop(new PeerLoadTarget(peer), windows[i % windows.length], payload);
-            final long startNs = System.nanoTime();
-            while (System.nanoTime() - startNs < SLICE_NS) {
-                slice.complete(CHUNK);
-            }
-            slice.drain();
-            answeredInWarmUp += slice.offered();
+            final ClosedLoop closed = new ClosedLoop(new PeerLoadTarget(peer),
+                    i % 2 == 0 ? 1 : CLIENT_WINDOW, payload);
+            runSlice(closed, () -> closed.complete(CHUNK));
+            answeredInWarmUp += closed.offered();
         }
-        verify();
+    }
+
+    /**
+     * Repeats the benchmark's method until the JIT compilers rest. Call it right before the
+     * measurement, because any other code or load in between would start them again.
+     */
+    void runUntilCompilersRest(final Runnable invocation) {
+        final JitWarmUpMonitor warmUp = new JitWarmUpMonitor(peer);
+        while (!warmUp.isOver()) {
+            runSlice(loop, invocation);
+        }
+    }
+
+    private void runSlice(final TimedLoadLoop of, final Runnable invocation) {
+        final long startNs = System.nanoTime();
+        of.beginInterval();
+        while (System.nanoTime() - startNs < SLICE_NS) {
+            invocation.run();
+        }
+        of.drain();
+        awaitCaughtUp();
     }
 
     /** Begins an interval. */
@@ -66,11 +82,15 @@ final class PeerLoad {
         verify();
     }
 
-    private void verify() {
+    private void awaitCaughtUp() {
         ConditionWaiter.await("all followers to catch up with the load", () -> {
             peer.poll(number -> {});
             return peer.isCaughtUp();
         });
+    }
+
+    private void verify() {
+        awaitCaughtUp();
         final long answered = answeredInWarmUp + loop.offered();
         awaitApplied(peer, answered, number -> {});
         if (peer.applied() != answered) {

@@ -124,8 +124,8 @@ public final class PeersCommand extends Verb {
 
     @Option(names = "--seconds", paramLabel = "S", defaultValue = "2",
             description = "How long a fork measures its load, ${DEFAULT-VALUE} s unless told."
-            + " It first runs until the compilers rest, up to a minute, and then warms up for"
-            + " three quarters of that time.")
+            + " It first warms up for three quarters of that time, and then until the compilers"
+            + " rest, up to a minute.")
     private double seconds;
 
     @Option(names = "--failovers", paramLabel = "N", defaultValue = "2",
