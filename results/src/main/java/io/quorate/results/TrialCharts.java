@@ -110,9 +110,9 @@ final class TrialCharts {
                 "Failover and election: distribution",
                 "One point for each trial, larger where more than one round of votes was needed."
                         + " Dashed: the thesis' model of an election on a perfect machine with "
-                        + ElectionModel.LOOPBACK_MS + " ms between members. Grey: the Raft"
-                        + " paper's figure 16, five servers, broadcast time 15 ms, where it has"
-                        + " these timeouts.",
+                        + ElectionModel.LOOPBACK_MS + " ms between members, plus any roundTripMs."
+                        + " Grey: the Raft paper's figure 16, five servers, broadcast time 15 ms,"
+                        + " where it has these timeouts.",
                 command(), Map.of("curves", curves));
     }
 

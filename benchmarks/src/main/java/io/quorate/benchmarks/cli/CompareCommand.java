@@ -333,6 +333,10 @@ final class CompareCommand extends Verb {
             words.flush();
             runner.measure(new ProgressLine(isJson ? System.err : System.out,
                     !isJson && QuickCommand.isTerminal(), runner.forksLeft()));
+            if (runner.forksLeft() > 0) {
+                words.println("--budget " + budget + " left no time for " + runner.forksLeft()
+                        + " of " + plan.turns().size() + " forks");
+            }
             final List<Path> runs = runner.finish();
             if (!isCsv) {
                 runs.forEach(run -> words.println("recorded in " + run));

@@ -131,7 +131,8 @@ record ComparisonRoundPlan(String benchmark, Map<String, List<String>> typed,
             }
             notes.addAll(ParameterEffects.notes(cases, given(side)));
             notes.addAll(iterations.notes(cases));
-            if (benchmark == null && given.stream().anyMatch(key -> key.startsWith("electionTime"))) {
+            if (benchmark == null
+                    && given.stream().anyMatch(key -> key.startsWith("electionTime"))) {
                 notes.add("commits are measured with election timeouts of " + COMMIT_TIMEOUT_MS
                         + " ms or more, so that no pause of the machine deposes the leader");
             }

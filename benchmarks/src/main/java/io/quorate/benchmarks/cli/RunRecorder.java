@@ -106,7 +106,7 @@ public final class RunRecorder implements AutoCloseable {
 
     /** Whether the command writes several run folders, which can only be resumed together. */
     private static boolean isOneOfSeveral(final List<String> commandLine) {
-        return !commandLine.isEmpty() && List.of("compare", "sweep").contains(commandLine.get(0));
+        return !commandLine.isEmpty() && commandLine.get(0).equals("compare");
     }
 
     /** Returns a hint on how to resume the run, to append to a message; empty if there is none. */
@@ -114,8 +114,8 @@ public final class RunRecorder implements AutoCloseable {
         return switch (commandLine.isEmpty() ? "" : commandLine.get(0)) {
             case "compare", "experiment", "peers", "quick", "run" ->
                 "; resume it with: " + typed(commandLine) + " --resume";
-            case "sweep" -> "; " + typed(commandLine)
-                    + " resumes after the cells that are measured";
+            case "sweep", "tune" -> "; " + typed(commandLine)
+                    + " resumes after the forks that are measured";
             default -> "";
         };
     }
