@@ -22,6 +22,11 @@ public final class SummaryTable {
 
     /** Formats the series as a table, in the given order. */
     public static String render(final List<Series> all) {
+        return of(all).toString();
+    }
+
+    /** Returns a table with a row for each series, in the given order. */
+    public static TextTable of(final List<Series> all) {
         final boolean keyed = all.stream().anyMatch(series -> !key(series, all).isEmpty());
         final TextTable table = new TextTable().left("benchmark");
         if (keyed) {
@@ -38,7 +43,7 @@ public final class SummaryTable {
             cells.addAll(figures(series));
             table.row(cells);
         }
-        return table.toString();
+        return table;
     }
 
     private static String key(final Series series, final List<Series> all) {

@@ -14,6 +14,7 @@ import io.quorate.results.PerformanceTarget;
 import io.quorate.results.Quantile;
 import io.quorate.results.RecordedRun;
 import io.quorate.results.Series;
+import io.quorate.results.SummaryTable;
 import io.quorate.results.TextTable;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -34,7 +35,7 @@ import java.util.stream.Stream;
 
 /**
  * The tables that end a run: elections and failovers by their quantiles, throughputs with their
- * latencies, their share of the floor, and the bars that they reach.
+ * latencies, their share of the floor, all other times, and the bars that they reach.
  */
 final class RunSummary {
     private static final double NANOS_PER_MILLI = 1e6;
@@ -43,6 +44,7 @@ final class RunSummary {
             + " the geometric mean of the forks.\n";
     private static final List<String> FLOORS_KEY = List.of("transport", "payload", "window");
     private static final String LEGS = "legs";            // of the network, that a command takes
+    private static final String CHECKED_COMMIT = "LeaderCheckCost.commit";
     private static final String SCENARIO = "scenario.";
     private static final String PEERS = "peers.txt";      // tables that are made already
     private static final Map<String, String> HEADLINES = Map.of(
@@ -75,14 +77,14 @@ final class RunSummary {
             return out.append("```\n").append(peers.strip()).append("\n```\n").toString();
         }
         out.append(links().isEmpty() ? "" : links() + "\n");
-        Stream.of(trials(), throughputs(), bars()).filter(table -> !table.isEmpty())
+        Stream.of(trials(), throughputs(), otherTimes(), bars()).filter(table -> !table.isEmpty())
                 .forEach(table -> out.append(table.markdown()).append('\n'));
         return out.append(legend()).toString();
     }
 
     /** Explains the brackets; empty if no figure has any. */
     private String legend() {
-        return Stream.concat(headlines().stream(), rates().stream())
+        return run.series().stream()
                 .anyMatch(series -> series.figure(0.5).filter(Interval::isBounded).isPresent())
                         ? BRACKETS : "";
     }
@@ -143,6 +145,10 @@ final class RunSummary {
         out.println();
         printTrials(out);
         printThroughputs(out);
+        final TextTable others = otherTimes();
+        if (!others.isEmpty()) {
+            out.println(others);
+        }
         if (!legend().isEmpty()) {
             out.println(legend());
         }
@@ -158,6 +164,15 @@ final class RunSummary {
         }
         out.println("recorded in " + run.path());
         out.flush();
+    }
+
+    /** Returns the times that have no table of their own, such as those of a start or a sync. */
+    private TextTable otherTimes() {
+        final List<Series> shown = rates().stream()
+                .flatMap(rate -> Stream.concat(Stream.of(rate), latencies(rate).stream())).toList();
+        return SummaryTable.of(run.series().stream()
+                .filter(series -> headline(series.title()) == null && !shown.contains(series))
+                .toList());
     }
 
     private void printBars(final PrintWriter out) {
@@ -324,7 +339,8 @@ final class RunSummary {
 
     /** The latencies of a series, by fork. */
     private Optional<Series> latencies(final Series series) {
-        final String prefix = HISTOGRAMS.get(series.title());
+        final String prefix = HISTOGRAMS.get(
+                series.title().equals(CHECKED_COMMIT) ? PerformanceGoals.COMMIT : series.title());
         return prefix == null ? Optional.empty() : run.series().stream()
                 .filter(other -> other.benchmark().equals(prefix) && other.metric().name()
                         .equals("latency")

@@ -139,6 +139,25 @@ class RunSummaryTest {
     }
 
     @Test
+    void aTimeWithoutATableOfItsOwnIsShownWithTheIntervalOfItsForks() throws IOException {
+        Files.writeString(folder.nextJmhFile(), "[" + time("deployed.StartUpBenchmark.firstPut",
+                "'archive': 'on'", "1e3, 1e3], [1.2e3, 1.2e3], [900, 900], [1e3, 1e3", "ms/op")
+                + "]");
+
+        assertTrue(String.join(" ", summary()).contains("1.02 (0.84 to 1.23)"));
+        assertTrue(new RunSummary(folder.path()).markdown().contains("| 1.02 (0.84 to 1.23) |"));
+    }
+
+    @Test
+    void commitsWithLeaderChecksAreShownWithTheirLatencies() throws IOException {
+        measured("FloorBenchmark.floor", "4.0e6", "LeaderCheckCostBenchmark.commit", "1.0e6");
+        latencies("commit");
+
+        assertEquals("LeaderCheckCost.commit 1.00M 25.0 20.0 us 20.0 us - 20.0 us",
+                String.join(" ", words(summary().get(3))));
+    }
+
+    @Test
     void readsAreShownWithTheirLatencies() throws IOException {
         measured("ReadHandOffBenchmark.handOff", "9000000.0", "ReadBenchmark.read", "3000000.0");
         latencies("read", "handOff");

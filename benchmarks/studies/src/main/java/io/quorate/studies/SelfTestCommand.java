@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
         Equal things must not be called different more often than chance allows, which is one
         comparison in 20 on average; a delay planted in the handling of votes must be found, and
         attributed to the vote; a stall must show in the open loop's p99, and be missed by the
-        closed loop's, as such loops do. Each kind of 95 % interval must hold the known truth of
+        closed loop's, as such loops do. Each kind of 95 %% interval must hold the known truth of
         simulated runs that often. The exit code is 1 if any of it is not so.
         """)
 final class SelfTestCommand extends Verb {

@@ -3,8 +3,13 @@ package io.quorate.studies;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,6 +29,23 @@ class StudiesTest {
         assertEquals(0, run(verb + " --help"));
 
         assertTrue(out.toString().contains("quorate " + verb), out.toString());
+    }
+
+    /** Picocli takes every text as a format, and prints a warning for a single percent sign. */
+    @Test
+    void noVerbsHelpComesWithAWarning() {
+        final PrintStream original = System.err;
+        final ByteArrayOutputStream warnings = new ByteArrayOutputStream();
+        System.setErr(new PrintStream(warnings, true, StandardCharsets.UTF_8));
+        try {
+            Stream.of("paper", "selftest", "detectors", "quick", "tune", "sweep", "run", "compare",
+                    "experiment", "report", "publish", "gate", "scenario", "endure", "history")
+                    .forEach(verb -> assertEquals(0, run(verb + " --help")));
+        } finally {
+            System.setErr(original);
+        }
+
+        assertEquals("", warnings.toString(StandardCharsets.UTF_8));
     }
 
     @ParameterizedTest
