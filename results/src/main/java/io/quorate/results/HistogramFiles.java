@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import org.HdrHistogram.AbstractHistogram;
 import org.HdrHistogram.EncodableHistogram;
@@ -27,11 +28,21 @@ public final class HistogramFiles {
     private static final double NANOS_PER_MICRO = 1e3;
     private static final int TICKS_PER_HALF_DISTANCE = 5;
 
+    private static final int NAME_LENGTH_MAX = 255 - ".hgrm.next".length();
     private static final String FORK = "#[Fork: ";     // other readers take it for a comment
 
     private HistogramFiles() {
     }
 
+    /**
+     * Returns the file name of the log with that name. A name that is too long for a file system is
+     * cut and ends with its hash; {@code noise.csv} has all of it.
+     */
+    static String fileName(final String name) {
+        final String hash = "~" + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
+        return (name.length() <= NAME_LENGTH_MAX ? name
+                : name.substring(0, NAME_LENGTH_MAX - hash.length()) + hash) + ".hlog";
+    }
     /**
      * Appends one interval to a log, and makes the log when there is none.
      *

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -32,12 +33,12 @@ final class LatencyLogReader {
         if (!Files.isDirectory(hist)) {
             return List.of();
         }
-        final Map<String, Map<String, String>> typed = new HashMap<>();
+        final Map<String, IterationNoise> iterations = new HashMap<>();
         IterationNoise.read(run.resolve(IterationNoise.FILE))
-                .forEach(row -> typed.put(row.log(), row.params()));
+                .forEach(row -> iterations.put(HistogramFiles.fileName(row.log()), row));
         try (Stream<Path> logs = Files.list(hist)) {
             return logs.filter(log -> log.toString().endsWith(SUFFIX)).sorted()
-                    .map(log -> series(log, typed, quiet)).filter(series -> series != null)
+                    .map(log -> series(log, iterations, quiet)).filter(series -> series != null)
                     .toList();
         } catch (final IOException e) {
             throw Json.unreadable(hist, e);
@@ -47,11 +48,13 @@ final class LatencyLogReader {
     /**
      * Reads one log as a series; null if the log is empty.
      *
-     * @param typed each log's full parameters, by the log's name
+     * @param iterations an iteration of each log, with its full name and parameters, by file name
      */
-    private static Series series(final Path log, final Map<String, Map<String, String>> typed,
+    private static Series series(final Path log, final Map<String, IterationNoise> iterations,
             final DisturbedSamples quiet) {
-        final String name = log.getFileName().toString().replace(SUFFIX, "");
+        final String file = log.getFileName().toString();
+        final Optional<IterationNoise> iteration = Optional.ofNullable(iterations.get(file));
+        final String name = iteration.map(IterationNoise::log).orElse(file.replace(SUFFIX, ""));
         final Map<Integer, Integer> places = new HashMap<>();
         final SortedMap<Integer, List<SortedMap<Double, Long>>> forks = new TreeMap<>();
         for (final EncodableHistogram interval : HistogramFiles.intervals(log)) {
@@ -66,7 +69,7 @@ final class LatencyLogReader {
         }
         final String[] words = name.split("_(?=[A-Za-z]+=)", -1);
         final SortedMap<String, String> params = params(words);
-        params.replaceAll(typed.getOrDefault(name, Map.of())::getOrDefault);
+        iteration.ifPresent(row -> params.replaceAll(Map.copyOf(row.params())::getOrDefault));
         return forks.isEmpty() ? null : new Series(words[0], params, BenchmarkMetric.latency(),
                 new HistogramObservations(List.copyOf(forks.values())));
     }

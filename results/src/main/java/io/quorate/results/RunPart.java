@@ -98,9 +98,8 @@ public final class RunPart implements AutoCloseable {
         if (!name.matches("[A-Za-z0-9._=-]+")) {
             throw new IllegalArgumentException("no name for a histogram: '" + name + "'");
         }
-        directory.ifPresent(part ->
-            HistogramFiles
-                .append(made(part.resolve(HIST)).resolve(name + ".hlog"), tag, interval));
+        directory.ifPresent(part -> HistogramFiles.append(
+                made(part.resolve(HIST)).resolve(HistogramFiles.fileName(name)), tag, interval));
     }
 
     private static Path made(final Path directory) {

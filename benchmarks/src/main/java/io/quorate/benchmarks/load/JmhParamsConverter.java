@@ -13,7 +13,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 public final class JmhParamsConverter {
     /**
      * Parameters that older recorded runs don't have, with the values that those runs used. A name
-     * leaves out parameters with these values, as a file name has 255 bytes at most.
+     * leaves out parameters with these values, so that it stays the same as in those runs.
      */
     public static final Map<String, String> ADDED_LATER = Map.of("roundTripMs", "0",
             "client", "in-process", "legs", "2", "breakers", "off", "evidence", "timeout",
