@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class TrialStartWaiter {
     private static final int HEARTBEATS_STABLE = 2;
+    private static final int NEEDLESS_ELECTIONS_MAX = 200;
 
     private final ClusterRig rig;
     private final FaultSchedule schedule;
@@ -53,20 +54,31 @@ final class TrialStartWaiter {
             startNewTerm(load);
         }
         isFirstTrial = false;
-        Member leader = rig.awaitLeader();
-        long term = leader.term();
-        long goAtNs = goAtNs();
-        while (System.nanoTime() - goAtNs < 0) {
-            rig.turn();
-            load.run();
-            rig.idle(0);
-            if (rig.leader() != leader || leader.term() != term) {
-                leader = rig.awaitLeader();      // there was an election: start over
-                term = leader.term();
-                goAtNs = goAtNs();
+        return awaitTenure(load, schedule.drawWaitNs(random)
+                + HEARTBEATS_STABLE * TimeUnit.MILLISECONDS.toNanos(rig.config().heartbeatMs()));
+    }
+
+    /**
+     * Waits until one leader has led for that long. After a needless election the same wait begins
+     * again: of new draws only the short ones would get through.
+     */
+    private Member awaitTenure(final Runnable load, final long waitNs) {
+        for (int elections = 0; elections < NEEDLESS_ELECTIONS_MAX; elections++) {
+            final Member leader = rig.awaitLeader();
+            final long term = leader.term();
+            final long startNs = System.nanoTime();
+            while (rig.leader() == leader && leader.term() == term) {
+                if (System.nanoTime() - startNs >= waitNs) {
+                    return leader;
+                }
+                rig.turn();
+                load.run();
+                rig.idle(0);
             }
         }
-        return leader;
+        throw new IllegalStateException("none of " + NEEDLESS_ELECTIONS_MAX + " leaders lasted the "
+                + TimeUnit.NANOSECONDS.toMillis(waitNs) + " ms until the fault; this machine needs"
+                + " longer timeouts, and \"quorate tune\" finds them");
     }
 
     /** Transfers the leadership. A transfer that ends without a new term is asked for again. */
@@ -81,10 +93,5 @@ final class TrialStartWaiter {
             }
             return leader != null && leader.term() > term;
         });
-    }
-
-    private long goAtNs() {
-        return System.nanoTime() + schedule.drawWaitNs(random)
-                + HEARTBEATS_STABLE * TimeUnit.MILLISECONDS.toNanos(rig.config().heartbeatMs());
     }
 }
