@@ -30,7 +30,7 @@ public final class LatencyProfiler implements InternalProfiler {
 
     /** Passes an iteration's latencies, and the rate that an open loop achieved. */
     static void show(final Histogram latencyNs, final double perSecond) {
-        latest = latencyNs;
+        latest = latencyNs.copy();                       // the loop records its drain there too
         achievedPerSecond = perSecond;
     }
 

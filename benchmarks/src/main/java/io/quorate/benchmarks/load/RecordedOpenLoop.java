@@ -14,6 +14,7 @@ public final class RecordedOpenLoop extends TimedLoadLoop {
     private final int outstanding;
     private long startNs;
     private long completedAtStart;
+    private long goal;
     private long next;                           // commands until the one that is waited for
     private long elapsedNs;
 
@@ -43,6 +44,7 @@ public final class RecordedOpenLoop extends TimedLoadLoop {
         super.beginInterval();
         startNs = System.nanoTime();
         completedAtStart = completed;
+        goal = completed;
         loop.start(startNs, ratePerSecond);
     }
 
@@ -53,11 +55,12 @@ public final class RecordedOpenLoop extends TimedLoadLoop {
         super.endInterval();
     }
 
+    /** Any surplus counts towards the next call, because answers come in batches. */
     @Override
     public void complete(final long commands) {
-        final long end = completed + commands;
+        goal += commands;
         long progressNs = System.nanoTime();
-        while (completed < end) {
+        while (completed < goal) {
             schedule(System.nanoTime());
             progressNs = turn(progressNs);
         }
@@ -79,7 +82,8 @@ public final class RecordedOpenLoop extends TimedLoadLoop {
                 schedule(endNs);
             }
         }
-        elapsedNs = System.nanoTime() - startNs;
+        elapsedNs = endNs - startNs
+                + Math.max(0, System.nanoTime() - endNs - latencyNs.getMinValue());
         loop.stop();
     }
 
@@ -113,6 +117,7 @@ public final class RecordedOpenLoop extends TimedLoadLoop {
 
     /**
      * Returns the commands per second from the start of the interval to the end of {@link #drain}.
+     * The shortest latency is taken off the drain, because that much is no sign of a backlog.
      */
     public double achievedPerSecond() {
         return (completed - completedAtStart) * (double) TimeUnit.SECONDS.toNanos(1) / elapsedNs;

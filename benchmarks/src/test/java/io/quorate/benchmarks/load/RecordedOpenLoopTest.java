@@ -118,4 +118,30 @@ class RecordedOpenLoopTest {
         assertThrows(IllegalArgumentException.class,
                 () -> new RecordedOpenLoop(new StallingTarget(1, 1), 0, 16, 32));
     }
+
+    @Test
+    void eachAnswerOfABatchCountsAsOneOperation() {
+        final RecordedOpenLoop open =
+                new RecordedOpenLoop(new StallingTarget(1, STALL_NS), 1000, 1024, 32);
+        open.beginInterval();
+        open.complete(2);
+        open.complete(100);                              // of the 200 that the stall held up
+        final long offered = open.offered();
+
+        open.complete(offered - 102);
+
+        assertEquals(offered, open.offered());
+    }
+
+    @Test
+    void theTimeThatEveryCommandTakesIsNotCountedAsABacklog() {
+        final RecordedOpenLoop open =
+                new RecordedOpenLoop(new StallingTarget(1, STALL_NS), 1, 1024, 32);
+        final long startNs = System.nanoTime();
+        open.beginInterval();
+        open.drain();                                    // the first command takes the stall
+        final long passedNs = System.nanoTime() - startNs;
+
+        assertTrue(open.offered() * 1e9 / open.achievedPerSecond() <= passedNs - 0.99 * STALL_NS);
+    }
 }
