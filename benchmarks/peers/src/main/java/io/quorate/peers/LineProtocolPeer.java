@@ -5,9 +5,11 @@ import io.quorate.benchmarks.process.ChildProcess;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
+import java.io.OutputStreamWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -45,11 +47,21 @@ final class LineProtocolPeer implements Peer {
             throw new IllegalStateException("cannot start " + String.join(" ", command) + ": "
                     + e.getMessage(), e);
         }
-        orders = new BufferedWriter(
-                process.outputWriter(StandardCharsets.UTF_8), 1 << 16);
+        orders = new BufferedWriter(new OutputStreamWriter(
+                new ProgramInput(process, Duration.ofSeconds(END_SECONDS)), StandardCharsets.UTF_8),
+                1 << 16);
         final Thread reader = new Thread(this::read, "line-peer");
         reader.setDaemon(true);
         reader.start();
+        try {
+            startNodes(config);
+        } catch (final IllegalStateException e) {
+            ProgramInput.kill(process);
+            throw e;
+        }
+    }
+
+    private void startNodes(final PeerConfig config) {
         ask("start " + NODES + " " + config.directory() + " " + config.durability().label() + " "
                 + config.heartbeatMs() + " " + config.electionTimeoutMs(), "ok");
         ConditionWaiter.await("a leader", () -> leader() >= 0);
@@ -114,8 +126,8 @@ final class LineProtocolPeer implements Peer {
     }
 
     private IllegalStateException ended(final IOException reason) {
-        return new IllegalStateException("the program has ended: " + ChildProcess.lastLines(log),
-                reason);
+        return new IllegalStateException("the program has ended (" + reason.getMessage() + "): "
+                + ChildProcess.lastLines(log), reason);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.quorate.peers;
 
+import io.quorate.benchmarks.process.OrphanGuard;
 import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.port.Durability;
 import io.quorate.results.Links;
@@ -32,6 +33,7 @@ public abstract class PeerBenchmarkBase {
     /** Starts the system in a layout, with the settings for its durability and directory. */
     final PeerConfig start(final String layout,
             final BiFunction<Durability, Path, PeerConfig> settings) {
+        OrphanGuard.exitWithParent();
         kind = PeerKind.builtIn(peer).orElseGet(() -> UserSuppliedPeers.ofThisJvm(peer));
         directory = TempDataDirectory.in(TempDataDirectory.parent(""), "peer");
         final PeerConfig config = settings.apply(Durability.ofLabel(durability), directory.path())

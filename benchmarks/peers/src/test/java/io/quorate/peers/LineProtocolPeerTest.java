@@ -52,4 +52,16 @@ class LineProtocolPeerTest extends PeerContract {
                 () -> UserSuppliedPeers.of(List.of(jar), List.of()));
         assertTrue(refusal.getMessage().contains("names no peer"), refusal.getMessage());
     }
+
+    @Test
+    void aProgramThatRefusesToStartIsNotLeftRunning(@TempDir final Path directory)
+            throws IOException {
+        final Path pid = directory.resolve("pid");
+        assertThrows(IllegalStateException.class, () -> new LineProtocolPeer(
+                List.of("sh", "-c", "echo $$ > " + pid + "; echo no; exec sleep 600"),
+                PeerConfig.ofLoad(Durability.PAGE_CACHE, 32, 1, directory)));
+
+        final long number = Long.parseLong(Files.readString(pid).strip());
+        assertTrue(ConditionWaiter.holdsInTime(() -> ProcessHandle.of(number).isEmpty()));
+    }
 }

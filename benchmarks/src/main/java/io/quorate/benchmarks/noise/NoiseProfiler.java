@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.noise;
 
 import io.quorate.benchmarks.load.JmhParamsConverter;
+import io.quorate.benchmarks.process.OrphanGuard;
 import io.quorate.results.Disturbance;
 import io.quorate.results.IterationNoise;
 import io.quorate.results.NoiseMeter;
@@ -28,6 +29,9 @@ public final class NoiseProfiler implements InternalProfiler {
 
     /** Made by JMH. */
     public NoiseProfiler() {
+        if (part.isRecording()) {
+            OrphanGuard.exitWithParent();
+        }
     }
 
     /** Sets the name of the histogram log of the current iteration. */

@@ -63,6 +63,15 @@ public final class OrphanGuard implements AutoCloseable {
                 () -> DirectoryTree.remove(directory), "sleep 2; rm -rf -- \"$1\"");
     }
 
+    /**
+     * Makes this JVM exit within a few seconds of its parent. A fork whose JMH was killed would
+     * otherwise go on, and disturb the next one.
+     */
+    public static void exitWithParent() {
+        final var unused = ProcessHandle.current().parent()
+                .map(parent -> parent.onExit().thenRun(() -> Runtime.getRuntime().exit(1)));
+    }
+
     /** Runs {@code start}, which starts a process, or throws if this JVM is shutting down. */
     static synchronized void unlessJvmEnds(final String name, final Runnable start) {
         if (isJvmEnding) {
