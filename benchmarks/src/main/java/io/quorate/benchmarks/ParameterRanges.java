@@ -151,7 +151,7 @@ public final class ParameterRanges {
     private void checkLoad(final boolean hasSession) {
         final boolean isOfTrials = name.matches("(FailoverTime|MembershipChange)\\..*");
         range("window", 1, hasSession ? ClientTarget.WINDOW_MAX : ANY);
-        range("payload", ClosedLoop.PAYLOAD_MIN, ANY);
+        range("payload", name.startsWith("Harness.bare") ? 0 : ClosedLoop.PAYLOAD_MIN, ANY);
         range("rate", 1, isOfTrials ? OpenLoopClient.RATE_MAX : 10_000_000);
         parse("level", label -> ParameterLabels.find("level", label.toLowerCase(Locale.ROOT),
                 ReadLevel.values(), ParameterLabels::of));

@@ -62,4 +62,9 @@ public record BenchmarkMetric(String name, Unit unit, List<Double> quantiles, bo
     static BenchmarkMetric phase(final String name) {
         return new BenchmarkMetric(name, Unit.NANOS, MIDDLE, false);
     }
+
+    /** Whether this is what a benchmark is about, and not one of its phases. */
+    boolean isMain() {
+        return isAverage() || quantiles().size() > 1;
+    }
 }

@@ -21,7 +21,9 @@ import java.util.stream.Stream;
  * @param onlyOfB the same as B has them.
  * @param rows    the statistics, in A's order.
  * @param shares  how often more than one round of votes was needed, in A's order.
- * @param notes   sentences a reader must know: what could not be compared, and why.
+ * @param caveats what limits the headlines; it is printed with every answer.
+ * @param missing the headlines that could not be compared, and why.
+ * @param details the other things that could not be compared, and why.
  * @param options how it was compared.
  */
 public record Comparison(
@@ -32,7 +34,9 @@ public record Comparison(
         SortedMap<String, String> onlyOfB,
         List<ComparisonRow> rows,
         List<SplitVoteShareRow> shares,
-        List<String> notes,
+        List<String> caveats,
+        List<String> missing,
+        List<String> details,
         Options options) {
 
     /**
@@ -94,8 +98,9 @@ public record Comparison(
             throw new ResultsException(String.join("; ", obstacles)
                     + "; such runs are compared only with --allow-different");
         }
+        final List<String> caveats = new ArrayList<>();
+        obstacles.forEach(obstacle -> caveats.add("not alike: " + obstacle));
         final List<String> notes = new ArrayList<>();
-        obstacles.forEach(obstacle -> notes.add("not alike: " + obstacle));
         final List<ComparisonRow.Unjudged> rows = new ArrayList<>();
         final boolean isInTurns = isInTurns(a, b);
         matcher.pairs().forEach(pair -> compare(pair, isInTurns, rows, notes));
@@ -103,19 +108,51 @@ public record Comparison(
             final List<ComparisonRow.Unjudged> byFloor =
                     new FloorRelativeComparison(matcher.pairs()).rows();
             rows.addAll(byFloor);
-            notes.add(obstacles.size(), notInTurns(a, b) + (byFloor.isEmpty()
+            caveats.add(notInTurns(a, b) + (byFloor.isEmpty()
                     ? "; a floor in both runs (quorate run 'Floor|CommitThroughput') would tell"
                     : "; the rows by the floor's leave that out"));
         }
+        caveats.addAll(notesOfBoth(RunNotes.of(a), RunNotes.of(b)));
         matcher.onlyA().forEach(series -> notes.add("only in A: " + describe(series)));
         matcher.onlyB().forEach(series -> notes.add("only in B: " + describe(series)));
         return new Comparison(
                 a, b, matcher.common(), settings(a, b, matcher.differing(true)),
                 settings(b, a, matcher.differing(false)),
                 judge(rows, options), SplitVoteShareRow.of(a, b, matcher.pairs()),
+                List.copyOf(caveats),
+                options.headlines().isEmpty() ? missing(matcher, isInTurns) : List.of(),
                 List.copyOf(notes), options);
     }
 
+    /** Returns the caveats and the details. */
+    public List<String> notes() {
+        return Stream.concat(caveats.stream(), details.stream()).toList();
+    }
+
+    private static List<String> notesOfBoth(final List<String> ofA, final List<String> ofB) {
+        return Stream.concat(ofA.stream().map(note -> ofB.contains(note) ? note : "in A, " + note),
+                ofB.stream().filter(note -> !ofA.contains(note)).map(note -> "in B, " + note))
+                .toList();
+    }
+
+    /** Runs that were not made together need not have the same benchmarks. */
+    private static List<String> missing(final SeriesMatcher matcher, final boolean isInTurns) {
+        final Stream<Series> few = matcher.pairs().stream()
+                .flatMap(pair -> Stream.of(pair.a(), pair.b()))
+                .filter(series -> !series.quantile(0.5).isSupported());
+        final Stream<Series> alone = isInTurns
+                ? Stream.concat(matcher.onlyA().stream(), matcher.onlyB().stream())
+                : Stream.empty();
+        return Stream.concat(
+                headlines(few, "a median needs " + Quantile.needed(0.5) + " trials"),
+                headlines(alone, "only one side has measured it with these parameters"))
+                .distinct().toList();
+    }
+
+    private static Stream<String> headlines(final Stream<Series> some, final String why) {
+        return some.filter(each -> each.metric().isMain())
+                .map(each -> each.title() + " " + each.metric().name() + ", because " + why);
+    }
     /** Whether the forks of the two runs alternated, as they do in {@code quorate compare}. */
     private static boolean isInTurns(final RecordedRun a, final RecordedRun b) {
         final List<String> typed = a.info().commandLine();
@@ -172,7 +209,7 @@ public record Comparison(
 
     /** Whether the comparison is conclusive: it has main results, and each has a clear verdict. */
     public boolean isSettled() {
-        return rows.stream().anyMatch(this::isHeadline)
+        return rows.stream().anyMatch(this::isHeadline) && missing.isEmpty()
                 && count(ComparisonVerdict.INCONCLUSIVE) == 0;
     }
 

@@ -139,8 +139,7 @@ public record ComparisonRow(
 
     /** Whether this row is the median of a benchmark's main metric, not of one of its phases. */
     boolean isMainMedian() {
-        return q == 0.5 && (metric.isAverage() || metric.quantiles().size() > 1
-                || metric.unit() == BenchmarkMetric.Unit.TIMES_FLOOR);
+        return q == 0.5 && (metric.isMain() || metric.unit() == BenchmarkMetric.Unit.TIMES_FLOOR);
     }
 
     /**

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The answer of a comparison: a sentence for each headline, or all of it as data. */
 public final class ComparisonSummary {
@@ -20,11 +21,12 @@ public final class ComparisonSummary {
     public static String sentences(final Comparison comparison) {
         final List<ComparisonRow> headlines =
                 comparison.rows().stream().filter(comparison::isHeadline).toList();
-        if (headlines.isEmpty()) {
+        if (headlines.isEmpty() && comparison.missing().isEmpty()) {
             return "Not settled: the runs share no figure that a change of Quorate could touch.\n";
         }
-        return headlines.stream()
-                .map(row -> sentence(row, subject(row, headlines), comparison.options().effect()))
+        return Stream.concat(headlines.stream()
+                .map(row -> sentence(row, subject(row, headlines), comparison.options().effect())),
+                comparison.missing().stream().map(what -> "Not compared: " + what + "."))
                 .collect(Collectors.joining("\n", "", "\n"));
     }
 

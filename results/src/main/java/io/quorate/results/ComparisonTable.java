@@ -36,9 +36,7 @@ public final class ComparisonTable {
         if (!rows.isEmpty()) {
             out.append(table(comparison, rows)).append('\n');
         }
-        comparison.notes().stream()
-                .filter(note -> note.startsWith("not alike") || note.contains("run in turns"))
-                .forEach(note -> out.append("note: ").append(note).append('\n'));
+        comparison.caveats().forEach(note -> out.append("note: ").append(note).append('\n'));
         return out.toString();
     }
 

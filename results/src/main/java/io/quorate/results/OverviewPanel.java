@@ -60,7 +60,7 @@ record OverviewPanel(String title, List<Side> sides) {
             case "election" -> run.series().stream().noneMatch(other ->
                     other.metric().name().equals("failover")
                     && other.benchmark().equals(series.benchmark()));
-            default -> metric.isAverage() || metric.quantiles().size() > 1;
+            default -> metric.isMain();
         };
     }
 

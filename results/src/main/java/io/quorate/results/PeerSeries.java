@@ -20,9 +20,11 @@ public final class PeerSeries {
     /** The layout of a system that has only one. */
     public static final String ONLY_LAYOUT = "default";
 
+    static final String FORMER_FAILOVER = "io.quorate.peers.Failover";
+
     private static final String LAYOUT = "layout";
     private static final Map<String, String> FORMER_NAMES = Map.of(
-            "io.quorate.peers.Commits", COMMITS, "io.quorate.peers.Failover", FAILOVER);
+            "io.quorate.peers.Commits", COMMITS, FORMER_FAILOVER, FAILOVER);
 
     private final List<Series> all;
 
@@ -69,6 +71,11 @@ public final class PeerSeries {
         params.remove(LAYOUT, ONLY_LAYOUT);
         return new Series(FORMER_NAMES.getOrDefault(series.benchmark(), series.benchmark()), params,
                 series.metric(), series.observations());
+    }
+
+    /** Returns all the series. */
+    public List<Series> all() {
+        return all;
     }
 
     /** Returns the layout in which a series was measured. */

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a report opens with: its answer in a few sentences, and one figure. */
 final class ReportOverview {
@@ -33,8 +34,10 @@ final class ReportOverview {
         if (runs.size() > 1) {
             return runs.stream().skip(1).flatMap(run -> verdicts(run).stream()).toList();
         }
-        return shown.isEmpty() ? List.of("This run has too few observations for a median.")
-                : shown.stream().map(OverviewPanel::sentence).toList();
+        return Stream.concat(shown.isEmpty()
+                ? Stream.of("This run has too few observations for a median.")
+                : shown.stream().map(OverviewPanel::sentence),
+                RunNotes.of(runs.get(0)).stream().map(note -> "Note: " + note + ".")).toList();
     }
 
     private List<String> verdicts(final RecordedRun run) {
@@ -48,8 +51,7 @@ final class ReportOverview {
             if (all.size() > PANELS_MAX) {
                 lines.add("The table below has all " + all.size() + " headlines.");
             }
-            comparison.notes().stream().filter(note -> note.contains("run in turns"))
-                    .forEach(note -> lines.add(note + "."));
+            comparison.caveats().forEach(note -> lines.add("Note: " + note + "."));
         } catch (final ResultsException e) {
             lines.add("They are not compared: " + e.getMessage() + ".");
         }

@@ -166,13 +166,13 @@ public final class RunFolder {
     }
 
     /** Returns what the forks have observed so far. Call it while none is running. */
-    public List<Series> series() {
+    public RecordedRun soFar() {
         try {
             new ForkOutputMerger(path).merge();
         } catch (final IOException e) {
             throw unfinished(Json.reason(e), e);
         }
-        return SeriesReader.read(path);
+        return new RecordedRun(path, info, Environment.read(path), SeriesReader.read(path));
     }
 
     /**

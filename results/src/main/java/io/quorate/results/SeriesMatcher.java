@@ -1,6 +1,7 @@
 package io.quorate.results;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -28,6 +29,8 @@ final class SeriesMatcher {
 
     private record Place(String benchmark, String metric, SortedMap<String, String> key) {}
 
+    private static final String CHECK_INTERVAL = "checkIntervalMs";
+
     private final List<Pair> pairs = new ArrayList<>();
     private final List<Series> onlyA = new ArrayList<>();
     private final List<Series> onlyB = new ArrayList<>();
@@ -35,6 +38,8 @@ final class SeriesMatcher {
     SeriesMatcher(final List<Series> a, final List<Series> b) {
         final Map<Place, Series> ofA = placed(a, a, b);
         final Map<Place, Series> ofB = placed(b, a, b);
+        spreadBaselines(ofA, a, ofB);
+        spreadBaselines(ofB, b, ofA);
         ofA.forEach((place, series) -> {
             final Series partner = ofB.remove(place);
             if (partner == null) {
@@ -44,6 +49,23 @@ final class SeriesMatcher {
             }
         });
         onlyB.addAll(ofB.values());
+    }
+
+    /** Lets commits without leader checks meet each check interval that the other run has. */
+    private static void spreadBaselines(final Map<Place, Series> own, final List<Series> run,
+            final Map<Place, Series> other) {
+        final Set<Place> spread = new HashSet<>();
+        for (final Place place : other.keySet()) {
+            final SortedMap<String, String> key = new TreeMap<>(place.key());
+            key.replace(CHECK_INTERVAL, "0");
+            final Place baseline = new Place(place.benchmark(), place.metric(), key);
+            if (!other.containsKey(baseline) && own.containsKey(baseline)
+                    && !Series.varying(place.benchmark(), run).contains(CHECK_INTERVAL)) {
+                own.put(place, own.get(baseline));
+                spread.add(baseline);
+            }
+        }
+        own.keySet().removeAll(spread);
     }
 
     List<Pair> pairs() {

@@ -10,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A grid of settings under way or finished: {@code cells.csv} in a folder of its own, a line for
@@ -130,12 +131,22 @@ public final class Sweep {
         return front;
     }
 
+    /** Names the cells with the shortest and the longest median election, and what each costs. */
+    List<String> answer() {
+        final List<SweepCell> byMedian = cells.values().stream()
+                .filter(cell -> cell.times().p50().estimate() > 0)
+                .sorted(Comparator.comparingDouble(cell -> cell.times().p50().estimate())).toList();
+        return byMedian.isEmpty() ? List.of()
+                : Stream.of(byMedian.get(0), byMedian.get(byMedian.size() - 1)).distinct()
+                        .map(SweepCell::sentence).toList();
+    }
+
     /** Writes {@code report.html} into its folder. */
     public Path report(final String command) {
         final Path file = folder.resolve("report.html");
         final Map<String, Object> page = new LinkedHashMap<>();
         page.put("title", "sweep " + folder.getFileName());
-        page.put("answer", List.of());
+        page.put("answer", answer());
         page.put("tables", List.of(Map.of("title", "Elections", "text", SweepTable.of(this),
                 "command", command)));
         page.put("figures", new SweepCharts(this, command).all());

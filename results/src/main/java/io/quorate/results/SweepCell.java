@@ -73,6 +73,17 @@ public record SweepCell(String mode, int nodes, int heartbeatMs, int timeoutMinM
         return firstColumns() + "," + checks;
     }
 
+    /** States the cell's settings, its median election and its needless elections. */
+    String sentence() {
+        return "With " + nodes + " members, " + rate() + " commands/s, a heartbeat of "
+                + heartbeatMs + " ms" + (checks.isOn() ? ", " + checks : "")
+                + " and timeouts of " + timeoutMinMs + " to " + timeoutMaxMs + " ms, the median"
+                + " election takes " + FigureFormat.of(times.p50()) + " ms"
+                + (kind().equals("sim") ? " in virtual time" : "")
+                + (watchedHours > 0 ? ", with at most " + FigureFormat.ratio(falsePerHour())
+                        + " needless elections an hour." : ".");
+    }
+
     private String firstColumns() {
         return String.join(",", mode, "" + nodes, "" + heartbeatMs, "" + timeoutMinMs,
                 "" + timeoutMaxMs);

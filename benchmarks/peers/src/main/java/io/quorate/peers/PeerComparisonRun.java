@@ -10,6 +10,7 @@ import io.quorate.results.AtomicFileWriter;
 import io.quorate.results.JmhJson;
 import io.quorate.results.Plot;
 import io.quorate.results.RecordedRun;
+import io.quorate.results.RunJournal;
 import io.quorate.results.RunPlotBuilder;
 import io.quorate.results.TextTable;
 import io.quorate.server.ExitCode;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** Hands a comparison to the {@link PlanRunner}, then prints its tables and records them. */
 record PeerComparisonRun(PeerComparisonPlan plan, List<String> commandLine, PrintWriter out) {
@@ -33,15 +35,13 @@ record PeerComparisonRun(PeerComparisonPlan plan, List<String> commandLine, Prin
         try (PlanRunner runner = PlanRunner.open(forks, isResumed)) {
             final Path folder = runner.folders().get(0);
             final Map<BenchmarkCase, String> failures = run(runner);
-            printTables(new PeerResults(runner.series(), JmhJson.secondaries(folder), failures),
-                    folder);
+            printTables(runner.soFar().get(0), failures);
             if (!failures.isEmpty()) {
                 out.println("recorded in " + folder + ", which stays INCOMPLETE and has the errors"
                         + " in broken/failures.txt" + RunRecorder.resumeHint(commandLine));
                 return ExitCode.FAILED;
             }
             runner.finish();
-            printLatencyByLoad(folder);
             out.println("recorded in " + folder);
             return ExitCode.OK;
         } finally {
@@ -62,9 +62,13 @@ record PeerComparisonRun(PeerComparisonPlan plan, List<String> commandLine, Prin
         return failures;
     }
 
-    private void printTables(final PeerResults results, final Path folder) {
+    private void printTables(final RecordedRun run, final Map<BenchmarkCase, String> failures) {
+        final Path folder = run.path();
+        final PeerResults results =
+                new PeerResults(run.series(), JmhJson.secondaries(folder), failures);
         final PeerResultTables tables = new PeerResultTables(plan, results);
-        final String text = tables.text();
+        final String text = tables.text() + repeatedForks(folder, failures) + latencyByLoad(
+                new RecordedRun(folder, run.info(), run.environment(), results.series().all()));
         out.print(text);
         AtomicFileWriter.replace(folder.resolve("peers.txt"), text);
         final TextTable layouts = tables.layouts();
@@ -73,17 +77,29 @@ record PeerComparisonRun(PeerComparisonPlan plan, List<String> commandLine, Prin
         }
     }
 
-    private void printLatencyByLoad(final Path folder) {
+    private static String repeatedForks(final Path folder,
+            final Map<BenchmarkCase, String> failures) {
+        final List<String> failed = failures.keySet().stream().map(BenchmarkCase::id).toList();
+        return RunJournal.read(folder).failures().stream()
+                .filter(fork -> !failed.contains(fork.of()))
+                .map(fork -> "note: " + fork.note() + "\n").collect(Collectors.joining());
+    }
+
+    /** Draws latency against offered load, and returns it as a table. */
+    private String latencyByLoad(final RecordedRun run) {
         if (plan.rates().isEmpty()) {
-            return;
+            return "";
         }
-        final List<Plot> plots = new RunPlotBuilder(List.of(RecordedRun.open(folder))).byLoad();
-        if (plots.isEmpty()) {
-            out.println("no latency by load: no peer was measured that answers in order");
+        final StringBuilder text = new StringBuilder();
+        for (final Plot plot : new RunPlotBuilder(List.of(run)).byLoad()) {
+            text.append("\nLatency by offered load:\n" + plot.table() + "picture "
+                    + plot.writeSvg(run.path()) + "\n");
         }
-        for (final Plot plot : plots) {
-            out.println("\nLatency by offered load:\n" + plot.table() + "picture "
-                    + plot.writeSvg(folder));
-        }
+        final List<String> drawn = run.series().stream()
+                .filter(series -> series.benchmark().equals(PeerLatencyBenchmark.LATENCIES))
+                .map(series -> series.params().get("peer")).toList();
+        plan.able().stream().filter(kind -> !drawn.contains(kind.label())).forEach(kind -> text
+                .append(kind + ": no latency by load, as it failed or answers out of order\n"));
+        return text.toString();
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.peers;
 
 import io.quorate.benchmarks.cli.BenchmarkCase;
+import io.quorate.benchmarks.cli.ForkJvmProbe;
 import io.quorate.benchmarks.cli.ForkStarter;
 import io.quorate.benchmarks.cli.JmhLauncher;
 import io.quorate.benchmarks.cli.JmhProcess;
@@ -49,7 +50,7 @@ record PeerForkStarter(PeerComparisonPlan peers, UserSuppliedPeers external)
     public RunFolder newFolder(final MeasurementPlan plan, final MeasurementPlan.Side side) {
         return RunRecorder.newFolder(
                 new RunPlan(side.name(), plan.commandLine(), settings(), plan.seed(), FLAGS),
-                VERSIONS, Map.of());
+                VERSIONS, ForkJvmProbe.factsWith(FLAGS));
     }
 
     private Map<String, String> settings() {

@@ -26,6 +26,9 @@ import org.openjdk.jmh.runner.IterationType;
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
 public class PeerLatencyBenchmark extends PeerBenchmarkBase {
+    /** The name of its latency logs. */
+    static final String LATENCIES = "peer-open";
+
     private static final int OUTSTANDING = PeerLoad.CLIENT_WINDOW;
 
     @Param({PeerSeries.ONLY_LAYOUT})
@@ -37,16 +40,17 @@ public class PeerLatencyBenchmark extends PeerBenchmarkBase {
     @Param({"1000"})
     public int rate;
 
+    private RecordedOpenLoop loop;
     private PeerLoad load;
+    private ResourceUsage before;
     private RecordedClosedLoop recorder;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
         start(layout, (level, path) -> PeerConfig.ofLoad(level, payload, OUTSTANDING, path));
-        final RecordedOpenLoop loop = new RecordedOpenLoop(PeerLoadTarget.ofOpenLoop(cluster),
-                rate, OUTSTANDING, payload);
+        loop = new RecordedOpenLoop(PeerLoadTarget.ofOpenLoop(cluster), rate, OUTSTANDING, payload);
         load = new PeerLoad(cluster, loop);
-        recorder = new RecordedClosedLoop("peer-open", params, loop);
+        recorder = new RecordedClosedLoop(LATENCIES, params, loop);
         load.warmUpAtFullSpeed(payload);
     }
 
@@ -56,6 +60,7 @@ public class PeerLatencyBenchmark extends PeerBenchmarkBase {
             load.runUntilCompilersRest(this::commit);
         }
         load.begin();
+        before = ResourceUsage.of(cluster);
     }
 
     @Benchmark
@@ -66,6 +71,7 @@ public class PeerLatencyBenchmark extends PeerBenchmarkBase {
 
     @TearDown(Level.Iteration)
     public void end(final IterationParams iteration) {
+        CostProfiler.showLoad(cluster, before, loop.latencyNs());
         load.end(() -> recorder.end(iteration));
     }
 }

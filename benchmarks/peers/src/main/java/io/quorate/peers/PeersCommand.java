@@ -46,7 +46,7 @@ import picocli.CommandLine.Option;
                       setting that is common to all and at each peer's lowest sensible one
 
         Examples:
-          quorate peers                                       all, about 22 minutes
+          quorate peers                                       all, about 90 minutes
           quorate peers --only quorate,aeron-cluster          two of them
           quorate peers --only quorate-deployed,aeron-cluster-deployed
                                                               with a process for each node
@@ -149,8 +149,10 @@ public final class PeersCommand extends Verb {
         out().flush();
         int exitCode = ExitCode.OK;
         for (final PeerComparisonPlan plan : plans) {
+            final boolean goesOn = isResumed && (plan.equals(plans.get(0))
+                    || RunRecorder.wasInterrupted(PeerComparisonRun.NAME, commandLine(plan)));
             exitCode = Math.max(exitCode, new PeerComparisonRun(plan, commandLine(plan), out())
-                    .measure(external, isResumed && plan.equals(plans.get(0))));
+                    .measure(external, goesOn));
         }
         return exitCode;
     }

@@ -64,6 +64,11 @@ public record BenchmarkCase(String title, BenchmarkListEntry benchmark,
         return time.convertTo(TimeUnit.MILLISECONDS) / 1e3;
     }
 
+    /** Returns the benchmark's name with all parameters, which no other case of a side has. */
+    public String id() {
+        return benchmark.getUsername() + " " + params;
+    }
+
     /** Returns a copy with another title and another estimate of a fork's time. */
     public BenchmarkCase describedAs(final String otherTitle, final double otherSeconds) {
         return new BenchmarkCase(otherTitle, benchmark, params, options, forks, iterations,

@@ -13,6 +13,7 @@ import org.openjdk.jmh.runner.format.OutputFormat;
  */
 final class BenchmarkFailureCounter {
     private final OutputFormat target;
+    private final JmhFailureLog log = new JmhFailureLog();
     private int open;
 
     /** Counts failures and passes all output on to {@code target}. */
@@ -33,6 +34,8 @@ final class BenchmarkFailureCounter {
         } else if (method.getName().equals("endBenchmark")
                 && arguments[0] instanceof BenchmarkResult result && isWhole(result)) {
             open--;
+        } else if (method.getName().equals("println") && arguments[0] instanceof String text) {
+            text.lines().forEach(log::add);
         } else if (method.getName().equals("endRun")) {
             return null;
         }
@@ -52,5 +55,10 @@ final class BenchmarkFailureCounter {
     /** How many benchmarks have failed, once JMH has ended. */
     int failed() {
         return open;
+    }
+
+    /** Describes the first failure. */
+    ForkStarter.Failure failure() {
+        return log.failure();
     }
 }

@@ -16,9 +16,11 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -129,6 +131,7 @@ final class CompareCommand extends Verb {
             description = "Presets, files, lists of key=value; builds; or folders of runs.")
     private List<String> sides;
 
+    private final List<String> notes = new ArrayList<>();
     private List<ComparedBuild> builds = List.of();
 
     @Override
@@ -166,6 +169,9 @@ final class CompareCommand extends Verb {
         for (final Path other : runs.subList(1, runs.size())) {
             final Comparison comparison = Comparison.of(runs.get(0), other, options);
             out().print(text(comparison));
+            if (isCsv && !isJson) {
+                comparison.caveats().forEach(spec.commandLine().getErr()::println);
+            }
             fails |= fails(comparison);
         }
         out().flush();
@@ -209,7 +215,7 @@ final class CompareCommand extends Verb {
         }
         final ComparisonRoundPlan round = stages.stages(sides);
         final MeasurementPlan asTyped = plan(round, named());
-        BenchmarkCatalogue.check(FailoverDelay.fitted(asTyped.cases(), note -> {}));
+        BenchmarkCatalogue.check(FailoverDelay.fitted(asTyped.cases(), typed(), note -> {}));
         requireEqualDurability(asTyped);
         ParameterEffects.replaced(stages.params()).forEach(this::note);
         Stream.concat(sides.stream(), Stream.ofNullable(config)).forEach(side ->
@@ -229,7 +235,7 @@ final class CompareCommand extends Verb {
                 .orElse(asTyped));
         round.notes(named()).forEach(this::note);
         builds.forEach(build -> noteLimits(build, plan.cases()));
-        return plan;
+        return plan.withNotes(notes);
     }
 
     /** Refuses now what {@link Comparison} would refuse after all forks have run. */
@@ -248,7 +254,7 @@ final class CompareCommand extends Verb {
         final Optional<String> obstacle = builds.stream().filter(build -> !build.delaysFailovers())
                 .map(build -> build.name() + " cannot delay them").findFirst()
                 .filter(why -> plan.cases().stream().anyMatch(FailoverDelay::isDelayedFailover))
-                .or(() -> FailoverDelay.obstacle(plan.cases()));
+                .or(() -> FailoverDelay.obstacle(plan.cases(), typed()));
         obstacle.map(FailoverDelay::note).ifPresent(this::note);
         return obstacle.isEmpty() ? plan : new MeasurementPlan(plan.commandLine(),
                 plan.sides().stream().map(side -> new MeasurementPlan.Side(side.name(),
@@ -281,10 +287,16 @@ final class CompareCommand extends Verb {
 
     private void noteIdle(final String why, final List<String> options) {
         options.stream().filter(spec.commandLine().getParseResult()::hasMatchedOption)
-                .forEach(option -> note(option + " has no effect: " + why));
+                .forEach(option -> say(option + " has no effect: " + why));
     }
 
+    /** Says something that limits the answer, and keeps it for the record. */
     private void note(final String sentence) {
+        notes.add(sentence);
+        say(sentence);
+    }
+
+    private void say(final String sentence) {
         if (!TestHosts.isOnClient()) {                   // or it was said before the move there
             spec.commandLine().getErr().println("note: " + sentence);
             spec.commandLine().getErr().flush();
@@ -353,15 +365,16 @@ final class CompareCommand extends Verb {
     /** The parameters of each side under a unique name, which also names the side's folder. */
     private List<ParameterPreset> named() {
         final List<ParameterPreset> named = new ArrayList<>();
+        final Set<String> names = new HashSet<>();
         for (int i = 0; i < sides.size(); i++) {
             final ParameterPreset preset = builds.isEmpty() ? ParameterPreset.of(sides.get(i))
                     : new ParameterPreset(builds.get(i).name(), paramsOfBuilds());
             preset.single();
-            final long before = named.stream()
-                    .filter(other -> other.params().equals(preset.params())
-                            && other.name().startsWith(preset.name())).count();
-            named.add(before == 0 ? preset
-                    : new ParameterPreset(preset.name() + "." + (before + 1), preset.params()));
+            String name = preset.name();
+            for (int number = 2; !names.add(name); number++) {
+                name = preset.name() + "." + number;
+            }
+            named.add(new ParameterPreset(name, preset.params()));
         }
         return named;
     }

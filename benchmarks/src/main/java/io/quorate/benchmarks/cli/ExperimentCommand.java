@@ -4,11 +4,14 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.quorate.results.HtmlReport;
 import io.quorate.results.Plot;
+import io.quorate.results.RecordedRun;
+import io.quorate.results.RunNotes;
 import io.quorate.results.RunPlotBuilder;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -63,10 +66,13 @@ final class ExperimentCommand extends Verb {
 
     @Override
     public Integer call() {
-        final List<BenchmarkCase> cases = cases(note -> out().println("note: " + note));
+        final List<String> notes = new ArrayList<>();
+        final List<BenchmarkCase> cases = cases(notes::add);
+        notes.forEach(note -> out().println("note: " + note));
         final MeasurementPlan plan = MeasurementPlan.of(
                 typed().stream().filter(word -> !word.equals(RESUME)).toList(),
-                new MeasurementPlan.Side(RunPlotBuilder.EXPERIMENT, cases, new JmhFork()));
+                new MeasurementPlan.Side(RunPlotBuilder.EXPERIMENT, cases, new JmhFork()))
+                .withNotes(notes);
         out().println(plan.turns().size() + " forks in turns, about " + plan.seconds() + " s.");
         out().flush();
         final Path folder = PlanRunner.record(plan, isResumed).get(0);
@@ -76,6 +82,7 @@ final class ExperimentCommand extends Verb {
             out().println("\nMedians, with 95 % intervals by the forks:\n" + plot.table());
             out().println("picture " + plot.writeSvg(folder));
         }
+        RunNotes.of(RecordedRun.open(folder)).forEach(note -> out().println("note: " + note));
         out().println("report  " + report.place());
         out().flush();
         return ExitCode.OK;
@@ -83,7 +90,8 @@ final class ExperimentCommand extends Verb {
 
     /** Returns what is to run, and notes what has no effect in it. */
     List<BenchmarkCase> cases(final Consumer<String> notes) {
-        final List<BenchmarkCase> cases = FailoverDelay.fitted(JmhStage.cases(stages()), notes);
+        final List<BenchmarkCase> cases =
+                FailoverDelay.fitted(JmhStage.cases(stages()), params, notes);
         ParameterEffects.replaced(params).forEach(notes);
         ParameterEffects.notes(cases, BenchmarkCatalogue.parse(params)).forEach(notes);
         final List<BenchmarkCase> checked = cases.stream().filter(each -> ParameterEffects

@@ -57,7 +57,8 @@ record ExperimentGrid(List<Integer> heartbeatsMs, List<Integer> checksMs, int tr
         }
         BenchmarkCatalogue.requireKnown(BenchmarkCatalogue.matching(
                 stages.stream().map(JmhStage::benchmark).toList(), List.of()), typed.keySet());
-        BenchmarkCatalogue.check(FailoverDelay.fitted(JmhStage.cases(stages), note -> {}));
+        BenchmarkCatalogue.check(
+                FailoverDelay.fitted(JmhStage.cases(stages), List.of(), note -> {}));
         return stages;
     }
 

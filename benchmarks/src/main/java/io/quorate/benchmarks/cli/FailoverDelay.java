@@ -20,10 +20,12 @@ final class FailoverDelay {
 
     /**
      * Returns why the failovers among these cases must run without their round trip. Returns
-     * nothing if they can bear it, or if no other case has it: such a command is refused.
+     * nothing if they can bear it. The same holds if it was typed and no other case has it,
+     * because such a command is refused.
      */
-    static Optional<String> obstacle(final List<BenchmarkCase> cases) {
-        if (cases.stream().noneMatch(each -> isDelayed(each) && !isFailover(each))) {
+    static Optional<String> obstacle(final List<BenchmarkCase> cases, final List<String> typed) {
+        if (typed.stream().anyMatch(word -> word.contains(ROUND_TRIP + "="))
+                && cases.stream().noneMatch(each -> isDelayed(each) && !isFailover(each))) {
             return Optional.empty();
         }
         return cases.stream().filter(each -> isDelayedFailover(each)
@@ -38,9 +40,9 @@ final class FailoverDelay {
     }
 
     /** Returns these cases, or those {@link #without} the delay if there is an obstacle. */
-    static List<BenchmarkCase> fitted(final List<BenchmarkCase> cases,
+    static List<BenchmarkCase> fitted(final List<BenchmarkCase> cases, final List<String> typed,
             final Consumer<String> notes) {
-        final Optional<String> obstacle = obstacle(cases);
+        final Optional<String> obstacle = obstacle(cases, typed);
         obstacle.map(FailoverDelay::note).ifPresent(notes);
         return obstacle.isPresent() ? without(cases) : cases;
     }
@@ -49,7 +51,7 @@ final class FailoverDelay {
     static List<BenchmarkCase> without(final List<BenchmarkCase> cases) {
         final Map<String, BenchmarkCase> distinct = new LinkedHashMap<>();
         cases.stream().map(each -> isDelayedFailover(each) ? without(each) : each).forEach(each ->
-                distinct.putIfAbsent(each.benchmark().getUsername() + each.params(), each));
+                distinct.putIfAbsent(each.id(), each));
         return List.copyOf(distinct.values());
     }
 

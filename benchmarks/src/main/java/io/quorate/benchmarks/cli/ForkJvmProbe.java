@@ -21,7 +21,9 @@ import org.openjdk.jmh.runner.options.Options;
  * measured: so a run records what its forks were and not what launched them, and a flag that this
  * JVM does not know ends the run at once.
  */
-final class ForkJvmProbe {
+public final class ForkJvmProbe {
+    private static final String OWN_JAVA =
+            Path.of(System.getProperty("java.home"), "bin", "java").toString();
     private static final long SECONDS_MAX = 60;
     private static final String LENIENT = "-XX:+IgnoreUnrecognizedVMOptions";
 
@@ -40,10 +42,13 @@ final class ForkJvmProbe {
         final List<String> typed = Stream.of(options.getJvmArgsPrepend(), options.getJvmArgs(),
                 options.getJvmArgsAppend()).flatMap(flags -> flags.orElse(List.of()).stream())
                 .toList();
-        return new ForkJvmProbe(
-                options.getJvm().orElse(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString()),
+        return new ForkJvmProbe(options.getJvm().orElse(OWN_JAVA),
                 typed, Stream.concat(JmhLauncher.flags().stream(), typed.stream()).toList());
+    }
+
+    /** Returns the {@link #facts} of a JVM like this one, but with just these flags. */
+    public static Map<String, String> factsWith(final List<String> flags) {
+        return new ForkJvmProbe(OWN_JAVA, List.of(), flags).facts();
     }
 
     /** Returns the JVM flags of every fork: Quorate's, then those from the command line. */

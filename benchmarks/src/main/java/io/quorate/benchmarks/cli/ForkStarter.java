@@ -17,16 +17,18 @@ public interface ForkStarter {
         private static final long serialVersionUID = 1;
 
         private final String output;
-
-        /** The user has seen the fork's output. */
-        Failure() {
-            this("the reason is above", "");
-        }
+        private final boolean isViolation;
 
         /** With the reason in one line, and the output that the user has not seen yet. */
-        Failure(final String reason, final String output) {
+        Failure(final String reason, final String output, final boolean isViolation) {
             super(reason);
             this.output = output;
+            this.isViolation = isViolation;
+        }
+
+        /** Whether the fork broke a safety check, such as by losing an answered command. */
+        boolean isViolation() {
+            return isViolation;
         }
 
         /** Returns what is to follow the sentence about this failure; may be empty. */

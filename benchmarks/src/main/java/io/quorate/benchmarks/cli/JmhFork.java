@@ -94,12 +94,12 @@ final class JmhFork implements ForkStarter {
         try {
             final Collection<RunResult> results = new Runner(options, tally.format()).run();
             if (tally.failed() > 0) {
-                throw new Failure();
+                throw tally.failure();
             }
             return results;
         } catch (final RunnerException e) {
             if (tally.failed() > 0) {                    // with -foe
-                throw new Failure();
+                throw tally.failure();
             }
             throw JmhLauncher.failed(e);
         }

@@ -7,9 +7,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -19,12 +17,9 @@ import org.openjdk.jmh.runner.options.TimeValue;
 
 /** Runs one fork by a JMH that is a process of its own, such as that of another build. */
 public final class JmhProcess {
-    private static final int TOLD_LINES = 15;
     private static final Pattern ITERATION = Pattern.compile("(# Warmup )?Iteration +\\d+:.*");
-    private static final Pattern FAILURE = Pattern.compile(".*<(failure|forked VM failed.*)>");
 
-    private final Deque<String> told = new ArrayDeque<>();
-    private boolean hasFailed;
+    private final JmhFailureLog log = new JmhFailureLog();
 
     private JmhProcess() {
     }
@@ -72,20 +67,8 @@ public final class JmhProcess {
             throw new UncheckedIOException("cannot run JMH: " + e.getMessage(), e);
         }
         if (exitCode != 0 || !JmhJson.isWhole(result)) {
-            throw new ForkStarter.Failure(watch.reason(), "JMH ended with exit code " + exitCode
-                    + ":\n" + String.join("\n", watch.told));
+            throw watch.log.failure(exitCode);
         }
-    }
-
-    /** Returns the message of the fork's exception, or else the line that tells most. */
-    private String reason() {
-        if (!hasFailed) {
-            return told.isEmpty() ? "JMH ended without a word" : told.getLast();
-        }
-        final String report = FAILURE.matcher(told.getFirst()).replaceFirst("$1");
-        return !report.equals("failure") ? report : told.stream().skip(1)
-                .map(line -> line.replaceFirst("^[\\w.$]+(Exception|Violation): ", ""))
-                .findFirst().orElse(report);
     }
 
     private int await(final Process process, final OutputFormat output) throws IOException {
@@ -93,7 +76,7 @@ public final class JmhProcess {
         process.getOutputStream().close();
         try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                keep(line);
+                log.add(line);
                 if (output instanceof ProgressLine progress && ITERATION.matcher(line).matches()) {
                     progress.tick();
                 }
@@ -102,21 +85,6 @@ public final class JmhProcess {
         } finally {
             process.destroy();
             guard.close();
-        }
-    }
-
-    /** Keeps the lines from JMH's first report of a failure on, or else the last ones. */
-    private void keep(final String line) {
-        if (line.isBlank() || hasFailed && told.size() == TOLD_LINES) {
-            return;
-        }
-        if (!hasFailed && FAILURE.matcher(line).matches()) {
-            hasFailed = true;
-            told.clear();
-        }
-        told.add(line);
-        if (told.size() > TOLD_LINES) {
-            told.remove();
         }
     }
 }

@@ -15,9 +15,10 @@ import java.util.List;
  * @param sides       each is recorded in a folder of its own
  * @param seed        decides the order of the sides
  * @param budget      no round begins that would end later, but for the first two
+ * @param notes       on settings that were changed or have no effect; they are recorded
  */
 public record MeasurementPlan(List<String> commandLine, List<Side> sides, long seed,
-        Duration budget) {
+        Duration budget, List<String> notes) {
     /** The seed of a run for which none is given. */
     public static final long SEED = 42;
 
@@ -29,6 +30,9 @@ public record MeasurementPlan(List<String> commandLine, List<Side> sides, long s
      * @param name for its folder: letters, digits, dots and dashes
      */
     public record Side(String name, List<BenchmarkCase> cases, ForkStarter starter) {
+        List<String> caseIds() {
+            return cases.stream().map(BenchmarkCase::id).toList();
+        }
     }
 
     /**
@@ -39,6 +43,17 @@ public record MeasurementPlan(List<String> commandLine, List<Side> sides, long s
      * @param number from 1, in the order of the whole plan; the fork's seed is derived from it
      */
     record Turn(int side, BenchmarkCase of, int round, int number) {
+    }
+
+    /** A plan without notes. */
+    public MeasurementPlan(final List<String> commandLine, final List<Side> sides, final long seed,
+            final Duration budget) {
+        this(commandLine, sides, seed, budget, List.of());
+    }
+
+    /** Returns a copy with these notes. */
+    MeasurementPlan withNotes(final List<String> said) {
+        return new MeasurementPlan(commandLine, sides, seed, budget, List.copyOf(said));
     }
 
     /** A plan with one side and no budget. */

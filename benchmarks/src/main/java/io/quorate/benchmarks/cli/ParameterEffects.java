@@ -75,8 +75,9 @@ final class ParameterEffects {
                     && values.equals(List.of(own.label()));
             return isSoAnyway ? Optional.empty() : Optional.of(", which has no such parameter");
         }
-        if (name.equals(CHECK_INTERVAL) && !hasChecks && !values.contains("0")) {
-            return Optional.of(" on a side without leader checks");
+        if (name.equals(CHECK_INTERVAL) && !hasChecks) {
+            return values.contains("0") ? Optional.empty()
+                    : Optional.of(" on a side without leader checks");
         }
         return new IdleParameters(BenchmarkCatalogue.shortName(in.benchmark()), params).why(name);
     }

@@ -5,9 +5,10 @@ import io.quorate.benchmarks.cli.MeasurementPlan.Turn;
 import io.quorate.results.InterruptedRun;
 import io.quorate.results.JmhJson;
 import io.quorate.results.PendingFork;
+import io.quorate.results.RecordedRun;
 import io.quorate.results.ResultsException;
 import io.quorate.results.RunFolder;
-import io.quorate.results.Series;
+import io.quorate.results.RunJournal;
 import io.quorate.server.BadInputException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -54,8 +55,7 @@ public final class PlanRunner implements AutoCloseable {
             if (isResumed) {
                 runner.resume();
             } else {
-                plan.sides().forEach(side -> runner.recorders.add(
-                        new RunRecorder(side.starter().newFolder(plan, side))));
+                plan.sides().forEach(runner::begin);
             }
             return runner;
         } catch (final RuntimeException e) {
@@ -72,14 +72,29 @@ public final class PlanRunner implements AutoCloseable {
         }
     }
 
+    private void begin(final MeasurementPlan.Side side) {
+        final RunFolder folder = side.starter().newFolder(plan, side);
+        recorders.add(new RunRecorder(folder));
+        new RunJournal(side.caseIds(), plan.notes(), List.of()).write(folder.path());
+    }
+
     private void resume() {
         final List<InterruptedRun> runs = plan.sides().stream().map(side -> RunRecorder
                 .interrupted(side.name(), plan.commandLine(), side.starter().git())).toList();
+        CloseHelper.quietClose(JmhLauncher.lockMachine());       // they may still be under way
         for (int side = 0; side < runs.size(); side++) {
             plan.sides().get(side).starter().requireResumable(runs.get(side));
+            requireSameCases(plan.sides().get(side), runs.get(side).path());
         }
-        CloseHelper.quietClose(JmhLauncher.lockMachine());       // they may still be under way
         runs.forEach(run -> recorders.add(new RunRecorder(run.resume())));
+    }
+
+    /** Forks are known by their numbers, which would stand for other cases in another plan. */
+    private static void requireSameCases(final MeasurementPlan.Side side, final Path run) {
+        if (!RunJournal.read(run).cases().equals(side.caseIds())) {
+            throw new BadInputException(run + " began with other parameters, which its journal.json"
+                    + " lists; undo the change to your settings, or run without --resume");
+        }
     }
 
     /** Returns how many forks are still to run. */
@@ -100,7 +115,10 @@ public final class PlanRunner implements AutoCloseable {
         runAll(output, (turn, failure) -> {
             throw new IllegalStateException(turn.of().title() + " has failed; "
                     + folder(turn).path() + " stays INCOMPLETE"
-                    + RunRecorder.resumeHint(plan.commandLine()) + failure.output());
+                    + (failure.isViolation()
+                            ? " for good, because a safety check broke: " + failure.getMessage()
+                            : RunRecorder.resumeHint(plan.commandLine()))
+                    + failure.output());
         });
     }
 
@@ -121,7 +139,7 @@ public final class PlanRunner implements AutoCloseable {
             while (!left.isEmpty() && !isOverBudget(left.get(0))) {
                 final Turn turn = left.remove(0);
                 announce(turn, left, output);
-                run(turn, output).ifPresent(failure -> {
+                earlierViolation(turn).or(() -> run(turn, output)).ifPresent(failure -> {
                     onFailure.accept(turn, failure);
                     left.removeIf(later -> later.of().equals(turn.of()));
                 });
@@ -130,6 +148,13 @@ public final class PlanRunner implements AutoCloseable {
             output.endRun(results.entrySet().stream()
                     .map(each -> new RunResult(each.getKey(), each.getValue())).toList());
         }
+    }
+
+    /** A case that has broken a safety check stays failed, however often the run is resumed. */
+    private Optional<ForkStarter.Failure> earlierViolation(final Turn turn) {
+        return RunJournal.read(folder(turn).path()).failures().stream()
+                .filter(fork -> fork.violation() && fork.of().equals(turn.of().id())).findFirst()
+                .map(fork -> new ForkStarter.Failure(fork.reason(), "", true));
     }
 
     /** Returns whether a fork would begin a round that ends after the budget. */
@@ -177,7 +202,11 @@ public final class PlanRunner implements AutoCloseable {
                     .addAll(result.getBenchmarkResults()));
         } catch (final ForkStarter.Failure failure) {
             recorders.get(turn.side()).awaitExitIfInterrupted();
-            pending.noteFailure(turn.of().title() + " has failed" + failure.output());
+            RunJournal.read(folder.path()).with(new RunJournal.FailedFork(turn.of().id(),
+                    turn.of().title(), failure.getMessage(), failure.isViolation()))
+                    .write(folder.path());
+            pending.noteFailure(turn.of().title() + " has failed" + (failure.output().isEmpty()
+                    ? ": " + failure.getMessage() : failure.output()));
             return Optional.of(failure);
         }
         plannedSeconds += turn.of().seconds();
@@ -201,9 +230,9 @@ public final class PlanRunner implements AutoCloseable {
         return folder(turn).jmhFile(turn.number() - 1);
     }
 
-    /** Returns what the forks of all sides have observed so far. */
-    public List<Series> series() {
-        return recorders.stream().flatMap(each -> each.folder().series().stream()).toList();
+    /** Returns what the forks of each side have observed so far. */
+    public List<RecordedRun> soFar() {
+        return recorders.stream().map(each -> each.folder().soFar()).toList();
     }
 
     /** Returns the folder of each side. */

@@ -91,6 +91,8 @@ final class RunCommand extends Verb {
     @Parameters(arity = "0..*", paramLabel = "REGEX", description = "Which benchmarks; all.")
     private List<String> arguments = new ArrayList<>();
 
+    private final List<String> notes = new ArrayList<>();
+
     @Override
     public Integer call() throws IOException {
         final List<String> all = new ArrayList<>(arguments);
@@ -126,7 +128,8 @@ final class RunCommand extends Verb {
         final Set<BenchmarkListEntry> chosen =
                 BenchmarkCatalogue.matching(typed.getIncludes(), typed.getExcludes());
         check(typed, chosen);
-        final List<BenchmarkCase> cases = FailoverDelay.fitted(BenchmarkCase.of(typed), this::note);
+        final List<BenchmarkCase> cases =
+                FailoverDelay.fitted(BenchmarkCase.of(typed), typed(), this::note);
         BenchmarkCatalogue.check(cases);
         ParameterEffects.notes(cases, given).forEach(this::note);
         ParameterEffects.notesOnOptions(cases, typed).forEach(this::note);
@@ -161,6 +164,7 @@ final class RunCommand extends Verb {
     }
 
     private void note(final String sentence) {
+        notes.add(sentence);
         if (!TestHosts.isOnClient()) {                   // or it was said before the move there
             out().println("# Note: " + sentence);
             out().flush();
@@ -169,9 +173,10 @@ final class RunCommand extends Verb {
     private int record(final CommandLineOptions typed) throws IOException {
         final ForkStarter starter = new JmhFork(typed, (fork, folder) ->
                 isFlame ? withFlames(fork, folder.resolve(FLAMES)) : fork);
-        final List<BenchmarkCase> cases = FailoverDelay.fitted(BenchmarkCase.of(typed), said -> {});
+        final List<BenchmarkCase> cases =
+                FailoverDelay.fitted(BenchmarkCase.of(typed), typed(), said -> {});
         final MeasurementPlan plan = MeasurementPlan.of(commandLine(),
-                new MeasurementPlan.Side(name, cases, starter));
+                new MeasurementPlan.Side(name, cases, starter)).withNotes(notes);
         try (PlanRunner runner = PlanRunner.open(plan, isResumed)) {
             runner.measure(format(typed));
             final Path folder = runner.finish().get(0);

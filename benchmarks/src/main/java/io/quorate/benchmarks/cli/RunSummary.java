@@ -13,6 +13,7 @@ import io.quorate.results.NoiseTable;
 import io.quorate.results.PerformanceTarget;
 import io.quorate.results.Quantile;
 import io.quorate.results.RecordedRun;
+import io.quorate.results.RunNotes;
 import io.quorate.results.Series;
 import io.quorate.results.SummaryTable;
 import io.quorate.results.TextTable;
@@ -79,6 +80,7 @@ final class RunSummary {
         out.append(links().isEmpty() ? "" : links() + "\n");
         Stream.of(trials(), throughputs(), otherTimes(), bars()).filter(table -> !table.isEmpty())
                 .forEach(table -> out.append(table.markdown()).append('\n'));
+        RunNotes.of(run).forEach(note -> out.append("Note: ").append(note).append(".\n\n"));
         return out.append(legend()).toString();
     }
 
@@ -162,6 +164,7 @@ final class RunSummary {
         if (!noise.isEmpty()) {
             out.println(noise);
         }
+        RunNotes.of(run).forEach(note -> out.println("note: " + note));
         out.println("recorded in " + run.path());
         out.flush();
     }

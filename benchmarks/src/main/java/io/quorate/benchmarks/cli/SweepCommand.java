@@ -208,7 +208,7 @@ final class SweepCommand extends Verb {
                 dropped.add(point + " (no time left)");
             } else if (measurement.isCutShort(cell.get())) {
                 dropped.add("all but " + cell.get().times().forks() + " forks of " + point
-                        + " (no time left)");
+                        + " (no time left; with a larger --budget it is measured anew)");
             }
         }
         final Sweep shown = sweep.only(cells);

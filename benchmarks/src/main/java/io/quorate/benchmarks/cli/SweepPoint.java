@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.rig.RigConfig;
+import io.quorate.benchmarks.trial.OpenLoopClient;
 import io.quorate.benchmarks.virtual.VirtualClusterSettings;
 import io.quorate.results.ElectionModel;
 import io.quorate.results.LeaderChecks;
@@ -73,6 +74,9 @@ record SweepPoint(int nodes, int heartbeatMs, int timeoutMinMs, int timeoutMaxMs
         if (nodes < 3 || nodes > (isSimulated ? VIRTUAL_NODES_MAX : REAL_NODES_MAX)) {
             return "nodes must be 3 to " + REAL_NODES_MAX + ", or to " + VIRTUAL_NODES_MAX
                     + " in virtual time";
+        }
+        if (!isSimulated && rate > OpenLoopClient.RATE_MAX) {
+            return "the rate must be " + OpenLoopClient.RATE_MAX + " at most";
         }
         if (timeoutMinMs <= heartbeatMs) {
             return "the timeout must be above the heartbeat";

@@ -139,10 +139,11 @@ public record RigConfig(int nodes, int observers, int spares, int heartbeatMs,
                         raft.durationNs()));
     }
 
-    /** Where no detector is named, 0 stands for no checks, and the interval is not used. */
+    /** With the election timeout alone, 0 stands for no checks, and the interval is not used. */
     private static int checkIntervalMs(final Map<String, String> params) {
         final int ms = number(params, "checkIntervalMs", 10);
-        return ms == 0 && !params.containsKey("detector") ? 10 : ms;
+        final String timeout = DetectorKind.ELECTION_TIMEOUT.label();
+        return ms == 0 && params.getOrDefault("detector", timeout).equals(timeout) ? 10 : ms;
     }
 
     private static List<DetectorKind> detector(final String text) {

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.jar.JarOutputStream;
 import java.util.zip.ZipEntry;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,6 +48,9 @@ class DroppedSettingsTest {
         "experiment --short -p rate=5 -p rate=6; rate=5 has no effect: rate=6 replaces it",
         "experiment --short -p cause=cold-start; --checks: checkIntervalMs has no effect in Elect",
         "run Election|CommitLatency -p roundTripMs=50; failovers run with roundTripMs=0",
+        "run Election --config wan -p detector=leader-check; failovers run with roundTripMs=0",
+        "run Harness.*bare -p payload=0; payload has no effect",
+        "compare checkIntervalMs=0 checkIntervalMs=10; 10: running with detector=leader-check",
         "run Election -p=phiThreshold=4; running with detector=phi",
         "run Election --config bars; client, legs, window have no effect in ElectionLatency.elect",
         "run Crc --config bytes=1,bytes=2; bytes=1 has no effect: bytes=2 replaces it",
@@ -93,5 +97,15 @@ class DroppedSettingsTest {
 
         assertTrue(said.contains("run with roundTripMs=0, because old cannot delay them")
                 && said.contains(PLANNED), said);
+    }
+
+    @Test
+    void filesOfTheSameNameAreSidesWithDifferentNames(@TempDir final Path a, @TempDir final Path b)
+            throws IOException {
+        final String said = said("compare --resume "
+                + Files.writeString(a.resolve("c.toml"), "checkIntervalMs = 10") + " "
+                + Files.writeString(b.resolve("c.toml"), "checkIntervalMs = 20"));
+
+        assertTrue(said.contains("note: c: ") && said.contains("note: c.2: "), said);
     }
 }

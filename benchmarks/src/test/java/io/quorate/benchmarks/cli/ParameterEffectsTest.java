@@ -82,7 +82,8 @@ class ParameterEffectsTest {
     @Test
     void aRoundTripThatFailoversCannotBearStillReachesTheCommits() {
         final List<BenchmarkCase> cases = FailoverDelay.fitted(BenchmarkCase.of(JmhLauncher.parse(
-                "FailoverTime|CommitLatency", "-p", "roundTripMs=1,50")), note -> {});
+                "FailoverTime|CommitLatency", "-p", "roundTripMs=1,50")),
+                List.of(), note -> {});
 
         assertEquals(List.of("CommitLatency.commit 1", "CommitLatency.commit 50",
                 "FailoverTime.failover 0"), cases.stream().map(each -> each.title() + " "

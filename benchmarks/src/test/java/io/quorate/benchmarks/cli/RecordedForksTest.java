@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.OneJmhAtATime;
+import io.quorate.benchmarks.rig.SafetyViolation;
 import io.quorate.results.RecordedRun;
 import io.quorate.server.ExitCode;
 import java.io.IOException;
@@ -135,6 +136,8 @@ class RecordedForksTest {
         assertEquals(ExitCode.OK, run("-f", "2", "-jvm", java.toString(), "--resume"),
                 err.toString());
 
+        assertTrue(out.toString().contains("note: a fork of Crc.checksum failed (forked VM failed"),
+                out.toString());
         assertEquals(interrupted, runs());
         assertEquals(measured, Files.readString(first));
         assertEquals(2, RecordedRun.open(runs().get(0)).series().get(0).observations().forks());
@@ -156,5 +159,38 @@ class RecordedForksTest {
         assertEquals(ExitCode.BAD_INPUT, run("-f", "2", "--resume"));
 
         assertTrue(err.toString().contains("run it without --resume"), err.toString());
+    }
+
+    /** Returns a JVM that prints a line and fails, the first time that it is a fork. */
+    private String failingOnce(final String line) throws IOException {
+        final Path java = Files.writeString(home.resolve("java"), "#!/bin/sh\ncase \"$*\" in"
+                + " *quorate.fork=*) mkdir " + home.resolve("once") + " 2> /dev/null && echo '"
+                + line + "' && exit 1;; esac\nexec "
+                + Path.of(System.getProperty("java.home"), "bin", "java") + " \"$@\"\n");
+        assertTrue(java.toFile().setExecutable(true));
+        return java.toString();
+    }
+
+    @Test
+    void aBrokenSafetyCheckIsNotMadeGoodByResuming() throws IOException {
+        final String java = failingOnce(new SafetyViolation("two leaders").toString());
+        assertEquals(ExitCode.FAILED, run("-f", "1", "-jvm", java));
+
+        assertEquals(ExitCode.FAILED, run("-f", "1", "-jvm", java, "--resume"));
+        assertEquals(2, err.toString().lines()
+                .filter(line -> line.contains("because a safety check broke")).count());
+    }
+
+    @Test
+    void aRunWhoseFileOfSettingsHasChangedIsNotResumed() throws IOException {
+        final Path file = Files.writeString(home.resolve("f.toml"), "bytes = 256");
+        final String typed =
+                "run Crc.*copy -v SILENT -jvm " + failingOnce("no") + " --config " + file;
+        final Quorate quorate = new Quorate(new PrintWriter(out, true), new PrintWriter(err, true));
+        assertEquals(ExitCode.FAILED, quorate.run(typed.split(" ", -1)));
+        Files.writeString(file, "bytes = 32");
+
+        assertEquals(ExitCode.BAD_INPUT, quorate.run((typed + " --resume").split(" ", -1)));
+        assertTrue(err.toString().contains("began with other parameters"), err.toString());
     }
 }

@@ -1,0 +1,52 @@
+package io.quorate.results;
+
+import com.fasterxml.jackson.core.type.TypeReference;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * {@code journal.json}: what a run's forks were to measure, and where the run departed from what
+ * was typed. Runs of earlier versions have none.
+ *
+ * @param cases    each benchmark with its parameters, in the order of the plan
+ * @param notes    what the command said about settings that it changed or could not apply
+ * @param failures the forks that have failed, the oldest first
+ */
+public record RunJournal(List<String> cases, List<String> notes, List<FailedFork> failures) {
+    private static final String FILE = "journal.json";
+
+    /**
+     * A fork that has failed.
+     *
+     * @param of        one of the journal's cases
+     * @param title     that case's short name
+     * @param violation whether it broke a safety check, which no later fork makes up for
+     */
+    public record FailedFork(String of, String title, String reason, boolean violation) {
+        /** Returns what a reader must know once the fork has been repeated. */
+        public String note() {
+            return "a fork of " + title + " failed (" + reason + "); --resume ran it later, so it"
+                    + " was not interleaved with the others";
+        }
+    }
+
+    /** Reads the journal in a run's folder; an empty one if there is none. */
+    public static RunJournal read(final Path run) {
+        final Path file = run.resolve(FILE);
+        return Files.exists(file) ? Json.read(file, new TypeReference<>() {})
+                : new RunJournal(List.of(), List.of(), List.of());
+    }
+
+    /** Replaces the journal in a run's folder. */
+    public void write(final Path run) {
+        Json.write(run.resolve(FILE), this);
+    }
+
+    /** Returns a copy with one more failure. */
+    public RunJournal with(final FailedFork failure) {
+        return new RunJournal(cases, notes,
+                Stream.concat(failures.stream(), Stream.of(failure)).toList());
+    }
+}
