@@ -3,7 +3,6 @@ package io.quorate.benchmarks.cli;
 import static java.util.Objects.requireNonNullElse;
 
 import io.quorate.benchmarks.rig.RigConfig;
-import io.quorate.detector.DetectorKind;
 import io.quorate.server.BadInputException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -104,10 +103,6 @@ record ComparisonRoundPlan(String benchmark, Map<String, List<String>> typed,
     private Map<String, List<String>> given(final ParameterPreset side) {
         final Map<String, List<String>> params = new TreeMap<>(side.params());
         params.putAll(typed);
-        if (!params.containsKey(ParameterEffects.DETECTOR)
-                && List.of("0").equals(params.get(ParameterEffects.CHECK_INTERVAL))) {
-            params.put(ParameterEffects.DETECTOR, List.of(DetectorKind.ELECTION_TIMEOUT.label()));
-        }
         return params;
     }
 

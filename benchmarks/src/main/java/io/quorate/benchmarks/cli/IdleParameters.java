@@ -48,6 +48,7 @@ final class IdleParameters {
         if (READERS.containsKey(name)) {
             return with("detector", detector -> READERS.get(name).stream()
                     .noneMatch(kind -> detector.contains(kind.label())))
+                    .or(() -> withoutChecks().filter(why -> !name.equals("phiThreshold")))
                     .or(this::withoutDetection).or(this::alone);
         }
         return switch (name) {
@@ -70,6 +71,10 @@ final class IdleParameters {
         return with("cause", "cold-start"::equals).or(() -> with("fault", "transfer"::equals))
                 .or(() -> with("evidence", "connection"::equals)
                         .filter(why -> withoutCrash().isEmpty()));
+    }
+
+    private Optional<String> withoutChecks() {
+        return with(ParameterEffects.CHECK_INTERVAL, "0"::equals);
     }
 
     private Optional<String> withoutCrash() {

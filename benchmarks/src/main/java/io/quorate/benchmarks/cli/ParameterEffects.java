@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.openjdk.jmh.runner.options.Options;
 
 /** Makes the parameters that a user gives take effect, or says where they have none. */
@@ -59,9 +60,13 @@ final class ParameterEffects {
                             where -> new TreeSet<>())
                     .add(name)));
         }
-        return idle.entrySet().stream().map(each -> String.join(", ", each.getValue())
+        final Stream<String> unchecked = given.getOrDefault(CHECK_INTERVAL, List.of()).stream()
+                .filter("0"::equals)
+                .map(zero -> "with " + CHECK_INTERVAL + "=0 no detector sends checks");
+        return Stream.concat(unchecked, idle.entrySet().stream().map(each ->
+                String.join(", ", each.getValue())
                 + (each.getValue().size() == 1 ? " has" : " have") + " no effect in "
-                + each.getKey()).toList();
+                + each.getKey())).toList();
     }
 
     private static Optional<String> whyIdle(final String name, final List<String> values,

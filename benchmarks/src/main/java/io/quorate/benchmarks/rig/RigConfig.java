@@ -129,9 +129,11 @@ public record RigConfig(int nodes, int observers, int spares, int heartbeatMs,
         final ElectionSettings.Kind election =
                 ParameterLabels.find("election", params.getOrDefault("election", "random"),
                         ElectionSettings.Kind.values(), ElectionSettings.Kind::label);
-        return new Detection(new DetectorSettings(
-                detector(params.getOrDefault("detector", "election-timeout")),
-                TimeUnit.MILLISECONDS.toNanos(checkIntervalMs(params)),
+        final List<DetectorKind> named =
+                detector(params.getOrDefault("detector", "election-timeout"));
+        final int checkMs = number(params, "checkIntervalMs", 10);
+        return new Detection(new DetectorSettings(checkMs == 0 ? withoutChecks(named) : named,
+                TimeUnit.MILLISECONDS.toNanos(checkMs == 0 ? 10 : checkMs),
                 TimeUnit.MILLISECONDS.toNanos(number(params, "checkTimeoutMs", 30)),
                 number(params, "checkRetries", 3), number(params, "phiThreshold", 8), 0,
                 number(params, "rttLosses", 3)),
@@ -139,11 +141,12 @@ public record RigConfig(int nodes, int observers, int spares, int heartbeatMs,
                         raft.durationNs()));
     }
 
-    /** With the election timeout alone, 0 stands for no checks, and the interval is not used. */
-    private static int checkIntervalMs(final Map<String, String> params) {
-        final int ms = number(params, "checkIntervalMs", 10);
-        final String timeout = DetectorKind.ELECTION_TIMEOUT.label();
-        return ms == 0 && params.getOrDefault("detector", timeout).equals(timeout) ? 10 : ms;
+    /** Leaves out the detectors that send checks; the election timeout stands in for the last. */
+    private static List<DetectorKind> withoutChecks(final List<DetectorKind> named) {
+        final List<DetectorKind> others = named.stream()
+                .filter(kind -> kind != DetectorKind.LEADER_CHECK && kind != DetectorKind.RTT)
+                .toList();
+        return others.isEmpty() ? List.of(DetectorKind.ELECTION_TIMEOUT) : others;
     }
 
     private static List<DetectorKind> detector(final String text) {

@@ -51,6 +51,8 @@ class DroppedSettingsTest {
         "run Election --config wan -p detector=leader-check; failovers run with roundTripMs=0",
         "run Harness.*bare -p payload=0; payload has no effect",
         "compare checkIntervalMs=0 checkIntervalMs=10; 10: running with detector=leader-check",
+        "run Election -p checkIntervalMs=0,10; with checkIntervalMs=0 no detector sends checks",
+        "run Election -p checkIntervalMs=0 -p checkRetries=2; elect with checkIntervalMs=0",
         "run Election -p=phiThreshold=4; running with detector=phi",
         "run Election --config bars; client, legs, window have no effect in ElectionLatency.elect",
         "run Crc --config bytes=1,bytes=2; bytes=1 has no effect: bytes=2 replaces it",

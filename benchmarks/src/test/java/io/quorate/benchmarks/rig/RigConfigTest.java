@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.detector.DetectorKind;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -76,5 +78,14 @@ class RigConfigTest {
                 assertThrows(IllegalArgumentException.class,
                         () -> ParameterLabels.require("client", "remote", "in-process", "network"))
                         .getMessage());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"leader-check, ELECTION_TIMEOUT", "rtt, ELECTION_TIMEOUT",
+        "any(leader-check+phi), PHI"})
+    void aCheckIntervalOfZeroLeavesTheDetectorsThatSendNoChecks(final String named,
+            final DetectorKind left) {
+        assertEquals(List.of(left), RigConfig.of(params("checkIntervalMs=0 detector=" + named))
+                .detection().detector().kinds());
     }
 }
