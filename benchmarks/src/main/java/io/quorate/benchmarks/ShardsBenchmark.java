@@ -1,7 +1,6 @@
 package io.quorate.benchmarks;
 
 import io.quorate.benchmarks.process.TempDataDirectory;
-import io.quorate.benchmarks.rig.SafetyViolation;
 import io.quorate.kv.KeyValue;
 import io.quorate.kv.KeyValueMachine;
 import io.quorate.node.FreePorts;
@@ -119,7 +118,7 @@ public class ShardsBenchmark {
             client.submit(keys.get(i), commands.get(i), onReply);
         }
         if (failure != null) {
-            throw new SafetyViolation("a write was not committed: " + failure.outcome());
+            throw new IllegalStateException("a write was not committed: " + failure.outcome());
         }
     }
 

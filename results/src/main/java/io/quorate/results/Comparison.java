@@ -91,7 +91,8 @@ public record Comparison(
         final SeriesMatcher matcher = new SeriesMatcher(a.series(), b.series());
         if (matcher.pairs().isEmpty()) {
             throw new ResultsException("nothing can be compared: A has " + benchmarks(a)
-                    + " and B has " + benchmarks(b) + "; name two runs of the same benchmarks");
+                    + " and B has " + benchmarks(b) + "; name two runs of the same benchmarks"
+                    + " and loads");
         }
         final List<String> obstacles = new ComparabilityCheck(a, b).obstacles(matcher.pairs());
         if (!obstacles.isEmpty() && !options.allowDifferent()) {
@@ -178,7 +179,8 @@ public record Comparison(
                 throw new ResultsException("no row is called '" + words + "'; there are "
                         + rows.stream().map(ComparisonRow.Unjudged::row)
                                 .map(row -> row.metric().name() + " " + row.statistic())
-                                .distinct().collect(Collectors.joining(", ")));
+                                .distinct().collect(Collectors.joining(", "))
+                        + "; a figure with too few trials has no row");
             }
         }
         final List<ComparisonRow> all = rows.stream().map(ComparisonRow.Unjudged::row).toList();

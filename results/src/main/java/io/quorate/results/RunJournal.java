@@ -27,7 +27,7 @@ public record RunJournal(List<String> cases, List<String> notes, List<FailedFork
     public record FailedFork(String of, String title, String reason, boolean violation) {
         /** Returns what a reader must know once the fork has been repeated. */
         public String note() {
-            return "a fork of " + title + " failed (" + reason + "); --resume ran it later, so it"
+            return "a fork of " + title + " failed (" + reason + ") and was repeated later, so it"
                     + " was not interleaved with the others";
         }
     }

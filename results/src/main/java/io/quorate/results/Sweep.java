@@ -94,6 +94,17 @@ public final class Sweep {
         cells.put(cell.key(), cell);
     }
 
+    /** Keeps a sentence that limits some cell, for as long as the cells are kept. */
+    public void addNote(final String note) {
+        new RunJournal(List.of(), Stream.concat(notes().stream(), Stream.of(note)).toList(),
+                List.of()).write(folder);
+    }
+
+    /** Returns the sentences that were given to {@link #addNote}. */
+    public List<String> notes() {
+        return RunJournal.read(folder).notes();
+    }
+
     /** Returns a view with only these cells, in this order. */
     public Sweep only(final Collection<SweepCell> chosen) {
         final Sweep some = new Sweep(folder);
@@ -132,7 +143,7 @@ public final class Sweep {
     }
 
     /** Names the cells with the shortest and the longest median election, and what each costs. */
-    List<String> answer() {
+    private List<String> answer() {
         final List<SweepCell> byMedian = cells.values().stream()
                 .filter(cell -> cell.times().p50().estimate() > 0)
                 .sorted(Comparator.comparingDouble(cell -> cell.times().p50().estimate())).toList();
@@ -146,7 +157,8 @@ public final class Sweep {
         final Path file = folder.resolve("report.html");
         final Map<String, Object> page = new LinkedHashMap<>();
         page.put("title", "sweep " + folder.getFileName());
-        page.put("answer", answer());
+        page.put("answer", Stream.concat(answer().stream(),
+                notes().stream().map(note -> "Note: " + note + ".")).toList());
         page.put("tables", List.of(Map.of("title", "Elections", "text", SweepTable.of(this),
                 "command", command)));
         page.put("figures", new SweepCharts(this, command).all());

@@ -80,7 +80,7 @@ public record SweepCell(String mode, int nodes, int heartbeatMs, int timeoutMinM
                 + " and timeouts of " + timeoutMinMs + " to " + timeoutMaxMs + " ms, the median"
                 + " election takes " + FigureFormat.of(times.p50()) + " ms"
                 + (kind().equals("sim") ? " in virtual time" : "")
-                + (watchedHours > 0 ? ", with at most " + FigureFormat.ratio(falsePerHour())
+                + (watchedHours > 0 ? ", with at most " + FigureFormat.of(falsePerHour())
                         + " needless elections an hour." : ".");
     }
 

@@ -124,4 +124,16 @@ class SweepTest {
         assertTrue(assertThrows(ResultsException.class, () -> Sweep.open(folder)).getMessage()
                 .contains("line 2 is no cell"));
     }
+
+    @Test
+    void aLaterReportOpensWithTheCellsAndTheNotesOnThem() throws IOException {
+        Sweep.open(folder).add(cell(10, 90, 0));
+        Sweep.open(folder).addNote("a fork failed");
+
+        final String page = Files.readString(Sweep.open(folder).report("quorate tune"));
+
+        assertTrue(page.contains("the median election takes 45.0 ms in virtual time, with at most"
+                + " 2.996 needless elections an hour."));
+        assertTrue(page.contains("Note: a fork failed."));
+    }
 }

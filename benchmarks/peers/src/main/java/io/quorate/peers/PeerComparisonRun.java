@@ -37,8 +37,11 @@ record PeerComparisonRun(PeerComparisonPlan plan, List<String> commandLine, Prin
             final Map<BenchmarkCase, String> failures = run(runner);
             printTables(runner.soFar().get(0), failures);
             if (!failures.isEmpty()) {
+                final boolean isFinal = RunJournal.read(folder).failures().stream()
+                        .filter(RunJournal.FailedFork::violation).count() == failures.size();
                 out.println("recorded in " + folder + ", which stays INCOMPLETE and has the errors"
-                        + " in broken/failures.txt" + RunRecorder.resumeHint(commandLine));
+                        + " in broken/failures.txt"
+                        + (isFinal ? "" : RunRecorder.resumeHint(commandLine)));
                 return ExitCode.FAILED;
             }
             runner.finish();

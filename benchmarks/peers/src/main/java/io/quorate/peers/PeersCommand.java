@@ -34,7 +34,7 @@ import picocli.CommandLine.Option;
         each run on a test host of their own; nodes that share a JVM use loopback.
 
         What cannot be measured shows a dash, and the reason below the table. A peer that lost an
-        answered command, or applied one twice, shows ERROR and no number.
+        answered command, or applied one twice without a failover, shows ERROR and no number.
         """,
         footer = """
 

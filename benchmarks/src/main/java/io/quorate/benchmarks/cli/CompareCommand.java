@@ -170,7 +170,9 @@ final class CompareCommand extends Verb {
             final Comparison comparison = Comparison.of(runs.get(0), other, options);
             out().print(text(comparison));
             if (isCsv && !isJson) {
-                comparison.caveats().forEach(spec.commandLine().getErr()::println);
+                final PrintWriter err = spec.commandLine().getErr();
+                comparison.caveats().forEach(note -> err.println("note: " + note));
+                comparison.missing().forEach(what -> err.println("not compared: " + what));
             }
             fails |= fails(comparison);
         }

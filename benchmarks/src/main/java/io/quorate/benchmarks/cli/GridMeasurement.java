@@ -57,15 +57,14 @@ record GridMeasurement(boolean isSimulated, ElectionCount count, long seed, Host
     }
 
     /** Measures the first point, and as many more as the budget allows; none if that is 0. */
-    void measure(final List<SweepPoint> points, final Duration budget,
-            final Consumer<SweepCell> onCell) {
+    void measure(final List<SweepPoint> points, final Duration budget, final Sweep sweep) {
         if (points.isEmpty() || budget.isZero()) {
             return;
         }
         if (isSimulated) {
-            simulate(points, budget, onCell);
+            simulate(points, budget, sweep::add);
         } else {
-            run(new SweepPlan(points, count, seed, budget, commandLine).withinBudget(), onCell);
+            run(new SweepPlan(points, count, seed, budget, commandLine).withinBudget(), sweep);
         }
     }
 
@@ -82,12 +81,12 @@ record GridMeasurement(boolean isSimulated, ElectionCount count, long seed, Host
     }
 
     /** Simulates first, because an interrupt between the run's end and its cells would lose it. */
-    private void run(final SweepPlan plan, final Consumer<SweepCell> onCell) {
+    private void run(final SweepPlan plan, final Sweep sweep) {
         final List<Interval> medians = plan.points().stream()
                 .map(point -> virtual(point, SIMULATED_BESIDE, seed).p50()).toList();
-        final List<ElectionTimes> times = plan.run();
+        final List<ElectionTimes> times = plan.run(sweep::addNote);
         for (int i = 0; i < times.size(); i++) {
-            onCell.accept(cell(plan.points().get(i), times.get(i), medians.get(i)));
+            sweep.add(cell(plan.points().get(i), times.get(i), medians.get(i)));
         }
     }
 

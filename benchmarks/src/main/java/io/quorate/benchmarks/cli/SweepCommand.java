@@ -108,7 +108,7 @@ final class SweepCommand extends Verb {
         printNotes(grid, sweep);
         final GridMeasurement measurement =
                 new GridMeasurement(isSimulated, count, seed, pauses(sweep.folder()), typed());
-        measurement.measure(measurement.unfinished(sweep, points), time, sweep::add);
+        measurement.measure(measurement.unfinished(sweep, points), time, sweep);
         print(grid, sweep, measurement);
         return ExitCode.OK;
     }
@@ -215,6 +215,7 @@ final class SweepCommand extends Verb {
         out().println("\n" + SweepTable.of(shown));
         out().println(dropped.isEmpty() ? "No cell was dropped."
                 : "Dropped:\n  " + String.join("\n  ", dropped));
+        shown.notes().forEach(this::note);
         out().println("figures in " + shown.report(RunRecorder.typed(typed())));
         out().flush();
     }

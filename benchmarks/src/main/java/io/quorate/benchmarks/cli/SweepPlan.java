@@ -4,10 +4,12 @@ import io.quorate.results.ElectionTimes;
 import io.quorate.results.InterruptedRun;
 import io.quorate.results.LeaderChecks;
 import io.quorate.results.RecordedRun;
+import io.quorate.results.RunNotes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /**
  * The one run that measures points of a grid on this machine, with their forks interleaved.
@@ -59,13 +61,18 @@ record SweepPlan(List<SweepPoint> points, ElectionCount count, long seed, Durati
         return stage;
     }
 
-    /** Runs the forks, or those that an interrupted run left; returns the times of each point. */
-    List<ElectionTimes> run() {
+    /**
+     * Runs the forks, or those that an interrupted run left; returns the times of each point.
+     *
+     * @param onNote is told what limits them, such as a fork that failed and was repeated
+     */
+    List<ElectionTimes> run(final Consumer<String> onNote) {
         final MeasurementPlan plan = forks();
         final MeasurementPlan.Side side = plan.sides().get(0);
         final boolean isResumed = InterruptedRun.newest(RunRecorder.results(), side.name(),
                 commandLine, side.starter().git()).isPresent();
         final RecordedRun run = RecordedRun.open(PlanRunner.record(plan, isResumed).get(0));
+        RunNotes.of(run).forEach(onNote);
         return points.stream().map(point -> times(point, run)).toList();
     }
 

@@ -157,7 +157,7 @@ final class TuneCommand extends Verb {
         count.note("--measured").ifPresent(this::note);
         out().flush();
         final ElectionTimes real = new SweepPlan(List.of(answer), count, MeasurementPlan.SEED,
-                Duration.ofNanos(Long.MAX_VALUE), typed()).run().get(0);
+                Duration.ofNanos(Long.MAX_VALUE), typed()).run(this::note).get(0);
         out().println("Measured on this machine, in " + real.n() + " elections of an idle cluster: "
                 + describe(real) + ".");
     }

@@ -7,6 +7,7 @@ import io.quorate.server.Verb;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
@@ -35,10 +36,15 @@ final class SelfTestCommand extends Verb {
         final Path scratch = Files.createTempDirectory("quorate-selftest");
         try {
             final MeasurementSelfTest test = new MeasurementSelfTest(scratch);
-            final List<MeasurementSelfTest.Outcome> outcomes = Stream.concat(
-                    Stream.of(test.equalThings(comparisons), test.plantedDelay(),
-                            test.plantedStall()),
-                    Stream.of(IntervalCoverage.Kind.values()).map(test::coverage)).toList();
+            final List<MeasurementSelfTest.Outcome> outcomes = new ArrayList<>();
+            progress("comparing equal things");
+            outcomes.add(test.equalThings(comparisons));
+            progress("looking for planted faults");
+            outcomes.addAll(List.of(test.plantedDelay(), test.plantedStall()));
+            for (final IntervalCoverage.Kind kind : IntervalCoverage.Kind.values()) {
+                progress("checking the interval of " + kind.description());
+                outcomes.add(test.coverage(kind));
+            }
             final TextTable table = new TextTable().left("control").left("found").left("");
             outcomes.forEach(outcome -> table.row(outcome.what(), outcome.found(),
                     outcome.passes() ? "as it must be" : "WRONG"));
@@ -53,5 +59,9 @@ final class SelfTestCommand extends Verb {
                 }
             }
         }
+    }
+
+    private void progress(final String step) {
+        spec.commandLine().getErr().println(step);
     }
 }
