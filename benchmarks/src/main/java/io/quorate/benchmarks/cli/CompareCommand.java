@@ -281,7 +281,25 @@ final class CompareCommand extends Verb {
             note("the benchmarks of " + build.name()
                     + " do not notice a member that ends during a fork");
         }
-        if (!build.seedsItsForks() && cases.stream().anyMatch(BenchmarkCase::isOfTrials)) {
+        if (!build.profilers().equals(JmhFork.PROFILERS)) {
+            note(build.name() + " may record neither noise nor a missed rate");
+        }
+        if (!build.seedsItsForks()) {
+            noteFormerMethods(build, cases);
+        }
+    }
+
+    private void noteFormerMethods(final ComparedBuild build, final List<BenchmarkCase> cases) {
+        if (cases.stream()
+                .anyMatch(each -> "0".equals(each.params().get(ParameterEffects.CHECK_INTERVAL)))) {
+            throw new BadInputException(build.name() + " does not take checkIntervalMs=0; compare"
+                    + " once with checks, and once without that parameter");
+        }
+        if (cases.stream()
+                .anyMatch(each -> !each.isOfTrials() && each.params().containsKey("rate"))) {
+            note(build.name() + " counts a latency above 1 % of an iteration as a missed rate");
+        }
+        if (cases.stream().anyMatch(BenchmarkCase::isOfTrials)) {
             note("the forks of " + build.name() + " repeat each other's random draws, so the"
                     + " intervals of its trials are too narrow");
         }
@@ -324,7 +342,7 @@ final class CompareCommand extends Verb {
         if (!asked.stream().allMatch(Links.LOOPBACK_64K.label()::equals)) {
             throw new BadInputException(why + "; leave out the parameter links");
         }
-        words().println("note: " + why + ", so all builds use that");
+        note(why + ", so all builds use that");
         return Optional.of(Links.LOOPBACK_64K);
     }
 

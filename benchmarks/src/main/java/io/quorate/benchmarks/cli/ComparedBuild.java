@@ -106,8 +106,17 @@ record ComparedBuild(String name, Path home, Path jar, Git git) implements ForkS
 
     /** Returns whether the forks of this prepared build derive seeds of their own. */
     boolean seedsItsForks() {
+        return has(ForkSeed.class);
+    }
+
+    /** Returns those of the standard profilers that this prepared build has. */
+    List<Class<?>> profilers() {
+        return JmhFork.PROFILERS.stream().filter(this::has).toList();
+    }
+
+    private boolean has(final Class<?> type) {
         try (ZipFile classes = new ZipFile(jar.toFile())) {
-            return classes.getEntry(ForkSeed.class.getName().replace('.', '/') + ".class") != null;
+            return classes.getEntry(type.getName().replace('.', '/') + ".class") != null;
         } catch (final IOException e) {
             throw new BadInputException(jar + " is no jar of benchmarks: " + e.getMessage(), e);
         }
@@ -183,6 +192,7 @@ record ComparedBuild(String name, Path home, Path jar, Git git) implements ForkS
                 : result.toAbsolutePath().getParent()));
         command.addAll(List.of("-jar", jar.toString()));
         command.addAll(JmhProcess.arguments(of, flags, result));
+        profilers().forEach(profiler -> command.addAll(List.of("-prof", profiler.getName())));
         JmhProcess.run(new ProcessBuilder(command), result, output);
         return List.of();
     }

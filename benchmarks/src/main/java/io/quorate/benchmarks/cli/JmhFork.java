@@ -10,7 +10,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.BiFunction;
-import java.util.stream.Stream;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.results.format.ResultFormatType;
 import org.openjdk.jmh.runner.Runner;
@@ -22,6 +21,9 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 
 /** Starts forks of this build by a JMH that runs in this JVM. */
 final class JmhFork implements ForkStarter {
+    /** Every recorded fork has these, for its latencies, its achieved rate and its noise. */
+    static final List<Class<?>> PROFILERS = List.of(LatencyProfiler.class, NoiseProfiler.class);
+
     private static final String VERSIONS = "/io/quorate/benchmarks/versions.properties";
 
     private final Options typed;
@@ -105,9 +107,9 @@ final class JmhFork implements ForkStarter {
         }
     }
 
-    /** The standard profilers, for latency and noise, that {@code options} does not name yet. */
+    /** The standard profilers that {@code options} does not name yet. */
     static List<String> missingProfilers(final Options options) {
-        return Stream.of(LatencyProfiler.class, NoiseProfiler.class).map(Class::getName)
+        return PROFILERS.stream().map(Class::getName)
                 .filter(name -> options.getProfilers().stream()
                         .noneMatch(typed -> typed.getKlass().equals(name)))
                 .toList();

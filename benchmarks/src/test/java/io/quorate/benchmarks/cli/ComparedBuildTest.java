@@ -63,6 +63,7 @@ class ComparedBuildTest {
             System.out.println("Iteration   1: <failure>\nmember 2 has died"
                     + "\nhome " + System.getProperty("quorate.home")
                     + "\nin " + Path.of("").toAbsolutePath()
+                    + "\nwith " + String.join(" ", words)
                     + "\n\tat".repeat(100));
         }
     }
@@ -91,7 +92,9 @@ class ComparedBuildTest {
         manifest.getMainAttributes().put(Attributes.Name.CLASS_PATH,
                 FailedJmh.class.getProtectionDomain().getCodeSource().getLocation().toString());
         Files.createDirectories(jar.getParent());
-        new JarOutputStream(Files.newOutputStream(jar), manifest).close();
+        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar), manifest)) {
+            out.putNextEntry(new ZipEntry("io/quorate/benchmarks/load/LatencyProfiler.class"));
+        }
         final BenchmarkCase commits =
                 new JmhStage("commits", "CommitThroughput", Map.of(), 1, 0, 1, 1).cases().get(0);
 
@@ -126,5 +129,13 @@ class ComparedBuildTest {
     @ValueSource(strings = {"no-such-commit", "heartbeatMs=10", "no-such.jar", "--help"})
     void otherWordsNameNoBuild(final String word) {
         assertTrue(ComparedBuild.of(word).isEmpty());
+    }
+
+    @Test
+    void aBuildRunsWithTheStandardProfilersThatItHas() throws IOException {
+        final String message = failureOf(directory.resolve("b.jar"));
+
+        assertTrue(message.contains(" -prof io.quorate.benchmarks.load.LatencyProfiler\n"),
+                message);
     }
 }
