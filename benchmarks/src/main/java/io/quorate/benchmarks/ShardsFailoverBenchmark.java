@@ -8,6 +8,7 @@ import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.benchmarks.trial.FailoverTimer;
 import io.quorate.benchmarks.trial.FaultSchedule;
 import io.quorate.benchmarks.trial.RepeatedWrites;
+import io.quorate.benchmarks.trial.WitnessWrite;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.ClusterHealth;
@@ -77,6 +78,7 @@ public class ShardsFailoverBenchmark {
     private int killed;
     private FailoverTimer timer;
     private RepeatedWrites writes;
+    private List<WitnessWrite> witnesses;
     private double idleShare;
     private long memoryBytes;
 
@@ -103,6 +105,9 @@ public class ShardsFailoverBenchmark {
             cpuShare();
         }
         cluster.verify();
+        witnesses = IntStream.range(0, shards)
+                .mapToObj(shard -> new WitnessWrite(client.shard(shard), CompletableFuture::join))
+                .toList();
         LockSupport.parkNanos(FaultSchedule.ofExamples().drawWaitNs(random));
         cluster.await("GREEN after the rest", this::isReady);
         killed = shards == 1 ? leaders[0] : killed % MEMBERS + 1;
@@ -177,6 +182,7 @@ public class ShardsFailoverBenchmark {
         cluster.await("every shard misses a copy", () -> IntStream.range(0, shards)
                 .mapToObj(shard -> status(client.shard(shard)))
                 .noneMatch(status -> status == null || status.cluster() == ClusterHealth.GREEN));
+        witnesses.forEach(WitnessWrite::verify);
         cluster.member(killed).start();
     }
 

@@ -8,6 +8,7 @@ import io.quorate.benchmarks.trial.FailoverTimer;
 import io.quorate.benchmarks.trial.FaultSchedule;
 import io.quorate.benchmarks.trial.RepeatableTrial;
 import io.quorate.benchmarks.trial.RepeatedWrites;
+import io.quorate.benchmarks.trial.WitnessWrite;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.NodeCounter;
@@ -40,7 +41,7 @@ final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
     private MemberProcess victim;
     private FailoverTimer timer;
     private RepeatedWrites writes;
-
+    private WitnessWrite witness;
     /** Trials on a cluster; {@code seed} decides when within a heartbeat each kill happens. */
     LeaderKillTrial(final ProcessCluster cluster, final long seed) {
         this.cluster = cluster;
@@ -57,6 +58,7 @@ final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
             awaitCommit(client.submit(WRITE));
             LockSupport.parkNanos(INTERVAL_NS);
         }
+        witness = new WitnessWrite(client, call -> ClientTarget.await(client, call));
         LockSupport.parkNanos(FaultSchedule.ofExamples().drawWaitNs(random));
         victim = cluster.awaitLeader();
         timer = new FailoverTimer(cluster.timeout());
@@ -98,6 +100,7 @@ final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
         final MemberProcess successor = cluster.member(writes.successorId());
         cluster.await("the new leader tells when it was established",
                 () -> successor.counter(NodeCounter.ESTABLISHED_NS) - timer.faultNs() > 0);
+        witness.verify();
         victim.start();
         return new Result(times(successor), List.of());
     }

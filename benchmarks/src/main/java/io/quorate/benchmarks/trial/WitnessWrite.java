@@ -1,0 +1,48 @@
+package io.quorate.benchmarks.trial;
+
+import io.quorate.benchmarks.rig.SafetyViolation;
+import io.quorate.client.QuorateClient;
+import io.quorate.kv.KeyValue;
+import io.quorate.node.ReadLevel;
+import io.quorate.node.Reply;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/** A write that is acknowledged before a fault, and must be read back after it. */
+public final class WitnessWrite {
+    private static final String KEY = "witness";
+
+    private final QuorateClient client;
+    private final Function<CompletableFuture<Reply>, Reply> waiter;
+    private final String value = Long.toString(System.nanoTime());
+
+    /**
+     * Puts a new value into the client's key-value store, and waits for the answer.
+     *
+     * @param waiter returns a call's reply, and runs the client until then if it has no thread
+     */
+    public WitnessWrite(final QuorateClient client,
+            final Function<CompletableFuture<Reply>, Reply> waiter) {
+        this.client = client;
+        this.waiter = waiter;
+        await(client.submit(KeyValue.put(KEY, value)));
+    }
+
+    /** Throws a {@link SafetyViolation} unless the value is still there. */
+    public void verify() {
+        final String found =
+                KeyValue.text(await(client.read(ReadLevel.LINEARIZABLE, KeyValue.get(KEY))));
+        if (!value.equals(found)) {
+            throw new SafetyViolation("lost: the value " + value + " was acknowledged before the"
+                    + " fault, and '" + found + "' is read after it");
+        }
+    }
+
+    private byte[] await(final CompletableFuture<Reply> call) {
+        final Reply reply = waiter.apply(call);
+        if (!reply.outcome().isDone()) {
+            throw new IllegalStateException("a call for the key " + KEY + " ended as " + reply);
+        }
+        return reply.bytes();
+    }
+}
