@@ -182,8 +182,8 @@ record ComparisonRoundPlan(String benchmark, Map<String, List<String>> typed,
                         new JmhStage("failover with " + side, FAILOVER, one, 1, 0, TRIALS,
                                 TRIAL_SECONDS + detectionSeconds(side, one)), true, forks)),
                 singles(BenchmarkCatalogue.known(commit, commits)).map(one -> iterations.applyTo(
-                        new JmhStage("commits with " + side, commits, one, 1, 2, 3, 1), false,
-                        forks)))
+                        new JmhStage("commits with " + side, commits, one, 1,
+                                JmhStage.COMMIT_WARMUP_SECONDS, 3, 1), false, forks)))
                 .toList();
     }
 

@@ -36,7 +36,7 @@ import picocli.CommandLine.Option;
 final class ExperimentCommand extends Verb {
     private static final String RESUME = "--resume";
 
-    @Option(names = "--short", description = "A small grid with few trials, in four minutes:"
+    @Option(names = "--short", description = "A small grid with few trials, in five minutes:"
             + " heartbeats 5,15,40, checks 0,10, 3 forks of 5 trials, storage=mapped.")
     private boolean isShort;
 

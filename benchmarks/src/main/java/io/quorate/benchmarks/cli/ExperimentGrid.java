@@ -13,7 +13,7 @@ import java.util.Set;
  *
  * @param checksMs intervals of leader checks; 0 is none, so that the election timeout decides
  * @param trials   crashes in each fork
- * @param seconds  of commits in each fork, after as many of warm-up
+ * @param seconds  of commits in each fork, after the warm-up
  * @param typed    further parameters, for each benchmark that has them
  */
 record ExperimentGrid(List<Integer> heartbeatsMs, List<Integer> checksMs, int trials, int seconds,
@@ -85,7 +85,7 @@ record ExperimentGrid(List<Integer> heartbeatsMs, List<Integer> checksMs, int tr
             params.put("checkIntervalMs", List.of(Integer.toString(checkMs)));
         }
         return new JmhStage(title("commits", heartbeatMs, checkMs), benchmark + "Benchmark", params,
-                forks, seconds, seconds, 1);
+                forks, JmhStage.COMMIT_WARMUP_SECONDS, seconds, 1);
     }
 
     private Map<String, List<String>> params(final String benchmark, final int heartbeatMs,

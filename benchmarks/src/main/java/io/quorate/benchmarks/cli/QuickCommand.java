@@ -71,6 +71,7 @@ final class QuickCommand extends Verb {
     private List<JmhStage> stages() {
         final int forks = isSmoke ? 1 : 3;
         final int trials = isSmoke ? 5 : 20;
+        final int warmups = isSmoke ? 2 : JmhStage.COMMIT_WARMUP_SECONDS;
         final int iterations = isSmoke ? 1 : 3;
         final Map<String, List<String>> windows = Map.of("window", List.of("1", "1024"));
         return List.of(
@@ -78,11 +79,11 @@ final class QuickCommand extends Verb {
                         Map.of(), forks, 0, trials, 0.35),
                 new JmhStage("failover as a client sees it", "FailoverTimeBenchmark",
                         Map.of(), forks, 0, trials, 0.4),
-                new JmhStage("floor", "FloorBenchmark", windows, 1, 2, iterations, 1),
+                new JmhStage("floor", "FloorBenchmark", windows, 1, warmups, iterations, 1),
                 new JmhStage("commits, page cache", "CommitThroughputBenchmark",
-                        windows, isSmoke ? 1 : 2, 2, iterations, 1),
+                        windows, isSmoke ? 1 : 2, warmups, iterations, 1),
                 new JmhStage("commits, fsync", "CommitThroughputBenchmark",
-                        Map.of("window", List.of("1024"), "durability", List.of("fsync")), 1, 2,
-                        iterations, 1));
+                        Map.of("window", List.of("1024"), "durability", List.of("fsync")), 1,
+                        warmups, iterations, 1));
     }
 }
