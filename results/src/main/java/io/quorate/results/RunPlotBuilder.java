@@ -20,6 +20,9 @@ public final class RunPlotBuilder {
     private static final String INTERVALS = "Bars are 95 % intervals by the forks (JVMs); one"
             + " without a cap leaves the panel, and a single fork has none.";
     private static final Set<String> OPEN_LOOPS = Set.of("open", "remote-open", "peer-open");
+    /** Parameters that may reach only some panels of an experiment, with their defaults. */
+    private static final Map<String, String> USUAL =
+            Map.of("fault", "crash", "cause", "crash", "roundTripMs", "0");
     private static final double NANOS_PER_MILLI = 1e6;
     private static final double NANOS_PER_MICRO = 1e3;
 
@@ -48,7 +51,8 @@ public final class RunPlotBuilder {
                 heartbeats(experiments, "Failover, under load", "FailoverTime", "failover"),
                 heartbeats(experiments, "Commits", "", "throughput"));
         return new Plot("heartbeat", "What the heartbeat costs and buys",
-                "Medians after a crash of the leader, and of commits without one. Without checks"
+                "Medians after the leader's fault, which is a crash unless a panel names another,"
+                        + " and of commits without a fault. Without checks"
                         + " the election timeout is 5 to 10 heartbeats; with them a leader is"
                         + " suspected after 3 checks, each given up after one interval. The client"
                         + " asks another member after 5 heartbeats of silence. "
@@ -65,18 +69,23 @@ public final class RunPlotBuilder {
     private static Plot.Panel heartbeats(final List<RecordedRun> runs, final String title,
             final String benchmark, final String metric) {
         final boolean isRate = metric.equals("throughput");
+        final Predicate<Series> isShown = series -> series.title().startsWith(benchmark)
+                && series.metric().name().equals(metric);
         final Map<String, List<Plot.Point>> curves = new LinkedHashMap<>();
         for (final RecordedRun run : runs) {
             final String prefix = runs.size() > 1 ? "run " + (runs.indexOf(run) + 1) + ": " : "";
-            run.series().stream().filter(series -> series.title().startsWith(benchmark)
-                    && series.metric().name().equals(metric))
+            run.series().stream().filter(isShown)
                     .sorted(Comparator.comparingInt(RunPlotBuilder::checkMs))
                     .forEach(series -> Plot.Point.of(number(series, "heartbeatMs"), series, 0.5,
                             isRate ? 1 : NANOS_PER_MILLI).ifPresent(point -> add(curves, prefix
                                     + (checkMs(series) == 0 ? "election timeout"
                                             : "checks every " + checkMs(series) + " ms"), point)));
         }
-        return new Plot.Panel(title, isRate ? "ops/s" : "ms", isRate, curves);
+        final String unusual = runs.stream().flatMap(run -> run.series().stream()).filter(isShown)
+                .flatMap(series -> series.params(USUAL.keySet()).entrySet().stream())
+                .filter(param -> !USUAL.entrySet().contains(param)).map(param -> ", " + param)
+                .distinct().collect(Collectors.joining());
+        return new Plot.Panel(title + unusual, isRate ? "ops/s" : "ms", isRate, curves);
     }
 
     /** The interval of leader checks; 0 if there are none. */

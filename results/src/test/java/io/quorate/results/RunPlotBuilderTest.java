@@ -115,4 +115,15 @@ class RunPlotBuilderTest {
         assertEquals(labels, PlotAxis.logarithmic(low, high).ticks().stream().map(PlotAxis::label)
                 .collect(Collectors.joining(" ")));
     }
+
+    @Test
+    void aPanelOfAnExperimentNamesAFaultThatIsNoCrash() {
+        final Runs made = new Runs(results);
+        final RunFolder run = made.start(RunPlotBuilder.EXPERIMENT);
+        made.failovers(run, Map.of("heartbeatMs", "5", "fault", "transfer", "roundTripMs", "0"), 2,
+                5, 4);
+
+        assertEquals("Failover, under load, fault=transfer",
+                plots(run).byHeartbeat().get(0).panels().get(0).title());
+    }
 }

@@ -34,6 +34,7 @@ final class LineProtocolPeer implements Peer {
     private final AnsweredCommandQueue inbox = new AnsweredCommandQueue();
     private final AnswerReorderBuffer order = new AnswerReorderBuffer();
     private volatile int leader = -1;
+    private volatile NumberFormatException misspoken;
     private boolean hasUnsent;
 
     /** Starts the program, and waits for its first leader. */
@@ -79,6 +80,8 @@ final class LineProtocolPeer implements Peer {
                 }
             }
             replies.put(END);                            // nobody waits for a program that ended
+        } catch (final NumberFormatException e) {
+            misspoken = e;
         } catch (final IOException e) {
             return;                                      // the program has ended
         } catch (final InterruptedException e) {
@@ -125,6 +128,13 @@ final class LineProtocolPeer implements Peer {
         }
     }
 
+    private void requireUnderstood() {
+        if (misspoken != null) {
+            throw new IllegalStateException("the program must write one number after 'done' and"
+                    + " 'leader': " + misspoken.getMessage(), misspoken);
+        }
+    }
+
     private IllegalStateException ended(final IOException reason) {
         return new IllegalStateException("the program has ended (" + reason.getMessage() + "): "
                 + ChildProcess.lastLines(log), reason);
@@ -145,12 +155,14 @@ final class LineProtocolPeer implements Peer {
 
     @Override
     public void poll(final LongConsumer onAnswer) {
+        requireUnderstood();
         flush();
         inbox.poll(number -> order.onAnswer(number, onAnswer));
     }
 
     @Override
     public int leader() {
+        requireUnderstood();
         return leader;
     }
 

@@ -33,8 +33,8 @@ import picocli.CommandLine.Option;
         leader's process, or deployed with a process for each node. Deployed nodes and their client
         each run on a test host of their own; nodes that share a JVM use loopback.
 
-        What cannot be measured shows a dash, and the reason below the table. A peer that lost an
-        answered command, or applied one twice without a failover, shows ERROR and no number.
+        What cannot be measured shows a dash, and the reason below the table. A peer that applied
+        fewer commands than it answered, or more without a failover, shows ERROR and no number.
         """,
         footer = """
 

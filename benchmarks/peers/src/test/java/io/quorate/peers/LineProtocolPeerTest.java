@@ -64,4 +64,13 @@ class LineProtocolPeerTest extends PeerContract {
         final long number = Long.parseLong(Files.readString(pid).strip());
         assertTrue(ConditionWaiter.holdsInTime(() -> ProcessHandle.of(number).isEmpty()));
     }
+
+    @Test
+    void aLineWithoutItsNumberIsNamed(@TempDir final Path directory) {
+        final String message = assertThrows(IllegalStateException.class, () -> new LineProtocolPeer(
+                List.of("sh", "-c", "echo ok; echo leader x; exec sleep 600"),
+                PeerConfig.ofLoad(Durability.PAGE_CACHE, 32, 1, directory))).getMessage();
+
+        assertTrue(message.contains("must write one number") && message.contains("\"x\""), message);
+    }
 }
