@@ -63,8 +63,9 @@ class ReportOverviewTest {
     @Test
     void anExperimentOpensWithTheEffectOfTheHeartbeatUnderOneDetector() {
         assertEquals("ElectionLatency.elect election: detector=election-timeout heartbeatMs=5 takes"
-                + " 0.14 (0.10 to 0.21) times as long as detector=election-timeout heartbeatMs=40.",
-                overview(Path.of("recorded", "20261226T000546Z_experiment_8355d33_vm")).answer()
+                + " 0.130 (0.105 to 0.160) times as long as"
+                + " detector=election-timeout heartbeatMs=40.",
+                overview(Path.of("recorded", "20261228T132118Z_experiment_8ee5112_vm")).answer()
                         .get(0));
     }
 
