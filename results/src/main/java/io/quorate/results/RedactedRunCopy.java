@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 public final class RedactedRunCopy {
     private static final Set<String> TEXTS = Set.of("json", "txt");
     private static final Pattern HOME = Pattern.compile("-Dquorate\\.home=([^\\s\"]+)");
+    private static final Pattern RUN = Pattern.compile("-Dquorate\\.run=([^\"]+)/results/runs/");
     private static final Pattern COMMAND_LINE =
             Pattern.compile("(command_line(?:\" : \"| {2,}))([^\"\n]*)");
     private static final Set<String> TIMING = Set.of("clocksource", "idle", "intel_idle.max_cstate",
@@ -58,7 +59,12 @@ public final class RedactedRunCopy {
     private static List<String> homes(final Path run, final Path home) throws IOException {
         final Matcher maker = HOME.matcher(Files.readString(run.resolve("env.json")));
         final String here = home.toAbsolutePath().normalize().toString();
-        return maker.find() ? List.of(maker.group(1), here) : List.of(here);
+        if (maker.find()) {
+            return List.of(maker.group(1), here);
+        }
+        final Path jmh = run.resolve("jmh.json");        // each fork is told its folder
+        final Matcher fork = RUN.matcher(Files.exists(jmh) ? Files.readString(jmh) : "");
+        return fork.find() ? List.of(fork.group(1), here) : List.of(here);
     }
 
     private static void copyAll(final Path from, final Path to, final List<String> homes)

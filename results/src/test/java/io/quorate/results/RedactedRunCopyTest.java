@@ -51,4 +51,16 @@ class RedactedRunCopyTest {
         assertTrue(Files.readString(to.resolve("env.json"))
                 .contains("-Xmx1g -Dquorate.home=. -Dquorate.run=./runs"));
     }
+
+    @Test
+    void aHomeThatOnlyTheForksFlagsNameIsHiddenToo() throws IOException {
+        final Path run = new Runs(results).failoverRun("peers", 50, 170);
+        final RecordedRun recorded = RecordedRun.open(run);
+        Files.writeString(run.resolve("jmh.json"), "-Dquorate.run=/srv/other/results/runs/a");
+        final Path to = results.resolve("recorded");
+
+        RedactedRunCopy.copy(recorded, to, results);
+
+        assertEquals("-Dquorate.run=./results/runs/a", Files.readString(to.resolve("jmh.json")));
+    }
 }
