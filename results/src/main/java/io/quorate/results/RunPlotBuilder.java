@@ -54,8 +54,7 @@ public final class RunPlotBuilder {
                 "Medians after the leader's fault, which is a crash unless a panel names another,"
                         + " and of commits without a fault. Without checks"
                         + " the election timeout is 5 to 10 heartbeats; with them a leader is"
-                        + " suspected after 3 checks, each given up after one interval. The client"
-                        + " asks another member after 5 heartbeats of silence. "
+                        + " suspected after 3 checks, each given up after one interval. "
                         + INTERVALS + experiments.stream().map(RunPlotBuilder::origin).distinct()
                                 .collect(Collectors.joining()),
                 "heartbeat, ms", panels).split();

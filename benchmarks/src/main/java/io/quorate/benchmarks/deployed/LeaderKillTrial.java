@@ -42,6 +42,7 @@ final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
     private FailoverTimer timer;
     private RepeatedWrites writes;
     private WitnessWrite witness;
+
     /** Trials on a cluster; {@code seed} decides when within a heartbeat each kill happens. */
     LeaderKillTrial(final ProcessCluster cluster, final long seed) {
         this.cluster = cluster;
