@@ -13,15 +13,15 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class ProgramInput extends FilterOutputStream {
     private final Process process;
-    private final Duration patience;
+    private final Duration timeout;
     private final AtomicLong steps = new AtomicLong();   // odd during a write
     private volatile boolean wasStuck;
 
-    /** The program is killed when a write has taken once to twice the {@code patience}. */
-    ProgramInput(final Process process, final Duration patience) {
+    /** The program is killed when a write has taken once to twice the {@code timeout}. */
+    ProgramInput(final Process process, final Duration timeout) {
         super(process.getOutputStream());
         this.process = process;
-        this.patience = patience;
+        this.timeout = timeout;
         final Thread watcher = new Thread(this::watch, "program-input");
         watcher.setDaemon(true);
         watcher.start();
@@ -34,7 +34,7 @@ final class ProgramInput extends FilterOutputStream {
             out.write(bytes, offset, length);
             out.flush();
         } catch (final IOException e) {
-            throw wasStuck ? new IOException("it read no input for " + patience.toSeconds()
+            throw wasStuck ? new IOException("it read no input for " + timeout.toSeconds()
                     + " s, and was killed", e) : e;
         } finally {
             steps.incrementAndGet();
@@ -44,7 +44,7 @@ final class ProgramInput extends FilterOutputStream {
     private void watch() {
         long seen = 0;
         try {
-            while (!process.waitFor(patience.toMillis(), TimeUnit.MILLISECONDS)) {
+            while (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
                 if (seen % 2 == 1 && steps.get() == seen) {
                     wasStuck = true;
                     kill(process);
