@@ -1,8 +1,10 @@
 package io.quorate.client;
 
 import io.quorate.node.Outcome;
+import io.quorate.node.Reply;
 import io.quorate.wire.ClientReply;
 import java.util.Deque;
+import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -49,6 +51,8 @@ final class Call {
     long deadlineNs;
     /** The submitter's id of a call from a pool. */
     long correlationId;
+    /** The reply of each member to one of the {@link BroadcastQueries}; null for other calls. */
+    Map<Integer, Reply> answers;
     private Execution execution = Execution.NOT_EXECUTED;
     private int attempts;
     /** The round in which it was sent last. */

@@ -7,6 +7,8 @@ import io.quorate.node.Reply;
 import io.quorate.wire.ClientReply;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
@@ -92,8 +94,20 @@ final class ClientAgent implements Agent {
      * call this.
      */
     CompletableFuture<Reply> future(final CallKind kind, final int level, final byte[] body) {
+        return future(kind, level, body, null);
+    }
+
+    /** Starts one of the {@link BroadcastQueries}, and returns the replies by member. */
+    CompletableFuture<Map<Integer, Reply>> broadcast(final CallKind kind, final int level,
+            final byte[] body) {
+        final Map<Integer, Reply> answers = new TreeMap<>();
+        return future(kind, level, body, answers).thenApply(done -> answers);
+    }
+
+    private CompletableFuture<Reply> future(final CallKind kind, final int level, final byte[] body,
+            final Map<Integer, Reply> answers) {
         final ReplyFuture<Reply> future = new ReplyFuture<>(() -> thread);
-        begin(kind, level, body, reply -> {
+        begin(kind, level, body, answers, reply -> {
             final boolean isWhole = reply.outcome().isDone()
                     && reply.outcome() != Outcome.ANSWER_TOO_LONG;
             future.completeOn(callbacks, reply, isWhole ? null
@@ -106,12 +120,18 @@ final class ClientAgent implements Agent {
     /** Starts a call whose reply goes to {@code onReply}. Any thread may call this. */
     void begin(final CallKind kind, final int level, final byte[] body,
             final Consumer<Reply> onReply) {
+        begin(kind, level, body, null, onReply);
+    }
+
+    private void begin(final CallKind kind, final int level, final byte[] body,
+            final Map<Integer, Reply> answers, final Consumer<Reply> onReply) {
         final Call call = new Call(kind, level, body, clock.nanoTime() + callNs,
                 (ended, outcome, reply) -> {
                     final byte[] bytes = new byte[reply.bodyLength()];
                     reply.buffer().getBytes(ClientReply.bodyOffset(), bytes);
                     onReply.accept(Reply.of(outcome, reply.index(), reply.leaderId(), bytes));
                 });
+        call.answers = answers;
         if (isClosed) {
             call.giveUp(Outcome.STOPPED);
         } else if (!submitted.offer(call)) {

@@ -31,6 +31,7 @@ final class ClusterConnection {
     private final ClientSettings settings;
     private final LastAnswerByMember asked;
     private final SessionlessCalls sessionless;
+    private final BroadcastQueries broadcasts;
     private final ClientEffort effort = new ClientEffort();
     private final Deque<Call> waiting = new ArrayDeque<>();
     private final CommandWindow window;
@@ -67,6 +68,7 @@ final class ClusterConnection {
                 new CommandSender(requestOf(settings), channel, window, effort), nowNs);
         sessionless = new SessionlessCalls(requestOf(settings), channel,
                 settings.retriesOverload(), nowNs);
+        broadcasts = new BroadcastQueries(requestOf(settings), channel, settings.responseNs());
     }
 
     private static ClientRequest requestOf(final ClientSettings settings) {
@@ -79,6 +81,8 @@ final class ClusterConnection {
     void add(final Call call) {
         if (call.kind == CallKind.COMMAND) {
             waiting.add(call);
+        } else if (call.answers != null) {
+            broadcasts.add(call);
         } else {
             sessionless.add(call);
         }
@@ -98,6 +102,11 @@ final class ClusterConnection {
         } finally {
             work += sessionless.expire(now);       // calls end in time even if the channel fails
             expireCalls();
+            if (!broadcasts.isEmpty()) {
+                final Map<Integer, String> known = channel.members();
+                work += broadcasts.doWork((known.isEmpty() ? settings.members() : known).keySet(),
+                        target, now);
+            }
         }
         followMembers();
         followNotice();
@@ -123,6 +132,10 @@ final class ClusterConnection {
             announced = reply.index() >= announcedTerm ? reply.leaderId() : announced;
             announcedTerm = Math.max(announcedTerm, reply.index());
             members.expectNoLateReply();
+            return;
+        }
+        if (BroadcastQueries.ownsCorrelation(reply.correlation())) {
+            broadcasts.onReply(outcome, reply);
             return;
         }
         asked.answered(nowNs);
@@ -464,6 +477,7 @@ final class ClusterConnection {
         window.giveUp(Outcome.STOPPED);
         refuseAll(Outcome.STOPPED);
         sessionless.close();
+        broadcasts.close();
         channel.close();
     }
 

@@ -245,10 +245,16 @@ public final class QuorateClient implements AutoCloseable {
         return agent.future(CallKind.SNAPSHOT, 0, NOTHING);
     }
 
-    /** Runs the local read that checks a typed command before it is submitted. */
+    /** Runs the read that checks a typed command before it is submitted. */
     @Internal
-    public CompletableFuture<Reply> checkCommand(final byte[] query) {
-        return agent.future(CallKind.CHECK, ReadLevel.LOCAL.code(), query);
+    public CompletableFuture<Reply> checkCommand(final ReadLevel level, final byte[] query) {
+        return agent.future(CallKind.CHECK, level.code(), query);
+    }
+
+    /** Runs that read at every member, and returns the replies of those that answer in time. */
+    @Internal
+    public CompletableFuture<Map<Integer, Reply>> checkCommandEverywhere(final byte[] query) {
+        return agent.broadcast(CallKind.CHECK, ReadLevel.LOCAL.code(), query);
     }
 
     /** Sends one request on behalf of {@code io.quorate.backup.Backup}. */

@@ -40,8 +40,8 @@ public enum Outcome {
      */
     OVERLOADED(13),
     /**
-     * An administrative request was refused, or a read failed in the state machine. The reply gives
-     * the reason in words.
+     * An administrative request was refused, a read failed in the state machine, or the leader
+     * cannot decode a typed command. The reply gives the reason in words.
      */
     REFUSED(14),
     /**

@@ -6,13 +6,15 @@ import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
 /**
- * Writes and reads a tree as CBOR (RFC 8949), with definite lengths and without tags. A tree is
- * null, a Boolean, Long, Double, String or byte[], or a List or Map of trees.
+ * Writes and reads a tree as CBOR (RFC 8949), with definite lengths. A tree is null, a Boolean,
+ * Long, Double, String, byte[] or {@link Simple}, or a List or Map of trees. The only tag is that
+ * of self-described CBOR, which may stand in front of the whole tree.
  */
 final class Cbor {
     /** How deep lists and maps may be nested: no input overflows the stack of a member. */
@@ -24,17 +26,25 @@ final class Cbor {
     private static final int TEXT = 3;
     private static final int LIST = 4;
     private static final int MAP = 5;
+    private static final int SIMPLE = 7;
     private static final int ONE_BYTE = 24;              // 25 to 27: two, four and eight follow
     private static final int FALSE = 0xf4;
     private static final int TRUE = 0xf5;
     private static final int NULL = 0xf6;
     private static final int DOUBLE = 0xfb;
+    private static final byte[] TAG = {(byte) 0xd9, (byte) 0xd9, (byte) 0xf7};
+
+    /** A simple value of CBOR that has no counterpart in Java: 0 to 19, or "undefined". */
+    record Simple(int value) {
+        static final Simple UNDEFINED = new Simple(23);
+    }
 
     private Cbor() {
     }
 
-    static byte[] write(final Object tree) {
+    static byte[] write(final Object tree, final boolean isTagged) {
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
+        out.write(TAG, 0, isTagged ? TAG.length : 0);
         write(tree, out);
         return out.toByteArray();
     }
@@ -44,6 +54,8 @@ final class Cbor {
             out.write(NULL);
         } else if (tree instanceof Boolean truth) {
             out.write(truth ? TRUE : FALSE);
+        } else if (tree instanceof Simple simple) {
+            head(SIMPLE, simple.value, out);
         } else if (tree instanceof Long number) {
             head(number < 0 ? NEGATIVE : UNSIGNED, number < 0 ? ~number : number, out);
         } else if (tree instanceof Double number) {
@@ -82,9 +94,13 @@ final class Cbor {
         }
     }
 
+    static boolean isTagged(final byte[] bytes) {
+        return Arrays.mismatch(bytes, TAG) == TAG.length;
+    }
+
     /** Decodes CBOR bytes into a tree of values, or throws a {@link CodecException}. */
     static Object read(final byte[] bytes) {
-        final ByteBuffer in = ByteBuffer.wrap(bytes);
+        final ByteBuffer in = ByteBuffer.wrap(bytes).position(isTagged(bytes) ? TAG.length : 0);
         try {
             final Object tree = read(in, 0);
             if (in.hasRemaining()) {
@@ -97,7 +113,7 @@ final class Cbor {
     }
 
     private static Object read(final ByteBuffer in, final int depth) {
-        if (depth > DEPTH_MAX) {
+        if (depth > DEPTH_MAX + 1) {                     // the innermost record has its defaults
             throw malformed(in);
         }
         final int head = in.get() & 0xff;
@@ -112,9 +128,17 @@ final class Cbor {
                 case TEXT -> new String(bytes(head, in), UTF_8);
                 case LIST -> list(count(head, in), in, depth + 1);
                 case MAP -> map(count(head, in), in, depth + 1);
+                case SIMPLE -> simple(head & 0x1f, in);
                 default -> throw malformed(in);
             };
         };
+    }
+
+    private static Simple simple(final int value, final ByteBuffer in) {
+        if (value >= ONE_BYTE) {
+            throw malformed(in);
+        }
+        return new Simple(value);
     }
 
     private static long number(final int head, final ByteBuffer in) {

@@ -1,81 +1,128 @@
 package io.quorate.typed;
 
+import java.lang.reflect.Array;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.stream.IntStream;
+import org.agrona.BitUtil;
 
 /**
- * Turns a value into a tree for {@link Cbor}. A record is a map of its fields, a value of a sealed
- * interface a map of one entry with the name of its class, a constant its name. A field that has
- * the value of a missing one is left out, so a reader that lacks the field reads the same.
+ * Turns a value into a tree for {@link Cbor}.
+ * <pre>
+ *   a record             a map of its fields. In format 2, those that have their type's default
+ *                        are in a second map under the key null; a reader may lack these
+ *   a sealed interface   a map of one entry, whose key names the class
+ *   a constant           its name
+ *   an Optional          its content, so that a field can be wrapped in one. It is null if it is
+ *                        empty, simple value n if it is empty inside n others, undefined if null
+ * </pre>
  */
 final class CborTreeBuilder {
+    /**
+     * Something in a value that another version of the program may not read.
+     *
+     * @param field null outside a record
+     * @param what  a constant, a class, the bits that a number needs, whether the field has its
+     *              default, or null for the value null
+     */
+    record Feature(RecordShape.Field field, Object what) {
+    }
+
     private static final Set<Object> ZEROS =
             Set.of(false, (byte) 0, (short) 0, '\0', 0, 0L, 0f, 0d);
 
-    private final Consumer<Object> onUsed;
+    private final Encoding encoding;
+    private final Set<Feature> features;
+    private RecordShape.Field field;
     private int depth;
 
-    CborTreeBuilder(final Consumer<Object> onUsed) {
-        this.onUsed = onUsed;
+    /** Creates a builder that adds to {@code features}, unless that is null. */
+    CborTreeBuilder(final Encoding encoding, final Set<Feature> features) {
+        this.encoding = encoding;
+        this.features = features;
     }
 
-    Object tree(final Object value, final Type type) {
-        if (value == null) {
-            return null;
+    byte[] encode(final Object value, final Type type) {
+        return Cbor.write(tree(value, StoredType.of(type)), encoding == Encoding.COMPLETE);
+    }
+
+    private Object tree(final Object value, final StoredType type) {
+        if (!type.isOfFormat1() && (value == null ? !(type.declared() instanceof Class)
+                : type.kind() != StoredType.Kind.UNSUPPORTED)) {
+            requireNewReader("a " + type.raw().getTypeName());
         }
-        if (++depth > Cbor.DEPTH_MAX) {
+        if (value == null && !type.isPrimitive()) {
+            note(null);
+            return type.kind() == StoredType.Kind.OPTIONAL
+                    ? special(Cbor.Simple.UNDEFINED, "null in place of an Optional") : null;
+        } else if (!type.raw().isInstance(value)) {
+            throw new CodecException((value == null ? "null" : value.getClass().getName())
+                    + " is no " + type);
+        } else if (++depth > Cbor.DEPTH_MAX) {
             throw new CodecException("values are nested more than " + Cbor.DEPTH_MAX
                     + " deep; use a list");
         }
-        final Object tree = treeOf(value, type, JavaTypes.classOf(type));
+        final Object tree = treeOf(value, type);
         depth--;
         return tree;
     }
 
-    private Object treeOf(final Object value, final Type type, final Class<?> declared) {
-        if (!declared.isInstance(value)) {
-            throw new CodecException(value.getClass().getName() + " is no " + type.getTypeName());
-        } else if (JavaTypes.AS_TEXT.containsKey(declared)) {
-            return wellFormed(value.toString());
-        } else if (declared == Boolean.class || declared == byte[].class) {
-            return value;
-        } else if (declared == Double.class || declared == Float.class) {
-            return ((Number) value).doubleValue();
-        } else if (declared == Long.class || declared == Integer.class || declared == Short.class
-                || declared == Byte.class) {
-            return ((Number) value).longValue();
-        } else if (declared == Character.class) {
-            return (long) (Character) value;
-        } else if (declared == Optional.class) {
-            return tree(((Optional<?>) value).orElse(null), JavaTypes.argument(type, 0));
-        } else if (declared == List.class || declared == Set.class) {
-            return list((Collection<?>) value, JavaTypes.argument(type, 0));
-        } else if (declared == Map.class) {
-            return map((Map<?, ?>) value, type);
-        }
-        return named(value, declared);
+    private Object treeOf(final Object value, final StoredType type) {
+        return switch (type.kind()) {
+            case BOOLEAN, BYTES -> value;
+            case INTEGER -> integer(value instanceof Character letter ? letter
+                    : ((Number) value).longValue());
+            case FLOAT -> real(((Number) value).doubleValue());
+            case TEXT -> wellFormed(value.toString());
+            case ENUM -> nameOf(value, type);
+            case RECORD -> fields(value, RecordShape.of(type.raw()));
+            case SEALED -> Map.of(nameOf(StoredNames.classOf(value), type),
+                    tree(value, StoredType.of(StoredNames.classOf(value))));
+            case OPTIONAL -> optional((Optional<?>) value, type.element());
+            case COLLECTION -> list((Collection<?>) value, type);
+            case ARRAY -> IntStream.range(0, Array.getLength(value))
+                    .mapToObj(i -> tree(Array.get(value, i), type.element())).toList();
+            case MAP -> map((Map<?, ?>) value, type);
+            case UNIT -> Map.of();
+            case UNSUPPORTED -> throw type.unsupported();
+        };
     }
 
-    private Object named(final Object value, final Class<?> declared) {
-        if (declared.isRecord()) {
-            return fields(value, RecordShape.of(declared));
-        } else if (declared.isEnum()) {
-            onUsed.accept(value);
-            return StoredNames.of((Enum<?>) value);
-        } else if (declared.isInterface() && declared.isSealed()) {
-            final Class<?> variant = JavaTypes.variant(declared,
-                    StoredNames.of(StoredNames.classOf(value)));
-            onUsed.accept(variant);
-            return Map.of(StoredNames.of(variant), tree(value, variant));
+    private void note(final Object what) {
+        if (features != null) {
+            features.add(new Feature(field, what));
         }
-        throw JavaTypes.unsupported(declared);
+    }
+
+    private void requireNewReader(final String what) {
+        if (encoding == Encoding.OLD_CALL || encoding == Encoding.OLD_SNAPSHOT) {
+            throw Encoding.needsUpgrade(what);
+        }
+    }
+
+    private Object special(final Cbor.Simple tree, final String what) {
+        requireNewReader(what);
+        return encoding == Encoding.OLD_REPLY ? null : tree;
+    }
+
+    private long integer(final long number) {
+        final int bits = Long.SIZE + 1 - Long.numberOfLeadingZeros(number < 0 ? ~number : number);
+        note(Math.max(Byte.SIZE, BitUtil.findNextPositivePowerOfTwo(bits)));
+        return number;
+    }
+
+    private double real(final double number) {
+        note(Double.compare((float) number, number) == 0 ? Float.SIZE : Double.SIZE);
+        return number;
     }
 
     /** Rejects text with half a surrogate pair, which UTF-8 cannot encode. */
@@ -89,39 +136,85 @@ final class CborTreeBuilder {
         return text;
     }
 
-    private List<Object> list(final Collection<?> elements, final Type type) {
+    private String nameOf(final Object alternative, final StoredType type) {
+        note(alternative);
+        return Alternatives.of(type.raw()).nameOf(alternative);
+    }
+
+    private Object optional(final Optional<?> value, final StoredType content) {
+        if (value.isEmpty()) {
+            note(null);
+            return null;
+        }
+        final Object tree = tree(value.get(), content);
+        if (tree == null) {
+            return special(new Cbor.Simple(1), "an empty Optional inside another");
+        }
+        return tree instanceof Cbor.Simple empty ? new Cbor.Simple(empty.value() + 1) : tree;
+    }
+
+    private List<Object> list(final Collection<?> elements, final StoredType type) {
+        if (type.isSorted()) {
+            requireNaturalOrder(((SortedSet<?>) elements).comparator());
+        }
         final List<Object> list = new ArrayList<>(elements.size());
-        elements.forEach(element -> list.add(tree(element, type)));
+        elements.forEach(element -> list.add(tree(element, type.element())));
         return list;
     }
 
-    private Map<Object, Object> map(final Map<?, ?> entries, final Type type) {
+    private Map<Object, Object> map(final Map<?, ?> entries, final StoredType type) {
+        if (type.isSorted()) {
+            requireNaturalOrder(((SortedMap<?, ?>) entries).comparator());
+        }
         final Map<Object, Object> map = new LinkedHashMap<>();
-        entries.forEach((key, value) -> map.put(tree(key, JavaTypes.argument(type, 0)),
-                tree(value, JavaTypes.argument(type, 1))));
-        return map;
-    }
-
-    private Map<Object, Object> fields(final Object record, final RecordShape shape) {
-        final Map<Object, Object> map = new LinkedHashMap<>();
-        for (final RecordShape.Field field : shape.fields()) {
-            final Object value = field.of(record);
-            try {
-                final Object tree = tree(value, field.type());
-                if (tree != null && !isLikeMissing(value, field.type())) {
-                    onUsed.accept(field);
-                    map.put(field.name(), tree);
-                }
-            } catch (final CodecException e) {
-                throw new CodecException(field.toString(), e);
-            }
+        entries.forEach((key, value) -> map.put(tree(key, type.element()),
+                tree(value, type.mapValue())));
+        if (map.size() < entries.size()) {
+            throw new CodecException("two keys of a map have the same content; use keys that are"
+                    + " equal if their content is, which arrays are not");
         }
         return map;
     }
 
-    private static boolean isLikeMissing(final Object value, final Type type) {
-        return type instanceof Class<?> plain ? plain.isPrimitive() && ZEROS.contains(value)
-                : value instanceof Collection<?> elements && elements.isEmpty()
-                        || value instanceof Map<?, ?> entries && entries.isEmpty();
+    private static void requireNaturalOrder(final Comparator<?> order) {
+        if (order != null && !order.equals(Comparator.naturalOrder())) {
+            throw new CodecException("a comparator cannot be stored; use the natural order, or"
+                    + " declare the field as Map or Set and sort it after decoding");
+        }
+    }
+
+    private Map<Object, Object> fields(final Object record, final RecordShape shape) {
+        final RecordShape.Field outer = field;
+        final Map<Object, Object> map = new LinkedHashMap<>();
+        final Map<Object, Object> defaults = new LinkedHashMap<>();
+        for (final RecordShape.Field each : shape.fields()) {
+            field = each;
+            final Object value = each.of(record);
+            try {
+                final boolean isDefault = isDefault(value, each.type());
+                if (value == null && !isDefault && encoding == Encoding.OLD_CALL) {
+                    throw Encoding.needsUpgrade("null in place of a " + each.type());
+                }
+                note(isDefault);
+                (isDefault ? defaults : map).put(each.name(), tree(value, each.type()));
+            } catch (final CodecException e) {
+                throw new CodecException(each.toString(), e);
+            }
+        }
+        field = outer;
+        if (encoding == Encoding.COMPLETE && !defaults.isEmpty()) {
+            map.put(null, defaults);
+        }
+        return map;
+    }
+
+    /** Whether a value equals {@link StoredType#defaultValue}. */
+    private static boolean isDefault(final Object value, final StoredType type) {
+        return switch (type.kind()) {
+            case OPTIONAL -> value instanceof Optional<?> optional && optional.isEmpty();
+            case COLLECTION -> value instanceof Collection<?> elements && elements.isEmpty();
+            case MAP -> value instanceof Map<?, ?> entries && entries.isEmpty();
+            default -> value == null || type.isPrimitive() && ZEROS.contains(value);
+        };
     }
 }

@@ -1,137 +1,173 @@
 package io.quorate.typed;
 
 import java.lang.reflect.Array;
-import java.lang.reflect.Type;
-import java.util.ArrayList;
 import java.util.Collection;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Turns a tree of {@link CborTreeBuilder} into a value again. Only the declared type decides which
  * classes are created. Sets and maps keep their stored order, which is the same on all members.
+ *
+ * @param refusesUnknownFields false for a reply, of which an older client may ignore a part
+ * @param refusesLoss          whether to refuse a value that would change in a type other than the
+ *                             writer's. False for format 1, which must replay as it always did
  */
-enum CborTreeReader {
-    /** Refuses fields that the record lacks. */
-    STRICT,
-    /** Ignores them. */
-    LENIENT;
+record CborTreeReader(boolean refusesUnknownFields, boolean refusesLoss) {
+    private static final String KEEP_TYPE =
+            "; keep the type of a field, and add a new field instead";
 
-    Object value(final Object tree, final Type type) {
-        if (tree == null && !(type instanceof Class<?> plain && plain.isPrimitive())) {
-            return type instanceof Class || JavaTypes.classOf(type) != Optional.class ? null
-                    : Optional.empty();
+    Object value(final Object tree, final StoredType type) {
+        if (tree == null && !type.isPrimitive()) {
+            return type.kind() == StoredType.Kind.OPTIONAL ? Optional.empty() : null;
         }
-        final Class<?> declared = JavaTypes.classOf(type);
-        if (declared == Optional.class) {
-            return Optional.of(value(tree, JavaTypes.argument(type, 0)));
-        } else if (declared == List.class || declared == Set.class) {
-            final Collection<Object> elements =
-                    declared == List.class ? new ArrayList<>() : new LinkedHashSet<>();
-            final List<?> stored = as(List.class, tree, type);
-            stored.forEach(element -> elements.add(value(element, JavaTypes.argument(type, 0))));
-            return elements;
-        } else if (declared == Map.class) {
-            final Map<Object, Object> entries = new LinkedHashMap<>();
-            final Map<?, ?> stored = as(Map.class, tree, type);
-            stored.forEach((key, value) -> entries.put(value(key, JavaTypes.argument(type, 0)),
-                    value(value, JavaTypes.argument(type, 1))));
-            return entries;
-        } else if (declared.isRecord()) {
-            return record(as(Map.class, tree, type), declared);
-        } else if (declared.isEnum()) {
-            return constant(as(String.class, tree, type), declared);
-        } else if (declared.isInterface() && declared.isSealed()) {
-            return variant(as(Map.class, tree, type), declared);
-        }
-        return plain(tree, declared);
+        return switch (type.kind()) {
+            case BOOLEAN, BYTES -> as(type.raw(), tree, type);
+            case INTEGER -> integer(as(Long.class, tree, type), type);
+            case FLOAT -> real(as(Double.class, tree, type), type);
+            case TEXT -> parse(as(String.class, tree, type), type);
+            case ENUM -> Alternatives.of(type.raw()).named(as(String.class, tree, type));
+            case RECORD -> record(as(Map.class, tree, type), type);
+            case SEALED -> variant(as(Map.class, tree, type), type);
+            case OPTIONAL -> Cbor.Simple.UNDEFINED.equals(tree) ? null
+                    : Optional.of(content(tree, type.element()));
+            case COLLECTION -> collection(as(List.class, tree, type), type);
+            case ARRAY -> array(as(List.class, tree, type), type);
+            case MAP -> map(as(Map.class, tree, type), type);
+            case UNIT -> unit(tree, type);
+            case UNSUPPORTED -> throw type.unsupported();
+        };
     }
 
-    private static Object plain(final Object tree, final Class<?> type) {
-        if (JavaTypes.AS_TEXT.containsKey(type)) {
-            return JavaTypes.AS_TEXT.get(type).apply(as(String.class, tree, type));
-        } else if (type == Boolean.class || type == byte[].class || type == Double.class
-                || type == Long.class) {
-            return as(type, tree, type);
-        } else if (type == Float.class) {
-            return as(Double.class, tree, type).floatValue();
-        } else if (type == Integer.class) {
-            return (int) within(Integer.MIN_VALUE, Integer.MAX_VALUE, tree, type);
-        } else if (type == Short.class) {
-            return (short) within(Short.MIN_VALUE, Short.MAX_VALUE, tree, type);
-        } else if (type == Byte.class) {
-            return (byte) within(Byte.MIN_VALUE, Byte.MAX_VALUE, tree, type);
-        } else if (type == Character.class) {
-            return (char) within(Character.MIN_VALUE, Character.MAX_VALUE, tree, type);
-        }
-        throw JavaTypes.unsupported(type);
-    }
-
-    private static long within(final long min, final long max, final Object tree, final Type type) {
-        final long number = as(Long.class, tree, type);
-        if (number < min || number > max) {
-            throw new CodecException(number + " does not fit a " + type.getTypeName());
-        }
-        return number;
-    }
-
-    private static <T> T as(final Class<T> stored, final Object tree, final Type type) {
+    private static <T> T as(final Class<T> stored, final Object tree, final StoredType type) {
         if (!stored.isInstance(tree)) {
-            throw new CodecException("what is stored is no " + type.getTypeName()
-                    + "; keep the type of a field, and add a new field instead");
+            throw new CodecException((tree == null ? "null" : "what is stored") + " is no " + type
+                    + KEEP_TYPE);
         }
         return stored.cast(tree);
     }
 
-    private Object record(final Map<?, ?> stored, final Class<?> type) {
-        final RecordShape shape = RecordShape.of(type);
+    private static Object integer(final long number, final StoredType type) {
+        final Class<?> raw = type.raw();
+        if (raw == Long.class) {
+            return number;
+        } else if (raw == Integer.class && number == (int) number) {
+            return (int) number;
+        } else if (raw == Short.class && number == (short) number) {
+            return (short) number;
+        } else if (raw == Byte.class && number == (byte) number) {
+            return (byte) number;
+        } else if (raw == Character.class && number == (char) number) {
+            return (char) number;
+        }
+        throw tooWide(number, type);
+    }
+
+    private Object real(final double number, final StoredType type) {
+        if (type.raw() == Double.class) {
+            return number;
+        } else if (refusesLoss && Double.compare((float) number, number) != 0) {
+            throw tooWide(number, type);
+        }
+        return (float) number;
+    }
+
+    private static CodecException tooWide(final Number number, final StoredType type) {
+        return new CodecException(number + " does not fit the type " + type
+                + "; widen the field in this program too");
+    }
+
+    private static Object parse(final String text, final StoredType type) {
+        try {
+            return type.parse(text);
+        } catch (final RuntimeException e) {
+            throw new CodecException("the stored text is no " + type + KEEP_TYPE, e);
+        }
+    }
+
+    private Object content(final Object tree, final StoredType type) {
+        if (tree instanceof Cbor.Simple empty && type.kind() == StoredType.Kind.OPTIONAL) {
+            return value(empty.value() == 1 ? null : new Cbor.Simple(empty.value() - 1), type);
+        }
+        return value(tree, type);
+    }
+
+    private Object collection(final List<?> stored, final StoredType type) {
+        final Collection<Object> elements = type.newCollection();
+        stored.forEach(element -> elements.add(key(element, type)));
+        requireAll(stored.size(), elements.size(), type);
+        return elements;
+    }
+
+    private Object map(final Map<?, ?> stored, final StoredType type) {
+        final Map<Object, Object> entries = type.newMap();
+        stored.forEach((key, value) -> entries.put(key(key, type), value(value, type.mapValue())));
+        requireAll(stored.size(), entries.size(), type);
+        return entries;
+    }
+
+    /** Reads an element of a collection, or a key of a map. */
+    private Object key(final Object tree, final StoredType container) {
+        final Object key = value(tree, container.element());
+        return container.isSorted() ? as(Comparable.class, key, container.element()) : key;
+    }
+
+    private void requireAll(final int stored, final int kept, final StoredType type) {
+        if (refusesLoss && kept < stored) {
+            throw new CodecException("a " + type + " would drop duplicates" + KEEP_TYPE);
+        }
+    }
+
+    private Object array(final List<?> stored, final StoredType type) {
+        final Object array = Array.newInstance(type.raw().getComponentType(), stored.size());
+        for (int i = 0; i < stored.size(); i++) {
+            Array.set(array, i, value(stored.get(i), type.element()));
+        }
+        return array;
+    }
+
+    private static Object unit(final Object tree, final StoredType type) {
+        as(Map.class, tree, type);
+        try {
+            return type.raw().getField("INSTANCE").get(null);
+        } catch (final ReflectiveOperationException e) {
+            throw new CodecException(type + " has no instance", e);
+        }
+    }
+
+    private Object record(final Map<?, ?> stored, final StoredType type) {
+        final RecordShape shape = RecordShape.of(type.raw());
         for (final Object name : stored.keySet()) {
-            if (this == STRICT && !shape.has(name)) {
-                throw new CodecException(type.getName() + " has no field " + name + "; update this"
+            if (refusesUnknownFields && name != null && !shape.has(name)) {
+                throw new CodecException(type + " has no field " + name + "; update this"
                         + " member, or, if the field was renamed, give it @StoredAs");
             }
         }
-        final List<Object> values = new ArrayList<>();
+        final Map<?, ?> defaults =
+                stored.containsKey(null) ? as(Map.class, stored.get(null), type) : Map.of();
+        final Object[] values = new Object[shape.fields().size()];
+        int place = 0;
         for (final RecordShape.Field field : shape.fields()) {
+            final Map<?, ?> source = stored.containsKey(field.name()) ? stored : defaults;
             try {
-                final Object tree = stored.get(field.name());
-                values.add(tree == null ? missing(field.type()) : value(tree, field.type()));
+                values[place++] = source.containsKey(field.name())
+                        ? value(source.get(field.name()), field.type())
+                        : field.type().defaultValue();
             } catch (final CodecException e) {
                 throw new CodecException(field.toString(), e);
             }
         }
-        return shape.create(values.toArray());
+        return shape.create(values);
     }
 
-    private Object missing(final Type type) {
-        if (type instanceof Class<?> plain) {
-            return plain.isPrimitive() ? Array.get(Array.newInstance(plain, 1), 0) : null;
-        }
-        final Class<?> container = JavaTypes.classOf(type);
-        return container == Optional.class ? Optional.empty()
-                : value(container == Map.class ? Map.of() : List.of(), type);
-    }
-
-    private static Object constant(final String name, final Class<?> type) {
-        for (final Object constant : type.getEnumConstants()) {
-            if (StoredNames.of((Enum<?>) constant).equals(name)) {
-                return constant;
-            }
-        }
-        throw new CodecException(type.getName() + " has no constant " + name + "; update this"
-                + " program, or, if the constant was renamed, give it @StoredAs");
-    }
-
-    private Object variant(final Map<?, ?> stored, final Class<?> sealed) {
-        if (stored.size() != 1) {
-            throw new CodecException("what is stored names no class of " + sealed.getName()
-                    + "; keep the type of a field, and add a new field instead");
+    private Object variant(final Map<?, ?> stored, final StoredType sealed) {
+        if (stored.size() != 1 || stored.containsValue(null)) {
+            throw new CodecException("what is stored names no class of " + sealed + KEEP_TYPE);
         }
         final Map.Entry<?, ?> only = stored.entrySet().iterator().next();
-        return value(only.getValue(), JavaTypes.variant(sealed, only.getKey()));
+        final String name = as(String.class, only.getKey(), sealed);
+        return value(only.getValue(),
+                StoredType.of((Class<?>) Alternatives.of(sealed.raw()).named(name)));
     }
 }

@@ -19,15 +19,23 @@ import java.lang.reflect.Type;
  */
 public interface Codec {
     /**
-     * The codec for records, which writes CBOR (RFC 8949). A value or field is a record, a sealed
-     * interface of records, an enum, a primitive or its wrapper, a {@code String}, {@code byte[]},
-     * {@code UUID}, {@code BigInteger}, {@code BigDecimal}, {@code Instant}, {@code Duration} or
-     * {@code LocalDate}, or a {@code List}, {@code Set}, {@code Map} or {@code Optional} of these.
+     * The codec for records, which writes CBOR (RFC 8949). A value or field is null or one of:
+     * <ul>
+     * <li>a record without type parameters, an enum, or a sealed interface of these;
+     * <li>a primitive or its wrapper, a {@code String}, {@code UUID}, {@code BigInteger},
+     * {@code BigDecimal}, or Kotlin's {@code Unit};
+     * <li>an {@code Instant}, {@code Duration}, {@code Period}, {@code LocalDate},
+     * {@code LocalTime}, {@code LocalDateTime}, {@code OffsetTime} or {@code OffsetDateTime};
+     * <li>an array, {@code Optional}, {@code List}, {@code Set} or {@code Map} of these, which may
+     * also be declared as an {@code ArrayList}, or as a hashed, linked or sorted set or map.
+     * </ul>
+     * Fields are stored by name, so they may be added and reordered. One that an older entry lacks
+     * is 0, false, empty or null. A field or constant must not be removed, and is renamed by
+     * {@link StoredAs}. Decoded collections can be changed, and keep the order in which they were
+     * encoded. docs/EMBEDDING.md lists the changes that are safe.
      *
-     * <p>Fields are stored by name, so they may be added and reordered. One that an older entry
-     * lacks is 0, false, empty or null; so is a collection or {@code Optional} that was null. A
-     * field or constant must not be removed, and is renamed by {@link StoredAs}. Decoded
-     * collections can be changed, and keep the order in which they were encoded.
+     * <p>If you call {@link #encode} yourself, it leaves out each field that has its default. Such
+     * a field must not be boxed or wrapped in an {@code Optional} later.
      */
     static Codec records() {
         return RecordCodec.INSTANCE;

@@ -1,11 +1,16 @@
 package io.quorate.typed;
 
+import io.quorate.Internal;
+
 /**
  * Wraps typed commands for a state machine that stands in front of a {@link TypedStateMachine}, as
  * one does that first checks a lock.
  */
 public interface CommandWrapper {
-    /** Returns the bytes to submit in place of {@code command}. */
+    /**
+     * Returns the bytes to submit in place of {@code command}. A client that does not know yet that
+     * the cluster is upgraded wraps the command once in each format, and submits one of the two.
+     */
     byte[] wrap(byte[] command);
 
     /**
@@ -13,4 +18,10 @@ public interface CommandWrapper {
      * fails the call.
      */
     byte[] unwrap(byte[] reply);
+
+    /** Whether the leader can look inside. If not, the client has each command checked first. */
+    @Internal
+    default boolean isValidatedByLeader() {
+        return false;
+    }
 }

@@ -7,64 +7,92 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
+import java.util.concurrent.CompletionException;
 
 /** Submits commands in the order in which they came, while some wait for a check. Any thread. */
 final class InOrderSubmitter {
-    /** {@code sent} is completed unless the check fails. */
-    private record Waiting(CompletableFuture<?> check, Supplier<CompletableFuture<Reply>> sender,
-            CompletableFuture<Sent> sent) {
+    /** A command that waits for its checks, or behind one that does. */
+    private static final class Waiting {
+        final EncodedCall command;
+        final CompletableFuture<Sent> sent;
+        CompletableFuture<EncodedCall.Form> check;
+        boolean areAllAsked;
+
+        Waiting(final EncodedCall command, final CompletableFuture<EncodedCall.Form> check,
+                final CompletableFuture<Sent> sent) {
+            this.command = command;
+            this.check = check;
+            this.sent = sent;
+        }
     }
 
     private record Sent(CompletableFuture<Reply> reply) {
     }
 
     private final QuorateClient client;
+    private final MemberChecks checks;
     private final Queue<Waiting> waiting = new ArrayDeque<>();
-    private CompletableFuture<?> newestCheck;
 
-    InOrderSubmitter(final QuorateClient client) {
+    InOrderSubmitter(final QuorateClient client, final MemberChecks checks) {
         this.client = client;
+        this.checks = checks;
     }
 
-    /**
-     * Submits a command after all earlier ones.
-     *
-     * @param check the command is sent only if that succeeds; null if it needs none
-     */
-    CompletableFuture<Reply> submit(final byte[] command, final CompletableFuture<?> check) {
+    /** Submits a command after all earlier ones, unless a check fails. */
+    CompletableFuture<Reply> submit(final EncodedCall command, final boolean isValidatedByLeader) {
+        final boolean isKnown =
+                isValidatedByLeader && checks.isUpgraded() && checks.isAccepted(command);
+        final CompletableFuture<EncodedCall.Form> check = isKnown
+                ? CompletableFuture.completedFuture(command.complete) : checks.askOne(command);
         final CompletableFuture<Sent> sent;
         synchronized (this) {
-            if (check == null && waiting.isEmpty()) {
-                return client.submit(command);
+            if (isKnown && waiting.isEmpty()) {
+                return client.submit(command.complete.sent().array());
             }
-            newestCheck = check == null ? newestCheck : check;
-            sent = newestCheck.newIncompleteFuture();    // the client's thread cannot wait for it
-            waiting.add(new Waiting(check, () -> client.submit(command), sent));
+            // A future of the client's own kind refuses a wait that could never end.
+            sent = (isKnown ? waiting.element().sent : check).newIncompleteFuture();
+            waiting.add(new Waiting(command, check, sent));
         }
-        if (check == null) {
-            return sent.thenCompose(Sent::reply);
+        if (!isKnown) {
+            releaseAfter(check);
         }
-        final CompletableFuture<?> released = check.whenComplete((ok, failure) -> release());
-        return released.thenCompose(ok -> sent).thenCompose(Sent::reply);
+        return sent.thenCompose(Sent::reply);
+    }
+
+    private void releaseAfter(final CompletableFuture<?> check) {
+        final var unused = check.whenComplete((ok, failure) -> release());
     }
 
     /**
      * Submits the queued commands whose checks have passed, in order, and fails those whose checks
-     * have failed. Callbacks run outside the lock.
+     * have failed. All members are asked only about the first in the queue, because their answer
+     * usually covers those behind it. Callbacks run outside the lock.
      */
     private void release() {
-        final List<Runnable> completions = new ArrayList<>();
+        final List<Runnable> callbacks = new ArrayList<>();
         synchronized (this) {
-            while (!waiting.isEmpty()
-                    && (waiting.peek().check == null || waiting.peek().check.isDone())) {
-                final Waiting next = waiting.remove();
-                if (next.check == null || !next.check.isCompletedExceptionally()) {
-                    final Sent sent = new Sent(next.sender.get());
-                    completions.add(() -> next.sent.complete(sent));
-                }
+            while (!waiting.isEmpty() && waiting.element().check.isDone()) {
+                callbacks.add(advance(waiting.element()));
             }
         }
-        completions.forEach(Runnable::run);
+        callbacks.forEach(Runnable::run);
+    }
+
+    private Runnable advance(final Waiting first) {
+        final EncodedCall.Form form;
+        try {
+            form = first.check.join();
+        } catch (final CompletionException failure) {
+            waiting.remove();
+            return () -> first.sent.completeExceptionally(failure);
+        }
+        if (!first.areAllAsked && !checks.isAccepted(first.command)) {
+            first.areAllAsked = true;
+            first.check = checks.askAll(first.command, form).thenApply(ok -> form);
+            return () -> releaseAfter(first.check);
+        }
+        waiting.remove();
+        final Sent sent = new Sent(client.submit(form.sent().array()));
+        return () -> first.sent.complete(sent);
     }
 }

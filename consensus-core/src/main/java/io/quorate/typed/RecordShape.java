@@ -4,7 +4,6 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
-import java.lang.reflect.Type;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -20,7 +19,7 @@ final class RecordShape {
     };
 
     /** A field under its name in the log. */
-    record Field(String name, Type type, Method accessor) {
+    record Field(String name, StoredType type, Method accessor) {
         Object of(final Object record) {
             try {
                 return accessor.invoke(record);
@@ -46,10 +45,13 @@ final class RecordShape {
         } catch (final NoSuchMethodException e) {
             throw new IllegalStateException(e);
         }
-        constructor.setAccessible(true);
+        if (!constructor.trySetAccessible()) {
+            throw new CodecException(type.getName() + " cannot be reached; add \"opens "
+                    + type.getPackageName() + ";\" to its module-info.java");
+        }
         for (final RecordComponent component : components) {
             final Field field = new Field(StoredNames.of(component, component.getName()),
-                    component.getGenericType(), component.getAccessor());
+                    StoredType.of(component.getGenericType()), component.getAccessor());
             field.accessor.setAccessible(true);
             if (fields.put(field.name, field) != null) {
                 throw new CodecException(type.getName() + " stores two fields as " + field.name

@@ -3,6 +3,7 @@ package io.quorate.typed;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
+import java.util.Set;
 import org.agrona.DirectBuffer;
 
 /**
@@ -13,33 +14,62 @@ import org.agrona.DirectBuffer;
  *  | 0xC1 | 'Q' | form | length | name in UTF-8 | the codec's bytes  |
  *  +------+-----+------+--------+---------------+--------------------+
  * </pre>
+ * Forms 1 and 2 are a call and a check in format 1; forms 3 and 4 are the same in format 2. A build
+ * that knows only format 1 answers these two with an error and goes on, so it would differ from a
+ * member that executes the call.
  *
- * @param isCheck form 2: a query that asks whether the member could execute this command; form 1
- *                is the call itself
+ * @param isCheck    whether it is a query that asks if the member could execute this command
+ * @param isComplete whether it has format 2, and wants its reply in that; see {@link Encoding}
  */
-record RequestFormat(boolean isCheck, String name, ByteBuffer payload) {
+record RequestFormat(boolean isCheck, boolean isComplete, String name, ByteBuffer payload) {
     private static final byte MAGIC = (byte) 0xC1;       // no text in UTF-8 begins with it
-    private static final byte CALL = 1;
-    private static final byte CHECK = 2;
+    private static final int FORMS = 4;
     private static final int HEAD = 4;
     private static final int NAME_MAX = 255;
 
-    static byte[] call(final String name, final byte[] payload) {
-        return write(CALL, name, payload);
+    /** Encodes a command or query, and adds to {@code features} unless that is null. */
+    static RequestFormat of(final Object call, final Codec codec, final Encoding encoding,
+            final Set<CborTreeBuilder.Feature> features) {
+        final Class<?> type = StoredNames.classOf(call);
+        try {
+            return new RequestFormat(false, encoding == Encoding.COMPLETE, nameOf(type),
+                    ByteBuffer.wrap(RecordCodec.encode(codec,
+                            new CborTreeBuilder(encoding, features), call, type).clone()));
+        } catch (final Exception e) {
+            throw new CodecException(type.getName() + " cannot be encoded, and was not sent", e);
+        }
     }
 
-    static byte[] check(final String name, final byte[] payload) {
-        return write(CHECK, name, payload);
-    }
-
-    private static byte[] write(final byte form, final String name, final byte[] payload) {
-        final byte[] text = name.getBytes(UTF_8);
-        if (text.length == 0 || text.length > NAME_MAX) {
+    /** Returns the stored name of a class of calls, if a request can hold it. */
+    static String nameOf(final Class<?> type) {
+        final String name = StoredNames.of(type);
+        if (name.isEmpty() || name.getBytes(UTF_8).length > NAME_MAX) {
             throw new CodecException("the name '" + name + "' must have 1 to " + NAME_MAX
                     + " bytes; give the class another one, or @StoredAs");
         }
-        return ByteBuffer.allocate(HEAD + text.length + payload.length).put(MAGIC).put((byte) 'Q')
-                .put(form).put((byte) text.length).put(text).put(payload).array();
+        return name;
+    }
+
+    /** Returns a check without a command, whose answer only tells the cluster's format. */
+    static byte[] probe() {
+        return new RequestFormat(true, false, "", ByteBuffer.allocate(0)).bytes();
+    }
+
+    boolean isProbe() {
+        return isCheck && name.isEmpty();
+    }
+
+    /** Returns the check of this command. */
+    byte[] check() {
+        return new RequestFormat(true, isComplete, name, payload).bytes();
+    }
+
+    byte[] bytes() {
+        final byte[] text = name.getBytes(UTF_8);
+        final int form = (isComplete ? 3 : 1) + (isCheck ? 1 : 0);
+        return ByteBuffer.allocate(HEAD + text.length + payload.capacity()).put(MAGIC)
+                .put((byte) 'Q').put((byte) form).put((byte) text.length).put(text)
+                .put(payload.duplicate()).array();
     }
 
     /** Reads a request; null if the bytes are not one. */
@@ -49,12 +79,12 @@ record RequestFormat(boolean isCheck, String name, ByteBuffer payload) {
         }
         final byte form = buffer.getByte(offset + 2);
         final int nameLength = buffer.getByte(offset + 3) & 0xff;
-        if (form != CALL && form != CHECK || length < HEAD + nameLength) {
+        if (form < 1 || form > FORMS || length < HEAD + nameLength) {
             return null;
         }
         final byte[] payload = new byte[length - HEAD - nameLength];
         buffer.getBytes(offset + HEAD + nameLength, payload);
-        return new RequestFormat(form == CHECK,
+        return new RequestFormat(form % 2 == 0, form > 2,
                 buffer.getStringWithoutLengthUtf8(offset + HEAD, nameLength),
                 ByteBuffer.wrap(payload));
     }

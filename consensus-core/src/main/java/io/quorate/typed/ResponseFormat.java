@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import org.agrona.DirectBuffer;
 
 /**
  * The reply to a typed call as bytes. Its first byte tells what follows; a text is its length in
@@ -13,11 +15,50 @@ import java.nio.ByteBuffer;
  *   0xC2  a refusal   its message, the name of its reason's class, the codec's bytes
  *   0xC3  an error    its message
  * </pre>
+ * The answer to a check is an error, or a value without bytes. Two things follow, which older
+ * builds neither write nor read: the cluster's format in one byte, and a class name in UTF-8.
  */
 final class ResponseFormat {
+    static final String NOT_TYPED = "these bytes are no typed call, and were not executed;"
+            + " send calls by a TypedClient";
+
     private static final byte VALUE = (byte) 0xC1;
     private static final byte REFUSAL = (byte) 0xC2;
     private static final byte ERROR = (byte) 0xC3;
+
+    /**
+     * A member's answer to a check.
+     *
+     * @param error        why it cannot execute the command; null if it can
+     * @param format       the format in effect, as far as it has applied the log; 0 from an older
+     *                     build
+     * @param handledClass the class that its handler takes; empty if it does not tell
+     */
+    record Check(String error, int format, String handledClass) {
+        static Check read(final byte[] response) {
+            final ByteBuffer source = ByteBuffer.wrap(response);
+            final String error = switch (response.length == 0 ? 0 : source.get()) {
+                case VALUE -> null;
+                case ERROR -> text(source);
+                default -> throw notTyped();
+            };
+            return new Check(error, source.hasRemaining() ? source.get() : 0,
+                    new String(rest(source), UTF_8));
+        }
+
+        /** Encodes it, and shortens the texts if it would exceed {@code limit} bytes. */
+        byte[] bytes(final int limit) {
+            final byte[] head = error == null ? value(new byte[0]) : ResponseFormat.error(error);
+            if (head.length >= limit && error != null && !error.isEmpty()) {
+                return new Check(error.substring(0, error.length() * 3 / 4), format, "")
+                        .bytes(limit);
+            }
+            final byte[] name = handledClass.getBytes(UTF_8);
+            final int told = head.length + 1 + name.length > limit ? 0 : name.length;
+            return ByteBuffer.allocate(head.length + 1 + told).put(head).put((byte) format)
+                    .put(name, 0, told).array();
+        }
+    }
 
     private ResponseFormat() {
     }
@@ -27,11 +68,13 @@ final class ResponseFormat {
     }
 
     /** Encodes a refusal with its reason, both as text and, unless it is a string, by the codec. */
-    static byte[] refusal(final Object reason, final Codec codec) throws Exception {
+    static byte[] refusal(final Object reason, final Codec codec, final Encoding encoding)
+            throws Exception {
         final Class<?> type = StoredNames.classOf(reason);
         final byte[] message = text(reason.toString());
         final byte[] name = text(StoredNames.of(type));
-        final byte[] encoded = type == String.class ? new byte[0] : codec.encode(reason, type);
+        final byte[] encoded = type == String.class ? new byte[0]
+                : RecordCodec.encode(codec, encoding, reason, type);
         return ByteBuffer.allocate(1 + message.length + name.length + encoded.length).put(REFUSAL)
                 .put(message).put(name).put(encoded).array();
     }
@@ -65,9 +108,21 @@ final class ResponseFormat {
             case VALUE -> rest(source);
             case REFUSAL -> throw refused(text(source), text(source), rest(source), codec);
             case ERROR -> throw new CodecException(text(source));
-            default -> throw new CodecException("the members' state machine is no"
-                    + " TypedStateMachine; call it with bytes, by a QuorateClient");
+            default -> throw notTyped();
         };
+    }
+
+    /** Returns the message of a response that is an error; null for any other bytes. */
+    static String errorIn(final DirectBuffer response, final int length) {
+        final int head = 1 + Integer.BYTES;
+        return length > head && response.getByte(0) == ERROR
+                && response.getInt(1, ByteOrder.BIG_ENDIAN) == length - head
+                        ? response.getStringWithoutLengthUtf8(head, length - head) : null;
+    }
+
+    private static CodecException notTyped() {
+        return new CodecException("the members' state machine is no TypedStateMachine; call it"
+                + " with bytes, by a QuorateClient");
     }
 
     private static byte[] rest(final ByteBuffer source) {

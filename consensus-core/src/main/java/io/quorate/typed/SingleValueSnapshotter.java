@@ -31,13 +31,17 @@ final class SingleValueSnapshotter<S> {
         this.restore = restore;
     }
 
-    SnapshotView take() {
+    /** Encodes the state. It is decoded once too, because the snapshot will replace the log. */
+    SnapshotView take(final Encoding encoding) {
         final S value = state.get();
+        final byte[] encoded;
         try {
-            return new View(new UnsafeBuffer(codec.encode(value, type)));
+            encoded = RecordCodec.encode(codec, encoding, value, type);
         } catch (final Exception e) {
             throw new CodecException("the state cannot be encoded for a snapshot", e);
         }
+        decode(encoded.clone());
+        return new View(new UnsafeBuffer(encoded));
     }
 
     void beginRestore() {
@@ -53,15 +57,15 @@ final class SingleValueSnapshotter<S> {
             filled += length;
         }
         if (filled == restored.length) {
-            restore.accept(decode());
+            restore.accept(decode(restored));
             beginRestore();
         }
     }
 
     @SuppressWarnings("unchecked")                       // Class.cast refuses long.class
-    private S decode() {
+    private S decode(final byte[] encoded) {
         try {
-            return (S) codec.decode(restored, type);
+            return (S) codec.decode(encoded, type);
         } catch (final Exception e) {
             throw new CodecException("the snapshot cannot be decoded as " + type.getName(), e);
         }

@@ -1,14 +1,14 @@
 package io.quorate.typed;
 
+import io.quorate.client.NotAllowedException;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.ClusterConfig;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
 import java.lang.reflect.Type;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -22,21 +22,22 @@ import java.util.function.UnaryOperator;
  * A future fails with a {@link RefusedException} of the state machine, a
  * {@link io.quorate.client.ClientException} or a {@link CodecException}.
  *
- * <p>A command that a member cannot read would stop it. So before the first command of a class,
- * the client asks a member whether it can, and the call fails if not. With {@link Codec#records}
- * it also asks before the first use of each field and constant.
+ * <p>A command that the members cannot read fails alone, before it enters the log. For that, the
+ * client asks them before its first command of a class. With {@link Codec#records} it also asks
+ * before the first use of each field, constant and width of a number.
  */
 public final class TypedClient implements AutoCloseable {
     private final QuorateClient client;
     private final Codec codec;
+    private final MemberChecks checks;
     private final InOrderSubmitter order;
-    /** The classes, fields and constants that a member has read. */
-    private final Set<Object> checked = ConcurrentHashMap.newKeySet();
+    private final NameClaims queryNames = new NameClaims();
 
     private TypedClient(final QuorateClient client, final Codec codec) {
         this.client = client;
         this.codec = codec;
-        order = new InOrderSubmitter(client);
+        checks = new MemberChecks(client);
+        order = new InOrderSubmitter(client, checks);
     }
 
     /** Connects to that cluster over the network. */
@@ -55,32 +56,32 @@ public final class TypedClient implements AutoCloseable {
      * @throws CodecException if the command cannot be encoded
      */
     public <R> CompletableFuture<R> submit(final Command<R> command) {
-        return submit(command, UnaryOperator.identity(), UnaryOperator.identity());
+        return submit(command, UnaryOperator.identity(), UnaryOperator.identity(), true);
     }
 
     /**
      * Executes a command once, inside {@code wrapper}, such as the condition that a lock is held.
      */
     public <R> CompletableFuture<R> submit(final Command<R> command, final CommandWrapper wrapper) {
-        return submit(command, wrapper::wrap, wrapper::unwrap);
+        return submit(command, bytes -> wrapper.wrap(bytes).clone(), wrapper::unwrap,
+                wrapper.isValidatedByLeader());
     }
 
     private <R> CompletableFuture<R> submit(final Command<R> command,
-            final UnaryOperator<byte[]> wrap, final UnaryOperator<byte[]> unwrap) {
-        final Class<?> type = StoredNames.classOf(command);
-        final Type reply = ReplyTypeResolver.OF_COMMANDS.get(type);
-        final Set<Object> used = new HashSet<>();
-        final byte[] payload = encode(command, used);
-        final CompletableFuture<?> check = checked.containsAll(used) ? null
-                : client.checkCommand(RequestFormat.check(StoredNames.of(type), payload))
-                        .thenAccept(answer -> onChecked(answer, used));
-        return order.submit(wrap.apply(RequestFormat.call(StoredNames.of(type), payload)), check)
+            final UnaryOperator<byte[]> wrap, final UnaryOperator<byte[]> unwrap,
+            final boolean isValidatedByLeader) {
+        final Type reply = ReplyTypeResolver.OF_COMMANDS.get(StoredNames.classOf(command));
+        final EncodedCall call = new EncodedCall(command, codec, wrap, checks.isUpgraded());
+        return order.submit(call, isValidatedByLeader).exceptionally(TypedClient::rethrow)
                 .thenApply(answer -> decode(unwrap.apply(answer.bytes()), reply));
     }
 
-    private void onChecked(final Reply answer, final Set<Object> used) {
-        ResponseFormat.valueOf(answer.bytes(), codec);
-        checked.addAll(used);
+    /** Turns the leader's refusal of a command that it cannot decode into a failed check. */
+    private static Reply rethrow(final Throwable failure) {
+        final Throwable cause =
+                failure instanceof CompletionException ? failure.getCause() : failure;
+        throw new CompletionException(cause instanceof NotAllowedException
+                ? new CodecException(cause.getMessage()) : cause);
     }
 
     /** Runs a query that sees every command that was answered before this call. */
@@ -91,25 +92,20 @@ public final class TypedClient implements AutoCloseable {
     /**
      * Runs a query at that level.
      *
-     * @throws CodecException if the query cannot be encoded
+     * @throws CodecException if the query cannot be encoded, or this client has sent another class
+     *                        under its name
      */
     public <R> CompletableFuture<R> read(final ReadLevel level, final Query<R> query) {
         final Class<?> type = StoredNames.classOf(query);
         final Type reply = ReplyTypeResolver.OF_QUERIES.get(type);
-        return client.read(level,
-                RequestFormat.call(StoredNames.of(type), encode(query, new HashSet<>())))
+        final EncodedCall call =
+                new EncodedCall(query, codec, UnaryOperator.identity(), checks.isUpgraded());
+        queryNames.claim(type, "");
+        final Function<EncodedCall.Form, CompletableFuture<Reply>> send =
+                form -> client.read(level, form.sent().array());
+        return (checks.isUpgraded() ? send.apply(call.complete)
+                : checks.formOf(call, level).thenCompose(send))
                 .thenApply(answer -> decode(answer.bytes(), reply));
-    }
-
-    private byte[] encode(final Object call, final Set<Object> used) {
-        final Class<?> type = StoredNames.classOf(call);
-        used.add(type);
-        try {
-            return codec instanceof RecordCodec records ? records.encode(call, type, used::add)
-                    : codec.encode(call, type);
-        } catch (final Exception e) {
-            throw new CodecException(type.getName() + " cannot be encoded, and was not sent", e);
-        }
     }
 
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"})     // the type is R

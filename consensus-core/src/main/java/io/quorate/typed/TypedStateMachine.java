@@ -1,12 +1,11 @@
 package io.quorate.typed;
 
+import io.quorate.port.CommandValidator;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
-import java.lang.reflect.Modifier;
+import io.quorate.port.WaitingStateMachine;
 import java.lang.reflect.Type;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.TreeSet;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
@@ -23,14 +22,14 @@ import org.agrona.MutableDirectBuffer;
  *       onSnapshot(Long.class, () -&gt; count, saved -&gt; count = saved);
  *   }
  * </pre>
- * A committed command that this member has no handler for, or cannot decode, stops it: a newer
- * member may execute that command, and the two would differ. So keep the handlers of all commands
- * that were ever sent, and update all members before clients send a new command or field.
+ * A command that the leader cannot decode fails before it enters the log. A committed command that
+ * this member cannot decode stops it, because the other members may have executed that command. So
+ * keep the handlers of all commands that were ever sent.
+ *
+ * <p>Each of the three methods above checks its types, and logs a warning for each field that
+ * {@link Codec#records} cannot store.
  */
 public abstract class TypedStateMachine implements StateMachine {
-    private static final String NOT_TYPED = "these bytes are no typed call, and were not executed;"
-            + " send calls by a TypedClient";
-
     /**
      * Handles the commands or queries of one class.
      *
@@ -48,12 +47,10 @@ public abstract class TypedStateMachine implements StateMachine {
         R handle(C call) throws Exception;
     }
 
-    private record Route<C>(Class<C> type, Type reply, Handler<C, ?> handler) {
-    }
-
     private final Codec codec;
-    private final Map<String, Route<?>> commands = new HashMap<>();
-    private final Map<String, Route<?>> queries = new HashMap<>();
+    private final HandlerTable commands;
+    private final HandlerTable queries;
+    private final TypedCommandValidator validator;
     private SingleValueSnapshotter<?> snapshots;                 // null if there are none
     private long index;
 
@@ -61,6 +58,9 @@ public abstract class TypedStateMachine implements StateMachine {
     protected TypedStateMachine(final Codec codec) {
         this.codec = codec;
         final Class<?> type = getClass();
+        commands = new HandlerTable(type, codec, "onCommand");
+        queries = new HandlerTable(type, codec, "onQuery");
+        validator = new TypedCommandValidator(commands, type);
         if (overrides(type, "snapshot") && !(overrides(type, "beginRestore")
                 && overrides(type, "restore", DirectBuffer.class, int.class, int.class))) {
             throw new IllegalArgumentException(type.getName() + " could not start from its own"
@@ -80,43 +80,89 @@ public abstract class TypedStateMachine implements StateMachine {
     /** Registers the handler for commands of {@code type}. */
     protected final <C extends Command<R>, R> void onCommand(final Class<C> type,
             final Handler<C, R> handler) {
-        add(commands, new Route<>(type, ReplyTypeResolver.OF_COMMANDS.get(type), handler));
+        commands.add(type, ReplyTypeResolver.OF_COMMANDS.get(type), handler);
     }
 
     /** Registers the handler for queries of {@code type}. It must not change the state. */
     protected final <Q extends Query<R>, R> void onQuery(final Class<Q> type,
             final Handler<Q, R> handler) {
-        add(queries, new Route<>(type, ReplyTypeResolver.OF_QUERIES.get(type), handler));
-    }
-
-    private static void add(final Map<String, Route<?>> routes, final Route<?> route) {
-        if (Modifier.isAbstract(route.type.getModifiers()) && !route.type.isEnum()) {
-            throw new IllegalArgumentException(route.type.getName() + " is abstract; name a"
-                    + " handler for each class that implements it");
-        }
-        final Route<?> other = routes.putIfAbsent(StoredNames.of(route.type), route);
-        if (other != null) {
-            throw new IllegalArgumentException(route.type.getName() + " and " + other.type.getName()
-                    + " have one name in the log; keep one handler, or use @StoredAs");
-        }
+        queries.add(type, ReplyTypeResolver.OF_QUERIES.get(type), handler);
     }
 
     /**
      * Enables snapshots for a state that can be encoded as one value. The member waits while it is
-     * encoded, so the state needs no copy. For more than a few MiB, override {@link #snapshot},
-     * {@link #beginRestore} and {@link #restore} instead.
+     * encoded, and decoded once as a check, so the state needs no copy. For more than a few MiB,
+     * override {@link #snapshot}, {@link #beginRestore} and {@link #restore} instead.
      *
      * @param state   returns the whole state
      * @param restore replaces the whole state
      */
     protected final <S> void onSnapshot(final Class<S> type, final Supplier<S> state,
             final Consumer<S> restore) {
+        final String place = "onSnapshot(" + type.getName() + "): ";
+        if (snapshots != null) {
+            Warnings.once(place + "it replaces an earlier call, whose state no snapshot will have;"
+                    + " call it once, with a record of the whole state");
+        }
+        TypeChecker.warn(codec, type, place + "snapshots can fail, and then the log grows: ");
         snapshots = new SingleValueSnapshotter<>(codec, type, state, restore);
     }
 
-    /** Returns the log index of the command being applied, which is unique to that command. */
+    /**
+     * Returns this state machine's codec for the records of a snapshot that you write yourself.
+     * Call it in {@link #snapshot}: it writes the newest format that all members read by then.
+     */
+    protected final Codec codecForSnapshot() {
+        final Encoding encoding = validator.ofSnapshots();
+        return new Codec() {
+            @Override
+            public byte[] encode(final Object value, final Type type) throws Exception {
+                return RecordCodec.encode(codec, encoding, value, type);
+            }
+
+            @Override
+            public Object decode(final byte[] bytes, final Type type) throws Exception {
+                return codec.decode(bytes, type);
+            }
+        };
+    }
+
+    /**
+     * Returns the log index of the command being applied, which is unique to that command. Only a
+     * command's handler may depend on it: elsewhere, as in {@code onTimer}, members differ.
+     */
     protected final long index() {
         return index;
+    }
+
+    /**
+     * Decodes the bytes that {@link io.quorate.port.GrowingStateMachine} is asked about.
+     *
+     * @return empty if they will reach no handler
+     */
+    protected final Optional<Command<?>> typedCommand(final DirectBuffer command, final int offset,
+            final int length) {
+        return Optional.ofNullable((Command<?>) decode(commands, command, offset, length));
+    }
+
+    /**
+     * Decodes the bytes that {@link WaitingStateMachine#waitOf} is asked about.
+     *
+     * @return empty if they will reach no handler
+     */
+    protected final Optional<Query<?>> typedQuery(final DirectBuffer query, final int offset,
+            final int length) {
+        return Optional.ofNullable((Query<?>) decode(queries, query, offset, length));
+    }
+
+    private static Object decode(final HandlerTable handlers, final DirectBuffer call,
+            final int offset, final int length) {
+        final RequestFormat request = RequestFormat.read(call, offset, length);
+        try {
+            return request == null || request.isCheck() ? null : handlers.decode(request);
+        } catch (final CodecException e) {
+            return null;                                 // apply or query reports it
+        }
     }
 
     @Override
@@ -124,18 +170,20 @@ public abstract class TypedStateMachine implements StateMachine {
             final int length, final MutableDirectBuffer reply) {
         index = entry;
         final RequestFormat request = RequestFormat.read(command, offset, length);
-        return put(request == null || request.isCheck() ? ResponseFormat.error(NOT_TYPED)
-                : handle(route(commands, request), request), reply);
+        return put(request == null || request.isCheck()
+                ? ResponseFormat.error(ResponseFormat.NOT_TYPED) : commands.handle(request), reply);
     }
 
     @Override
     public final int query(final DirectBuffer query, final int offset, final int length,
             final MutableDirectBuffer reply) {
         final RequestFormat request = RequestFormat.read(query, offset, length);
+        if (request == null) {
+            return put(ResponseFormat.error(ResponseFormat.NOT_TYPED), reply);
+        }
         try {
-            return put(request == null ? ResponseFormat.error(NOT_TYPED)
-                    : request.isCheck() ? check(request)
-                    : handle(route(queries, request), request), reply);
+            return put(request.isCheck() ? validator.answer(request).bytes(reply.capacity())
+                    : queries.handle(request), reply);
         } catch (final CodecException e) {
             return put(ResponseFormat.error("nothing was executed: " + e.getMessage()), reply);
         }
@@ -146,54 +194,34 @@ public abstract class TypedStateMachine implements StateMachine {
         return response.length;
     }
 
-    private byte[] check(final RequestFormat request) {
-        decode(route(commands, request), request);
-        return ResponseFormat.value(new byte[0]);
+    @Override
+    public <T> T ability(final Class<T> type) {
+        if (type == CommandValidator.class) {
+            return type.cast(validator);
+        } else if (type == WaitingStateMachine.class && this instanceof WaitingStateMachine own) {
+            return type.cast(new WithoutChecks(own));
+        }
+        return StateMachine.super.ability(type);
     }
 
-    private Route<?> route(final Map<String, Route<?>> routes, final RequestFormat request) {
-        final Route<?> route = routes.get(request.name());
-        if (route == null) {
-            throw new CodecException(getClass().getName() + " has no handler for " + request.name()
-                    + ", only for " + new TreeSet<>(routes.keySet()) + "; add one by "
-                    + (routes == commands ? "onCommand" : "onQuery") + ", or update this member");
+    /** Keeps the checks of commands from waiting, although they travel as queries. */
+    private record WithoutChecks(WaitingStateMachine machine) implements WaitingStateMachine {
+        @Override
+        public void useWaker(final Consumer<Object> waker) {
+            machine.useWaker(waker);
         }
-        return route;
-    }
 
-    private <C> C decode(final Route<C> route, final RequestFormat request) {
-        try {
-            return route.type.cast(codec.decode(request.payload().array(), route.type));
-        } catch (final Exception e) {
-            throw new CodecException("this member cannot decode " + request.name(), e);
-        }
-    }
-
-    private <C> byte[] handle(final Route<C> route, final RequestFormat request) {
-        final C call = decode(route, request);
-        Object result;
-        try {
-            result = route.handler.handle(call);
-        } catch (final RefusedException refusal) {
-            result = refusal;
-        } catch (final RuntimeException e) {
-            throw e;
-        } catch (final Exception e) {
-            throw new IllegalStateException("the handler of " + request.name() + " threw " + e, e);
-        }
-        try {
-            return result instanceof RefusedException refusal
-                    ? ResponseFormat.refusal(refusal.thrownReason(), codec)
-                    : ResponseFormat.value(codec.encode(result, route.reply));
-        } catch (final Exception e) {
-            return ResponseFormat.error(new CodecException(request.name()
-                    + " was executed, but its reply cannot be encoded", e).getMessage());
+        @Override
+        public Wait waitOf(final DirectBuffer query, final int offset, final int length) {
+            final RequestFormat request = RequestFormat.read(query, offset, length);
+            return request != null && request.isCheck() ? null
+                    : machine.waitOf(query, offset, length);
         }
     }
 
     @Override
     public SnapshotView snapshot() {
-        return snapshots == null ? null : snapshots.take();
+        return snapshots == null ? null : snapshots.take(validator.ofSnapshots());
     }
 
     @Override

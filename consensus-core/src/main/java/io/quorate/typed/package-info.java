@@ -4,8 +4,12 @@
  * them, and both are given the same {@link io.quorate.typed.Codec}. It is a layer on the calls with
  * buffers, and allocates for each call.
  *
- * <p><b>A member stops at a typed command that it cannot read.</b> Refusing it would be an answer
- * that depends on the member's version, and a replay by a newer version would execute it. The
- * client asks before the first use, so that a mistake fails a call instead.
+ * <p><b>A member stops at a committed command that it cannot read.</b> Refusing it would be an
+ * answer that depends on the member's version, and a replay by a newer version would execute it.
+ * So such a command is kept out of the log: the leader decodes each command before it appends it,
+ * and the client asks all members before it uses something new ({@code MemberChecks}).
+ *
+ * <p>Format 2 only adds to format 1, so one reader serves both. {@code Encoding} tells which of
+ * them is written.
  */
 package io.quorate.typed;

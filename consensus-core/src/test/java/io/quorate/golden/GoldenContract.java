@@ -87,8 +87,11 @@ public abstract class GoldenContract {
     }
 
     private void unpack(final String commit, final String state) throws IOException {
-        final String name = "/golden/" + commit + "/" + storage + "-" + state + ".zip";
-        try (InputStream packed = getClass().getResourceAsStream(name);
+        unpack("/golden/" + commit + "/" + storage + "-" + state + ".zip", directory);
+    }
+
+    static void unpack(final String name, final Path directory) throws IOException {
+        try (InputStream packed = GoldenContract.class.getResourceAsStream(name);
                 ZipInputStream files = new ZipInputStream(packed)) {
             for (ZipEntry file = files.getNextEntry(); file != null;
                     file = files.getNextEntry()) {

@@ -10,7 +10,9 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -62,6 +65,24 @@ class RecordCodecTest {
     record Unsupported(StringBuilder text) {
     }
 
+    enum Clash { OLD, @StoredAs("OLD") NEW }
+
+    record Loose(Integer count, List<String> tags, double ratio) {
+    }
+
+    record Strict(int count, Set<String> tags, float ratio) {
+    }
+
+    record Sorted(TreeSet<String> names) {
+    }
+
+    record Chain(Chain next) {
+    }
+
+    private static byte[] encode(final Encoding encoding, final Object value) {
+        return new CborTreeBuilder(encoding, null).encode(value, value.getClass());
+    }
+
     private static void assertSurvives(final Object value) {
         final Class<?> type = value.getClass();
         assertEquals(value, CODEC.decode(CODEC.encode(value, type), type));
@@ -98,9 +119,11 @@ class RecordCodecTest {
 
     @Test
     void theStoredFormNeverChanges() {
-        assertEquals("c151010446697273" + FIRST, HexFormat.of()
-                .formatHex(RequestFormat.call("Firs",
-                        CODEC.encode(new First("a", 7), First.class))));
+        assertEquals("c15101054669727374" + FIRST, HexFormat.of().formatHex(
+                RequestFormat.of(new First("a", 7), CODEC, Encoding.OLD_CALL, null).bytes()));
+        assertEquals("c15103054669727374d9d9f7a266776f726b65726161f6a165636f756e7400",
+                HexFormat.of().formatHex(RequestFormat
+                        .of(new First("a", 0), CODEC, Encoding.COMPLETE, null).bytes()));
         assertEquals("64424c5545", HexFormat.of().formatHex(CODEC.encode(Colour.NAVY,
                 Colour.class)));
         assertEquals("a163446f74a0",
@@ -144,7 +167,8 @@ class RecordCodecTest {
         assertFails("First.worker: a text has half a surrogate pair",
                 () -> CODEC.encode(new First("a\ud800", 0), First.class));
         assertFails("First.count: 4294967296 does not fit", () -> CODEC.decode(CODEC.encode(
-                new Second(1L << 32, null, null, null, null, false), Second.class), First.class));
+                new Second(1L << 32, List.of(), null, null, Optional.empty(), false), Second.class),
+                First.class));
     }
 
     @Test
@@ -162,10 +186,52 @@ class RecordCodecTest {
     }
 
     @Test
+    void theDeepestValueThatIsWrittenIsRead() {
+        Chain value = null;
+        for (int i = 0; i < Cbor.DEPTH_MAX; i++) {
+            value = new Chain(value);
+        }
+
+        assertEquals(value, CODEC.decode(encode(Encoding.COMPLETE, value), Chain.class));
+    }
+
+    @Test
+    void aValueThatAChangedTypeWouldAlterIsRefused() {
+        Map.of("null is no int", new Loose(null, List.of(), 0),
+                "would drop duplicates", new Loose(0, List.of("a", "a"), 0),
+                "0.1 does not fit", new Loose(0, List.of(), 0.1))
+                .forEach((words, value) -> assertFails(words,
+                        () -> CODEC.decode(encode(Encoding.COMPLETE, value), Strict.class)));
+    }
+
+    @Test
+    void aValueThatWouldBeReadAsAnotherIsNotWritten() {
+        assertSurvives(Clash.OLD);
+        assertFails("under one name", () -> CODEC.encode(Clash.NEW, Clash.class));
+        assertFails("null is no long", () -> CODEC.encode(null, long.class));
+        assertFails("a comparator cannot be stored", () -> CODEC
+                .encode(new Sorted(new TreeSet<>(Comparator.reverseOrder())), Sorted.class));
+    }
+
+    @Test
+    void anOlderBuildIsGivenNothingThatItCannotRead() {
+        final Nested nullOptional = new Nested(List.of(), Set.of(), Map.of(), null);
+        for (final Encoding encoding : List.of(Encoding.OLD_CALL, Encoding.OLD_SNAPSHOT)) {
+            assertFails("upgrade", () -> encode(encoding, nullOptional));
+            assertFails("upgrade", () -> encode(encoding, new Sorted(null)));
+            assertFails("upgrade", () -> encode(encoding, new Sorted(new TreeSet<>())));
+            assertFails("upgrade", () -> encode(encoding, new int[0]));
+            assertFails("upgrade", () -> encode(encoding, LocalDateTime.MIN));
+        }
+        assertEquals("a1646e657874f6",
+                HexFormat.of().formatHex(encode(Encoding.OLD_REPLY, nullOptional)));
+    }
+
+    @Test
     void damagedBytesAreDecodedOrRefusedInWords() {
         final SplittableRandom random = new SplittableRandom(42);
-        final byte[] whole = CODEC.encode(new Nested(List.of(new Line(1)), Set.of("a"),
-                Map.of(new Line(2), List.of(3)), Optional.empty()), Nested.class);
+        final byte[] whole = encode(Encoding.COMPLETE, new Nested(List.of(new Line(1)), Set.of("a"),
+                Map.of(new Line(2), List.of(3)), Optional.empty()));
         int refused = 0;
         for (int i = 0; i < 2_000; i++) {
             final byte[] damaged = Arrays.copyOf(whole, whole.length - random.nextInt(2));

@@ -110,7 +110,7 @@ class TypedCommandsTest {
         }
     }
 
-    private static <T extends Throwable> T failure(final Class<T> type, final String words,
+    static <T extends Throwable> T failure(final Class<T> type, final String words,
             final CompletableFuture<?> call) {
         final T cause = assertInstanceOf(type,
                 assertThrows(CompletionException.class, call::join).getCause());
@@ -184,7 +184,7 @@ class TypedCommandsTest {
     /** Refusing it instead would let this member differ from a newer one, which executes it. */
     @Test
     void aCommittedCommandThatAMemberCannotReadStopsIt() {
-        final byte[] unchecked = RequestFormat.call("Forgotten", new byte[] {(byte) 0xa0});
+        final byte[] unchecked = SimulatedCalls.encode(new Forgotten(), Codec.records());
         final Jobs jobs = new Jobs(Codec.records());
 
         final CodecException failure = assertThrows(CodecException.class, () -> jobs.apply(1,

@@ -23,13 +23,11 @@ class TypedCostTest {
         }
     }
 
-    private final byte[] command =
-            RequestFormat.call("Take", RecordCodec.INSTANCE.encode(new Take("worker-1"),
-                    Take.class));
+    private final byte[] command = SimulatedCalls.encode(new Take("worker-1"), Codec.records());
 
     @Test
-    void aSmallCommandHas25Bytes() {
-        assertEquals(25, command.length);
+    void aSmallCommandHas28Bytes() {
+        assertEquals(28, command.length);
     }
 
     @Test

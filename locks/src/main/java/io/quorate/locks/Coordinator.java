@@ -12,6 +12,7 @@ import io.quorate.locks.state.SessionOwnerMonitor;
 import io.quorate.node.LaunchListener;
 import io.quorate.node.RaftNode;
 import io.quorate.port.CloseableStateMachine;
+import io.quorate.port.CommandValidator;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.GrowingStateMachine;
 import io.quorate.port.HistoryAwareStateMachine;
@@ -249,6 +250,9 @@ public final class Coordinator extends ForwardingStateMachine
             return type.cast((HistoryAwareStateMachine) tables::useHistory);
         }
         final T found = super.ability(type);
+        if (type == CommandValidator.class && found != null) {
+            return type.cast(new GuardedCommandValidator((CommandValidator) found));
+        }
         return type == PersistentStateMachine.class && found != null
                 ? type.cast(new CoordinatorCheckpointer((PersistentStateMachine) found, snapshots))
                 : found;

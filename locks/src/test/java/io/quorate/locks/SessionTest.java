@@ -8,12 +8,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
+import io.quorate.client.NotAllowedException;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValueMachine;
 import io.quorate.node.LocalCluster;
 import io.quorate.node.RaftNode;
 import io.quorate.typed.Codec;
 import io.quorate.typed.Command;
+import io.quorate.typed.SimulatedCalls;
+import io.quorate.typed.StoredAs;
 import io.quorate.typed.TypedClient;
 import io.quorate.typed.TypedStateMachine;
 import java.time.Duration;
@@ -134,6 +137,24 @@ class SessionTest {
             assertInstanceOf(LockLostException.class, assertThrows(CompletionException.class,
                     () -> typed.submit(new Add(40), condition).join()).getCause());
             assertEquals(3, typed.submit(new Add(1)).join());
+        }
+    }
+
+    @StoredAs("Add")
+    record OtherAdd(String amount) implements Command<Long> {
+    }
+
+    @Test
+    void aGuardedCommandThatTheServiceCannotDecodeStaysOutOfTheLog() throws InterruptedException {
+        try (LocalCluster counters =
+                LocalCluster.launch(1, id -> Coordinator.around(new Counter()));
+                QuorateClient own = QuorateClient.of(counters);
+                Session session = open(own, "anna");
+                Lock lock = session.lock("count")) {
+            final byte[] unchecked = SimulatedCalls.encode(new OtherAdd("2"), Codec.records());
+
+            assertInstanceOf(NotAllowedException.class, assertThrows(CompletionException.class,
+                    () -> lock.condition().submit(own, unchecked).join()).getCause());
         }
     }
 

@@ -12,9 +12,11 @@ import io.quorate.node.requests.RequestPipeline;
 import io.quorate.node.snapshots.SnapshotContents;
 import io.quorate.node.snapshots.SnapshotManager;
 import io.quorate.node.snapshots.StoredNodeState;
+import io.quorate.port.CommandValidator;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Storage;
 import io.quorate.port.UpgradeListener;
+import io.quorate.raft.FormatUpgrade;
 import io.quorate.raft.Raft;
 import io.quorate.raft.RaftConfig;
 import io.quorate.wire.Message;
@@ -46,6 +48,20 @@ public final class ApplyPipeline {
     private int toldVersion = Message.VERSION;
     private long limit = Long.MAX_VALUE;                 // of the entries that a store may contain
 
+    private record Versions(FormatUpgrade upgrade, Applier applier)
+            implements
+                CommandValidator.Versions {
+        @Override
+        public int applied() {
+            return upgrade.versionAt(applier.appliedIndex());
+        }
+
+        @Override
+        public int appended() {
+            return upgrade.versionInLog();
+        }
+    }
+
     public ApplyPipeline(final RaftConfig config, final IngressConfig limits,
             final SnapshotPolicy policy,
             final Storage storage, final StateMachine stateMachine, final Clocks clocks,
@@ -58,6 +74,9 @@ public final class ApplyPipeline {
                 new Applier.Budget(clocks.monotonic(),
                         config.heartbeatNs() / BUDGETS_PER_HEARTBEAT),
                 limits, requests.time, raft.upgrade());
+        if (requests.validator != null) {
+            requests.validator.useVersions(new Versions(raft.upgrade(), applier));
+        }
         committed = new StoredNodeState(config.clusterId(), storage.log(), requests.sessions,
                 requests.time.records(), applier, stateMachine);
         snapshots = new SnapshotManager(policy, config.clusterId(), storage, raft, applier,

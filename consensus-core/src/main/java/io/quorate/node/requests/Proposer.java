@@ -5,6 +5,7 @@ import io.quorate.node.Outcome;
 import io.quorate.node.admission.AdmissionControl;
 import io.quorate.node.admission.StateSizeLimiter;
 import io.quorate.node.replies.PendingCommands;
+import io.quorate.port.CommandValidator;
 import io.quorate.port.GrowingStateMachine;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
@@ -42,6 +43,7 @@ public final class Proposer {
     private final AdmissionControl admission;
     private final StateSizeLimiter room;
     private final GrowingStateMachine growing;           // null if the state machine is none
+    private final CommandValidator validator;            // likewise
     private final TimeEntryProposer times;
     private final boolean areTimesNeeded;
     private final int runCapacity;
@@ -50,6 +52,7 @@ public final class Proposer {
             new UnsafeBuffer(openHead, 0, SessionEntry.HEAD_LENGTH);     // its first bytes
     private final UnsafeBuffer ownedHead = new UnsafeBuffer(0, 0);       // up to the name's end
     private final RequestAuthorizer guard;
+    private String refusal;
     private long stampMs;
     private boolean isStamped;                   // in this cycle
 
@@ -63,6 +66,7 @@ public final class Proposer {
         times = parts.timeEntries;
         room = parts.room;
         growing = room.machine();
+        validator = parts.validator;
         guard = parts.guard;
         areTimesNeeded = parts.time.isNeeded();
         runCapacity = Math.min(FRAME_BYTES_MAX, maxPayloadLength) - SessionEntry.HEAD_LENGTH;
@@ -104,7 +108,8 @@ public final class Proposer {
             final int length = CommandRun.commandLength(commands, to);
             final int next = to + CommandRun.lengthOf(length);
             if (next > limit || length > limits.maxCommandLength()
-                    || bytes + IncomingRequest.OVERHEAD + length > bytesMax) {
+                    || bytes + IncomingRequest.OVERHEAD + length > bytesMax
+                    || isInvalid(commands, CommandRun.commandOffset(to), length)) {
                 break;
             }
             final long added = addedBytes(commands, CommandRun.commandOffset(to), length);
@@ -144,10 +149,26 @@ public final class Proposer {
         if (!admission.admitsCommand(request.bytes())) {
             return Outcome.OVERLOADED;
         }
+        if (isInvalid(request.buffer, request.offset, request.length)) {
+            return Outcome.REFUSED;
+        }
         final long added = addedBytes(request.buffer, request.offset, request.length);
         final Outcome ofRoom =
                 room.check(added, request.buffer, request.offset, request.length);
         return ofRoom == Outcome.ACCEPTED ? append(type, request, added) : ofRoom;
+    }
+
+    private boolean isInvalid(final DirectBuffer command, final int offset, final int length) {
+        if (validator == null) {
+            return false;
+        }
+        refusal = validator.refusalOf(command, offset, length);
+        return refusal != null;
+    }
+
+    /** Why {@link #propose} has just returned {@link Outcome#REFUSED}. */
+    String refusal() {
+        return refusal;
     }
 
     /** How many bytes a command adds to the state at most. */

@@ -186,6 +186,9 @@ public final class RequestDispatcher implements ClientHandler {
             refuse(request, outcome, admission.refusal());
         } else if (outcome == Outcome.TOO_LARGE) {
             refuse(request, outcome, room.refusal());
+        } else if (outcome == Outcome.REFUSED) {
+            router.send(request.requester, request.correlation,
+                    OutgoingReply.refused(proposer.refusal()));
         } else if (outcome != Outcome.ACCEPTED) {
             router.send(request.requester, request.correlation, outcome);
         }

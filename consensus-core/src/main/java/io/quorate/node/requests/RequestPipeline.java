@@ -13,6 +13,7 @@ import io.quorate.node.local.LocalSubmitters;
 import io.quorate.node.reads.PendingReads;
 import io.quorate.node.replies.PendingCommands;
 import io.quorate.node.replies.ResponseRouter;
+import io.quorate.port.CommandValidator;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Storage;
 import io.quorate.port.Transport;
@@ -59,6 +60,8 @@ public final class RequestPipeline {
     public final RequestDispatcher requests;
     public final MessageReceiver receiver;
     public final LocalIngress ingress;
+    /** Null if the state machine has none. */
+    public final CommandValidator validator;
     final Proposer proposer;
     final LeaderAnnouncer announcer;
     private final LogClock clock;
@@ -93,6 +96,7 @@ public final class RequestPipeline {
                 () -> pending.bytes() + forwarded.bytes() + reads.bytes(),
                 pending::uncommittedBytes, new UnappliedBytes(storage.log()), counters);
         room = new StateSizeLimiter(stateMachine, raft, raft.storedDamage().checkedLog());
+        validator = stateMachine.ability(CommandValidator.class);
         proposer = new Proposer(raft, this, limits, clock, storage.log().maxPayloadLength());
         requests = new RequestDispatcher(raft, config.clusterId(), this, counters, limits);
         receiver = new MessageReceiver(config, raft, requests, forwarded, counters);

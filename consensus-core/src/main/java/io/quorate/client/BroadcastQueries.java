@@ -1,0 +1,116 @@
+package io.quorate.client;
+
+import io.quorate.node.Outcome;
+import io.quorate.node.Reply;
+import io.quorate.wire.ClientReply;
+import io.quorate.wire.ClientRequest;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.agrona.collections.IntHashSet;
+
+/**
+ * Sends a query to every member, and collects the answers. It waits for a silent member for a
+ * while, and then leaves it out. Further queries do not wait for that member for some time, so that
+ * one dead host does not delay each of them.
+ */
+final class BroadcastQueries {
+    private static final long MARK = 3L << 61;
+    private static final long NUMBER_MASK = (1L << 29) - 1;
+    private static final int WAIT = 2;                   // both in response timeouts
+    private static final int SKIP = 20;
+
+    private final ClientRequest request;
+    private final Channel channel;
+    private final long responseNs;
+    private final Deque<Call> calls = new ArrayDeque<>();        // only the first is under way
+    private final IntHashSet asked = new IntHashSet();
+    private final IntHashSet answered = new IntHashSet();
+    private final Map<Integer, Long> skippedUntilNs = new HashMap<>();
+    private long number;
+    private long beganNs;
+    private boolean hasBegun;
+
+    BroadcastQueries(final ClientRequest request, final Channel channel, final long responseNs) {
+        this.request = request;
+        this.channel = channel;
+        this.responseNs = responseNs;
+    }
+
+    static boolean ownsCorrelation(final long correlation) {
+        return (correlation & MARK) == MARK;
+    }
+
+    private long correlationOf(final int member) {
+        return MARK | (number & NUMBER_MASK) << Integer.SIZE | member;
+    }
+
+    /** Queues a call that has a map for its {@link Call#answers}. */
+    void add(final Call call) {
+        calls.add(call);
+    }
+
+    boolean isEmpty() {
+        return calls.isEmpty();
+    }
+
+    /** Asks the members that are not asked yet, and ends the call if none is left to wait for. */
+    int doWork(final Set<Integer> members, final int target, final long nowNs) {
+        final Call call = calls.element();
+        beganNs = hasBegun ? beganNs : nowNs;
+        hasBegun = true;
+        final boolean isOverdue = nowNs - beganNs > WAIT * responseNs;
+        boolean isWaiting = false;
+        for (final int member : members) {
+            // The channel reports an end only once, and that of the target is for other calls.
+            if (answered.contains(member) || member != target && channel.isGone(member)) {
+                continue;
+            }
+            ask(member, call);
+            if (isOverdue) {
+                skippedUntilNs.put(member, nowNs + SKIP * responseNs);
+            }
+            isWaiting |= nowNs - skippedUntilNs.getOrDefault(member, nowNs) >= 0;
+        }
+        if (isWaiting && nowNs - call.deadlineNs < 0) {
+            return 0;
+        }
+        number++;
+        hasBegun = false;
+        asked.clear();
+        answered.clear();
+        calls.remove().done(Outcome.ANSWERED);
+        return 1;
+    }
+
+    private void ask(final int member, final Call call) {
+        if (!asked.contains(member) && channel.connect(member)) {
+            request.kind(call.kind.code, call.level).correlation(correlationOf(member)).session(0)
+                    .seq(0, 0).body(call.body, 0, call.length);
+            if (channel.send(member, request, call.body, 0, call.length)) {
+                asked.add(member);
+            }
+        }
+    }
+
+    void onReply(final Outcome outcome, final ClientReply reply) {
+        final int member = (int) reply.correlation();
+        skippedUntilNs.remove(member);
+        if (!calls.isEmpty() && reply.correlation() == correlationOf(member)) {
+            answered.add(member);
+            final byte[] bytes = new byte[reply.bodyLength()];
+            reply.buffer().getBytes(ClientReply.bodyOffset(), bytes);
+            calls.element().answers.put(member,
+                    Reply.of(outcome, reply.index(), reply.leaderId(), bytes));
+        }
+    }
+
+    /** Fails all calls, as the client is closed. */
+    void close() {
+        while (!calls.isEmpty()) {
+            calls.remove().giveUp(Outcome.STOPPED);
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package io.quorate.port;
+
+import io.quorate.Internal;
+import org.agrona.DirectBuffer;
+
+/**
+ * Optional: a {@link StateMachine} that implements this keeps commands out of the log that it
+ * could not read. Typed commands need that, because a member must stop at such an entry.
+ */
+@Internal
+public interface CommandValidator {
+    /** The wire versions of the cluster, as this member knows them. For the node's thread. */
+    interface Versions {
+        /** The version in effect at the last applied entry. */
+        int applied();
+
+        /** The version in effect for an entry that is appended now. */
+        int appended();
+    }
+
+    /** Called once, before any command. */
+    void useVersions(Versions versions);
+
+    /**
+     * Returns why a command must not enter the log; null if it may. Only a leader calls it. It must
+     * not depend on the state, which may be behind the log or half restored.
+     */
+    String refusalOf(DirectBuffer command, int offset, int length);
+}

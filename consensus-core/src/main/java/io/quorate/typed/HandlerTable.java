@@ -1,0 +1,111 @@
+package io.quorate.typed;
+
+import java.lang.reflect.Modifier;
+import java.lang.reflect.Type;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeSet;
+
+/** The handlers of a state machine's commands, or of its queries, by their stored names. */
+final class HandlerTable {
+    private record Route<C>(Class<C> type, Type reply, TypedStateMachine.Handler<C, ?> handler) {
+    }
+
+    private final Map<String, Route<?>> routes = new HashMap<>();
+    private final Class<?> machine;
+    private final Codec codec;
+    private final String method;
+
+    /** Creates an empty table, which the state machine's {@code method} fills. */
+    HandlerTable(final Class<?> machine, final Codec codec, final String method) {
+        this.machine = machine;
+        this.codec = codec;
+        this.method = method;
+    }
+
+    /** Adds a handler. A type that cannot be stored is only a warning, as it may never be used. */
+    <C> void add(final Class<C> type, final Type reply,
+            final TypedStateMachine.Handler<C, ?> handler) {
+        if (Modifier.isAbstract(type.getModifiers()) && !type.isEnum()) {
+            throw new IllegalArgumentException(type.getName() + " is abstract; name a"
+                    + " handler for each class that implements it");
+        }
+        final Route<?> other =
+                routes.putIfAbsent(StoredNames.of(type), new Route<>(type, reply, handler));
+        if (other != null) {
+            throw new IllegalArgumentException(type.getName() + " and " + other.type.getName()
+                    + " have one name in the log; keep one handler, or use @StoredAs");
+        }
+        final String place = method + "(" + type.getName() + "): ";
+        try {
+            RequestFormat.nameOf(type);
+        } catch (final CodecException e) {
+            Warnings.once(place + "each call will fail: " + e.getMessage());
+        }
+        TypeChecker.warn(codec, type, place + "calls can fail: ");
+        TypeChecker.warn(codec, reply, place + "calls can be executed without a reply: ");
+    }
+
+    private Route<?> route(final RequestFormat request) {
+        final Route<?> route = routes.get(request.name());
+        if (route == null) {
+            throw new CodecException(machine.getName() + " has no handler for " + request.name()
+                    + ", only for " + new TreeSet<>(routes.keySet()) + "; add one by " + method
+                    + ", or update this member");
+        }
+        return route;
+    }
+
+    /** Decodes a call, or throws a {@link CodecException}. */
+    Object decode(final RequestFormat request) {
+        return decode(route(request), request);
+    }
+
+    private <C> C decode(final Route<C> route, final RequestFormat request) {
+        try {
+            return route.type.cast(codec.decode(request.payload().array(), route.type));
+        } catch (final Exception | StackOverflowError | LinkageError | AssertionError e) {
+            throw new CodecException("this member cannot decode " + request.name(), e);
+        }
+    }
+
+    /** Returns the class that the call's handler takes, or throws a {@link CodecException}. */
+    Class<?> check(final RequestFormat request) {
+        if (decode(request) == null) {
+            throw new CodecException("the bytes of " + request.name() + " are decoded as null;"
+                    + " give members and clients the same codec");
+        }
+        return route(request).type;
+    }
+
+    /** Passes a call to its handler, and returns the response. */
+    byte[] handle(final RequestFormat request) {
+        return handle(route(request), request);
+    }
+
+    private <C> byte[] handle(final Route<C> route, final RequestFormat request) {
+        final C call = decode(route, request);
+        Object result;
+        try {
+            result = route.handler.handle(call);
+        } catch (final RefusedException refusal) {
+            result = refusal;
+        } catch (final RuntimeException e) {
+            throw e;
+        } catch (final Exception e) {
+            throw new IllegalStateException("the handler of " + request.name() + " threw " + e, e);
+        }
+        final Encoding encoding = request.isComplete() ? Encoding.COMPLETE : Encoding.OLD_REPLY;
+        try {
+            if (result instanceof RefusedException refusal) {
+                return ResponseFormat.refusal(refusal.thrownReason(), codec, encoding);
+            }
+            return ResponseFormat.value(RecordCodec.encode(codec, encoding, result, route.reply));
+        } catch (final Exception e) {
+            return ResponseFormat.error(new CodecException(request.name()
+                    + (result instanceof RefusedException ? " was refused, but the reason"
+                            : " was executed, but its reply")
+                    + " cannot be encoded", e).getMessage());
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package io.quorate.typed;
+
+import io.quorate.client.QuorateClient;
+import io.quorate.node.Outcome;
+import io.quorate.node.ReadLevel;
+import io.quorate.node.Reply;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Asks the members which format the cluster has, and whether they can read a command. Any thread.
+ *
+ * <p>The leader of an upgraded cluster refuses each command that it cannot read, but it does not
+ * know the programs of the other members. So all members are asked before the first use of each
+ * {@link CborTreeBuilder.Feature}. Before the upgrade the leader may be an older build, which
+ * refuses nothing, so one member is asked about each command.
+ */
+final class MemberChecks {
+    private final QuorateClient client;
+    private final NameClaims names = new NameClaims();
+    /** What all members that answered have read, for each class of commands. */
+    private final Map<Class<?>, Set<CborTreeBuilder.Feature>> accepted = new ConcurrentHashMap<>();
+    private volatile boolean isUpgraded;
+
+    MemberChecks(final QuorateClient client) {
+        this.client = client;
+    }
+
+    /** Whether the cluster is known to have format 2. */
+    boolean isUpgraded() {
+        return isUpgraded;
+    }
+
+    /** Whether all members have been asked about everything that a command uses. */
+    boolean isAccepted(final EncodedCall command) {
+        final Set<CborTreeBuilder.Feature> features = accepted.get(command.type);
+        return features != null && features.containsAll(command.features);
+    }
+
+    /** Finds the format for a query. It is not stored, so any new build may get format 2. */
+    CompletableFuture<EncodedCall.Form> formOf(final EncodedCall query, final ReadLevel level) {
+        return client.read(level, RequestFormat.probe()).thenApply(this::read)
+                .thenApply(answer -> isUpgraded || answer.format() > 0 && !query.hasOld()
+                        ? query.complete : query.old());
+    }
+
+    /** Finds the format for a command, and fails if the member that is asked cannot read it. */
+    CompletableFuture<EncodedCall.Form> askOne(final EncodedCall command) {
+        if (isUpgraded) {
+            return client.checkCommand(ReadLevel.LOCAL, command.complete.request().check())
+                    .thenApply(answer -> require(command, command.complete, read(answer)));
+        }
+        return client.checkCommand(ReadLevel.LINEARIZABLE,
+                command.hasOld() ? command.old().request().check() : RequestFormat.probe())
+                .thenApply(this::read)
+                .thenCompose(answer -> isUpgraded ? askOne(command) : CompletableFuture
+                        .completedFuture(require(command, command.old(), answer)));
+    }
+
+    private ResponseFormat.Check read(final Reply reply) {
+        final ResponseFormat.Check answer = ResponseFormat.Check.read(reply.bytes());
+        if (answer.format() > 1 && !isUpgraded) {
+            accepted.clear();                            // format 2 tells members more
+            isUpgraded = true;
+        }
+        return answer;
+    }
+
+    private EncodedCall.Form require(final EncodedCall command, final EncodedCall.Form form,
+            final ResponseFormat.Check answer) {
+        if (answer.error() != null) {
+            throw new CodecException(answer.error());
+        } else if (!isAccepted(command)) {
+            names.claim(command.type, answer.handledClass());
+        }
+        return form;
+    }
+
+    /** Fails if any member that answers cannot read a command. */
+    CompletableFuture<Void> askAll(final EncodedCall command, final EncodedCall.Form form) {
+        return client.checkCommandEverywhere(form.request().check()).thenAccept(replies -> {
+            replies.forEach((member, reply) -> {
+                final String error = errorIn(reply);
+                // A build that lacks the format is no longer sent any entries.
+                if (error != null && !error.equals(ResponseFormat.NOT_TYPED)) {
+                    throw new CodecException(error + " (member " + member + ")");
+                }
+            });
+            if (form.request().isComplete() == isUpgraded) {
+                accepted.computeIfAbsent(command.type, absent -> ConcurrentHashMap.newKeySet())
+                        .addAll(command.features);
+            }
+        });
+    }
+
+    private static String errorIn(final Reply reply) {
+        return reply.outcome() == Outcome.ANSWERED
+                ? ResponseFormat.Check.read(reply.bytes()).error() : null;
+    }
+}

@@ -1,0 +1,99 @@
+package io.quorate.golden;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.typed.Codec;
+import io.quorate.typed.SimulatedCalls;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Typed logs and snapshots that b527f619 has written, with the state that it gave them. */
+class TypedGoldenTest {
+    private static final TypedLedger.Nested NULLS =
+            new TypedLedger.Nested(null, null, null, Optional.empty());
+    private static final TypedLedger.Sent ZEROS = new TypedLedger.Sent(0, 0, List.of(), 0, 0);
+    /** How a record of two entries begins in format 2. */
+    private static final String FORMAT_2 =
+            new String(HexFormat.of().parseHex("d9d9f7a2"), StandardCharsets.ISO_8859_1);
+
+    @TempDir
+    private Path directory;
+
+    private String unpack(final String state) throws IOException {
+        GoldenContract.unpack("/golden/b527f619/typed-" + state + ".zip", directory);
+        return Files.readString(directory.resolve("state.txt"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"log", "snapshot"})
+    void theStateIsTheSameBeforeAndAfterTheUpgrade(final String state) throws IOException {
+        final String expected = unpack(state);
+
+        assertEquals(expected, TypedLedger.run(directory, c -> c.untyped().upgrade().join()));
+        assertEquals(expected, TypedLedger.run(directory, TypedLedger::takeSnapshot));
+        assertEquals(expected, TypedLedger.run(directory, client -> {}));
+        assertTrue(hasFormat2());
+    }
+
+    @Test
+    void nothingIsStoredInTheNewFormatBeforeTheUpgrade() throws IOException {
+        unpack("log");
+
+        final String state = TypedLedger.run(directory, client -> {
+            client.submit(ZEROS).join();
+            assertNeedsUpgrade(
+                    client.untyped().submit(SimulatedCalls.encode(ZEROS, Codec.records())));
+            TypedLedger.takeSnapshot(client);
+        });
+
+        assertFalse(hasFormat2());
+        assertEquals(state, TypedLedger.run(directory, client -> {}));
+    }
+
+    @Test
+    void aValueThatTheOldFormatWouldChangeFailsUntilTheUpgrade() throws IOException {
+        final String before = unpack("log");
+
+        final String after = TypedLedger.run(directory, client -> {
+            assertNeedsUpgrade(client.submit(NULLS));
+            client.untyped().upgrade().join();
+            client.submit(ZEROS).join();
+            client.submit(NULLS).join();
+        });
+
+        assertEquals(before + new TypedLedger.Changed(Optional.of(0L), 0, Set.of(), 0, 0) + "\n"
+                + NULLS + "\n", after);
+    }
+
+    private static void assertNeedsUpgrade(final CompletableFuture<?> call) {
+        final String message = assertThrows(CompletionException.class, call::join).getMessage();
+        assertTrue(message.contains("quorate client FILE upgrade"), message);
+    }
+
+    private boolean hasFormat2() throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (final Path file : files.filter(Files::isRegularFile).toList()) {
+                if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(FORMAT_2)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+}

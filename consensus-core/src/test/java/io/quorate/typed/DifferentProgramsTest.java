@@ -1,0 +1,263 @@
+package io.quorate.typed;
+
+import static io.quorate.typed.TypedCommandsTest.failure;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.LogLines;
+import io.quorate.client.NotAllowedException;
+import io.quorate.client.QuorateClient;
+import io.quorate.node.LocalCluster;
+import io.quorate.port.ForwardingStateMachine;
+import io.quorate.port.StateMachine;
+import java.lang.reflect.Type;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Clients and members whose programs differ: a bad call fails alone, and no member stops. */
+class DifferentProgramsTest {
+    record Deposit(int cents) implements Command<Long> {
+        Deposit {
+            if (cents < 0) {
+                throw new IllegalArgumentException("a deposit is positive");
+            }
+        }
+    }
+
+    @StoredAs("Deposit")
+    record NewerDeposit(long cents, Long fee) implements Command<Long> {
+    }
+
+    record Tag(List<String> tags) implements Command<Tag>, Query<Tag> {
+    }
+
+    interface Users {
+        record Delete(long id) implements Command<String>, Query<String> {
+        }
+    }
+
+    interface Invoices {
+        record Delete(long id) implements Command<String>, Query<String> {
+        }
+    }
+
+    interface Orders {
+        record Delete(int id) implements Command<String> {
+        }
+    }
+
+    private static final class Bank extends TypedStateMachine {
+        private long sum;
+
+        Bank(final Codec codec, final boolean isNewer) {
+            super(codec);
+            if (isNewer) {
+                onCommand(NewerDeposit.class, deposit -> sum += deposit.cents());
+            } else {
+                onCommand(Deposit.class, deposit -> sum += deposit.cents());
+            }
+            onCommand(Tag.class, tag -> tag);
+            onQuery(Tag.class, tag -> tag);
+            onCommand(Users.Delete.class, delete -> "user " + delete.id());
+            onQuery(Users.Delete.class, delete -> "user " + delete.id());
+        }
+    }
+
+    /** A codec of the program's own, which passes its calls on. */
+    private static final Codec BASE64 = new Codec() {
+        @Override
+        public byte[] encode(final Object value, final Type type) throws Exception {
+            return Base64.getEncoder().encode(Codec.records().encode(value, type));
+        }
+
+        @Override
+        public Object decode(final byte[] bytes, final Type type) throws Exception {
+            return Codec.records().decode(Base64.getDecoder().decode(bytes), type);
+        }
+    };
+
+    /** Like b527f619, it validates nothing, tells no format, and must not get format 2. */
+    private record OlderBuild(StateMachine machine) implements StateMachine {
+        @Override
+        public int apply(final long index, final DirectBuffer command, final int offset,
+                final int length, final MutableDirectBuffer reply) {
+            assertFalse(RequestFormat.read(command, offset, length).isComplete());
+            return machine.apply(index, command, offset, length, reply);
+        }
+
+        @Override
+        public int query(final DirectBuffer query, final int offset, final int length,
+                final MutableDirectBuffer reply) {
+            final RequestFormat request = RequestFormat.read(query, offset, length);
+            assertFalse(request.isComplete());
+            final int replied = machine.query(query, offset, length, reply);
+            if (!request.isCheck()) {
+                return replied;
+            }
+            return ResponseFormat.errorIn(reply, replied - 1) == null ? 1 : replied - 1;
+        }
+    }
+
+    private LocalCluster cluster;
+    private TypedClient client;
+
+    private void launch(final int size, final Codec codec,
+            final IntFunction<StateMachine> machines) {
+        cluster = LocalCluster.launch(size, machines);
+        client = TypedClient.of(QuorateClient.builder(1).responseTimeout(Duration.ofSeconds(10))
+                .connect(IntStream.rangeClosed(1, size).boxed()
+                        .collect(Collectors.toMap(id -> id, cluster::node))),
+                codec);
+    }
+
+    private void launchOne() {
+        launch(1, Codec.records(), id -> new Bank(Codec.records(), false));
+    }
+
+    @AfterEach
+    void allMembersStillRun() {
+        try (LocalCluster members = cluster) {
+            client.close();
+            for (int id = 1; id <= members.size(); id++) {
+                assertNull(members.node(id).failure());
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void badValuesAmongGoodOnesFailAloneAndTheOthersKeepTheirOrder(final boolean isOlderBuild) {
+        final Bank bank = new Bank(Codec.records(), false);
+        launch(1, Codec.records(), id -> isOlderBuild ? new OlderBuild(bank) : bank);
+        client.submit(new NewerDeposit(1, null)).join();
+        final List<CompletableFuture<Long>> calls = new ArrayList<>();
+
+        for (int i = 0; i < 10; i++) {
+            LongStream.of(1, -1, 1, 5_000_000_000L)
+                    .forEach(cents -> calls.add(client.submit(new NewerDeposit(cents, null))));
+        }
+
+        for (int i = 0; i < calls.size(); i += 2) {
+            assertEquals(2 + i / 2, calls.get(i).join());
+            failure(CodecException.class, i % 4 == 0 ? "is positive" : "does not fit",
+                    calls.get(i + 1));
+        }
+    }
+
+    @Test
+    void theLeaderRefusesWhatAnOlderClientSendsWithoutACheck() {
+        launchOne();
+
+        failure(NotAllowedException.class, "does not fit", client.untyped().submit(RequestFormat
+                .of(new NewerDeposit(1L << 40, null), Codec.records(), Encoding.OLD_CALL, null)
+                .bytes()));
+    }
+
+    @Test
+    void whatOneFollowerCannotReadIsNotSubmitted() {
+        launch(3, Codec.records(), id -> new Bank(Codec.records(), id < 3));
+        client.submit(new NewerDeposit(1, null)).join();
+        if (cluster.node(3).leaderId() == 3) {
+            client.untyped().transfer(1).join();
+        }
+        client.submit(new NewerDeposit(0, null)).join();         // it finds the leader
+
+        failure(CodecException.class, "does not fit",
+                client.submit(new NewerDeposit(1L << 31, null)));
+        failure(CodecException.class, "no field fee", client.submit(new NewerDeposit(1, 0L)));
+        assertEquals(3, client.submit(new NewerDeposit(2, null)).join());
+    }
+
+    @Test
+    void aCommandInAWrapperThatTheLeaderCannotOpenIsCheckedEachTime() {
+        launch(1, BASE64, id -> new ForwardingStateMachine(new Bank(BASE64, false)) {
+            @Override
+            public int apply(final long index, final DirectBuffer command, final int offset,
+                    final int length, final MutableDirectBuffer reply) {
+                return machine.apply(index, command, offset + 1, length - 1, reply);
+            }
+        });
+        final CommandWrapper prefix = new CommandWrapper() {
+            @Override
+            public byte[] wrap(final byte[] command) {
+                return ByteBuffer.allocate(command.length + 1).put(1, command).array();
+            }
+
+            @Override
+            public byte[] unwrap(final byte[] reply) {
+                return reply;
+            }
+        };
+        client.submit(new NewerDeposit(1, null), prefix).join();
+
+        failure(CodecException.class, "positive",
+                client.submit(new NewerDeposit(-1, null), prefix));
+    }
+
+    @Test
+    void aNullListStaysNullInCommandsQueriesAndReplies() {
+        launchOne();
+
+        assertEquals(new Tag(null), client.read(new Tag(null)).join());
+        assertEquals(new Tag(List.of()), client.submit(new Tag(List.of())).join());
+        assertEquals(new Tag(null), client.submit(new Tag(null)).join());
+    }
+
+    @Test
+    void anOlderBuildGetsNoNullListEvenThroughAnotherCodec() {
+        launch(1, BASE64, id -> new OlderBuild(new Bank(BASE64, false)));
+
+        assertEquals(new Tag(List.of()), client.read(new Tag(List.of())).join());
+        failure(CodecException.class, "upgrade", client.submit(new Tag(null)));
+        failure(CodecException.class, "upgrade", client.read(new Tag(null)));
+    }
+
+    @Test
+    void aListMayBeChangedWhileItsCommandWaitsForTheCheck() {
+        launchOne();
+        final List<String> tags = new ArrayList<>(List.of("a"));
+
+        final CompletableFuture<Tag> call = client.submit(new Tag(tags));
+        tags.clear();
+
+        assertEquals(List.of("a"), call.join().tags());
+    }
+
+    @Test
+    void aCallDoesNotReachTheHandlerOfAnotherClassWithItsName() {
+        launchOne();
+
+        failure(CodecException.class, "Users$Delete", client.submit(new Invoices.Delete(7)));
+        assertEquals("user 1", client.submit(new Users.Delete(1)).join());
+        failure(CodecException.class, "Users$Delete", client.submit(new Orders.Delete(7)));
+        assertEquals("user 1", client.read(new Users.Delete(1)).join());
+        assertThrows(CodecException.class, () -> client.read(new Invoices.Delete(7)));
+    }
+
+    @Test
+    void aClassThatMayHaveBeenMovedIsSentWithAWarning() {
+        launchOne();
+        try (LogLines log = LogLines.of("io.quorate.typed")) {
+            assertEquals("user 7", client.submit(new Orders.Delete(7)).join());
+
+            assertTrue(log.lines().toString().contains("Orders$Delete goes to the handler of"));
+        }
+    }
+}

@@ -1,0 +1,25 @@
+package io.quorate.locks;
+
+import io.quorate.locks.protocol.CoordinatorRequest;
+import io.quorate.locks.protocol.Opcode;
+import io.quorate.port.CommandValidator;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/** Lets a service validate its commands also if a {@link Condition} has wrapped them. */
+record GuardedCommandValidator(CommandValidator service) implements CommandValidator {
+    @Override
+    public void useVersions(final Versions versions) {
+        service.useVersions(versions);
+    }
+
+    @Override
+    public String refusalOf(final DirectBuffer command, final int offset, final int length) {
+        if (!CoordinatorRequest.isOne(command, offset, length)) {
+            return service.refusalOf(command, offset, length);
+        }
+        final CoordinatorRequest request = CoordinatorRequest.decode(command, offset, length);
+        return request == null || request.op() != Opcode.GUARDED ? null
+                : service.refusalOf(new UnsafeBuffer(request.body()), 0, request.body().length);
+    }
+}
