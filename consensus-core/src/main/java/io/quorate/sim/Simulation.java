@@ -6,6 +6,9 @@ import io.quorate.port.StateMachine;
 import io.quorate.sim.checks.RuleViolation;
 import io.quorate.sim.cluster.PlantedBug;
 import io.quorate.sim.settings.FaultSwitches;
+import io.quorate.typed.Codec;
+import io.quorate.typed.Command;
+import io.quorate.typed.SimulatedCalls;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -25,6 +28,7 @@ import java.util.function.Supplier;
  * several simulations may run side by side.
  */
 public final class Simulation {
+    private static final int COMMAND_MAX = 2_000;
     private static final String YOURS = "...";           // an object that only the caller can name
 
     final long seed;
@@ -125,6 +129,26 @@ public final class Simulation {
         set.put("commands", YOURS);
         this.commands = commands;
         return this;
+    }
+
+    /**
+     * Sets the function that makes the commands of a {@link io.quorate.typed.TypedStateMachine}, of
+     * at most 2,000 bytes when encoded. It must take all randomness from the generator that it is
+     * given. The run fails if a command has no handler, or a reply cannot be encoded.
+     *
+     * @param codec that of the state machine
+     */
+    public Simulation commands(final Codec codec,
+            final Function<SplittableRandom, ? extends Command<?>> commands) {
+        return commands(random -> {
+            final Command<?> command = commands.apply(random);
+            final byte[] bytes = SimulatedCalls.encode(command, codec);
+            if (bytes.length > COMMAND_MAX) {
+                throw new IllegalArgumentException("a " + command.getClass().getName() + " has "
+                        + bytes.length + " bytes; make commands of " + COMMAND_MAX + " at most");
+            }
+            return bytes;
+        });
     }
 
     /** Sets the length of the longest reply in bytes: 0 or more, 256 by default. */

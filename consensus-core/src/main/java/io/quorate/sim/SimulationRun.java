@@ -161,6 +161,7 @@ final class SimulationRun {
         upgrade.end();
         new LivenessChecker(sim, healing, load, losses, sessions).run(moves);
         sessions.check();
+        sim.typedCommands.check();
         if (sim.has(Fault.ACCEPTED_LOSS) && sim.cluster.canRestart()) {
             runAccidents();
         }

@@ -1,5 +1,6 @@
 package io.quorate.sim.cluster;
 
+import io.quorate.port.CommandValidator;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.GrowingStateMachine;
 import io.quorate.port.SenderListener;
@@ -9,6 +10,7 @@ import io.quorate.port.StateMachine;
 import io.quorate.port.TimedStateMachine;
 import io.quorate.sim.checks.ReplyChecker;
 import io.quorate.sim.checks.RuleViolation;
+import io.quorate.sim.checks.TypedCommandChecker;
 import io.quorate.sim.clients.OversizedReplies;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
@@ -47,9 +49,10 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
     public int apply(final long index, final DirectBuffer command, final int offset,
             final int length, final MutableDirectBuffer reply) {
         final long number = command.getLong(offset);
-        final int replied = sim.unkeptReplies.pad(number, reply,
-                machine.apply(index, command, offset + PREFIX_LENGTH,
-                        length - PREFIX_LENGTH, reply));
+        final int written = machine.apply(index, command, offset + PREFIX_LENGTH,
+                length - PREFIX_LENGTH, reply);
+        sim.typedCommands.onReply(reply, written);
+        final int replied = sim.unkeptReplies.pad(number, reply, written);
         node.clock().spend(sim.conditions.load().applyNs());
         sim.checks.onApply(node, index, number, ReplyChecker.hash(reply, replied));
         sim.fullState.onApply(node, index, number);
@@ -87,7 +90,35 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
                 }
             });
         }
-        return super.ability(type);
+        final T found = super.ability(type);
+        if (type == CommandValidator.class && found != null) {
+            return type.cast(TypedCommandChecker.watch((CommandValidator) found, PREFIX_LENGTH));
+        }
+        return type == GrowingStateMachine.class && found != null
+                ? type.cast(new WithoutNumbers((GrowingStateMachine) found)) : found;
+    }
+
+    /** Asks a state machine about the size of commands as it will get them. */
+    private record WithoutNumbers(GrowingStateMachine machine) implements GrowingStateMachine {
+        @Override
+        public long items() {
+            return machine.items();
+        }
+
+        @Override
+        public long usedBytes() {
+            return machine.usedBytes();
+        }
+
+        @Override
+        public long addedBytes(final DirectBuffer command, final int offset, final int length) {
+            return machine.addedBytes(command, offset + PREFIX_LENGTH, length - PREFIX_LENGTH);
+        }
+
+        @Override
+        public long replacedBytes(final DirectBuffer command, final int offset, final int length) {
+            return machine.replacedBytes(command, offset + PREFIX_LENGTH, length - PREFIX_LENGTH);
+        }
     }
 
     /** Answers a query. An empty query gets an empty reply without reaching the state machine. */

@@ -13,6 +13,7 @@ import io.quorate.sim.Fault;
 import io.quorate.sim.Part;
 import io.quorate.sim.checks.InvariantChecker;
 import io.quorate.sim.checks.ReplyChecker;
+import io.quorate.sim.checks.TypedCommandChecker;
 import io.quorate.sim.clients.OversizedReplies;
 import io.quorate.sim.clients.SimulatedClientGroup;
 import io.quorate.sim.faults.JointConfigFaultTrigger;
@@ -48,6 +49,7 @@ public final class SimulationContext {
     public final Trace trace;
     public final Coverage coverage = new Coverage();
     public final InvariantChecker checks;
+    public final TypedCommandChecker typedCommands = new TypedCommandChecker();
     public final ReplyChecker replies = new ReplyChecker();
     public final SimulatedNetwork network;
     /** By slot: the member with id 1 is the first. */

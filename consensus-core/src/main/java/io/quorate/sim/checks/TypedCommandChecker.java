@@ -1,0 +1,70 @@
+package io.quorate.sim.checks;
+
+import io.quorate.port.CommandValidator;
+import io.quorate.typed.SimulatedCalls;
+import io.quorate.wire.Message;
+import org.agrona.DirectBuffer;
+
+/**
+ * Checks that the commands of a typed state machine reach its handlers, and that their replies can
+ * be encoded. All members give the same error otherwise, and the run would pass without a test.
+ */
+public final class TypedCommandChecker {
+    /** The simulator's old builds are today's code, so they read the newest typed format too. */
+    private static final CommandValidator.Versions NEWEST = new CommandValidator.Versions() {
+        @Override
+        public int applied() {
+            return Message.NEWEST_VERSION;
+        }
+
+        @Override
+        public int appended() {
+            return Message.NEWEST_VERSION;
+        }
+    };
+
+    private boolean hasUntyped;
+    private boolean hasHandled;
+
+    /** Returns a validator for numbered commands, which fails the run instead of one call. */
+    public static CommandValidator watch(final CommandValidator validator, final int prefix) {
+        return new CommandValidator() {
+            @Override
+            public void useVersions(final Versions versions) {
+                validator.useVersions(NEWEST);
+            }
+
+            @Override
+            public String refusalOf(final DirectBuffer command, final int offset,
+                    final int length) {
+                final String reason =
+                        validator.refusalOf(command, offset + prefix, length - prefix);
+                if (reason != null) {
+                    throw new RuleViolation("typed commands: {}", reason);
+                }
+                return null;
+            }
+        };
+    }
+
+    /** Checks the reply of any state machine to a command. */
+    public void onReply(final DirectBuffer reply, final int length) {
+        final String error = SimulatedCalls.errorIn(reply, length);
+        if (error == null) {
+            hasHandled = true;
+        } else if (error.equals(SimulatedCalls.NOT_TYPED)) {
+            hasUntyped = true;
+        } else if (error.contains("cannot be encoded")) {
+            throw new RuleViolation("typed commands: {}", error);
+        }
+    }
+
+    /** Checks at the end of a run that some command has reached a handler. */
+    public void check() {
+        if (hasUntyped && !hasHandled) {
+            throw new RuleViolation("typed commands: no command reached a handler, because a"
+                    + " TypedStateMachine was given plain bytes; make its commands with"
+                    + " commands(Codec.records(), random -> new YourCommand(...))");
+        }
+    }
+}
