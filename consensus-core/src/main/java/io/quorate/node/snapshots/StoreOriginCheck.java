@@ -44,8 +44,8 @@ final class StoreOriginCheck {
             return false;
         }
         require(index <= raft.lastIndex(), "contains entry " + index + ", but the log ends with"
-                + " entry " + raft.lastIndex() + ", as after a recovery or the loss of a disk; copy"
-                + " what you need from the store, then " + EMPTY_IT);
+                + " entry " + raft.lastIndex() + ", as after a restore from a backup, a recovery or"
+                + " the loss of a disk; copy what you need from the store, then " + EMPTY_IT);
         if (isCoveredBySnapshot(index)) {
             if (identity != ownIdentity) {
                 return false;                    // the log's identity at that entry is not known
