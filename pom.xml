@@ -650,7 +650,7 @@
                 </goals>
                 <configuration>
                   <skip>${maven.deploy.skip}</skip>
-                  <excludePackageNames>io.quorate.linux:io.quorate.locks.*:io.quorate.node.*:io.quorate.sim.*:io.quorate.storage</excludePackageNames>
+                  <excludePackageNames>io.quorate.checkpoint:io.quorate.linux:io.quorate.locks.*:io.quorate.node.*:io.quorate.sim.*:io.quorate.storage</excludePackageNames>
                   <doclint>none</doclint>
                   <detectJavaApiLink>false</detectJavaApiLink>
                   <notimestamp>true</notimestamp>

@@ -1,5 +1,6 @@
 package io.quorate.kv;
 
+import io.quorate.Internal;
 import io.quorate.kv.KeyValue.Status;
 import io.quorate.port.CloseableStateMachine;
 import io.quorate.port.GrowingStateMachine;
@@ -244,7 +245,9 @@ public final class KeyValueStore
         KeyValueSnapshot.read(record, offset, length, this::restoreEntry);
     }
 
-    private void restoreEntry(final DirectBuffer record, final int key, final int keyLength,
+    /** Restores one key, whose value follows it in {@code record}. The listener is not called. */
+    @Internal
+    public void restoreEntry(final DirectBuffer record, final int key, final int keyLength,
             final int valueLength) {
         final StoredKey found = table.find(record, key, keyLength);
         table.setValue(found == null ? table.addMissed() : found, record, key + keyLength,

@@ -8,11 +8,13 @@ import org.agrona.DirectBuffer;
  *
  * <p>The store must commit the state and the {@link NodeState} in one transaction. The node state
  * says up to which entry the store is complete. It also contains what the node knows of clients'
- * sessions, so that a repeated command is still recognised, and the timers.
+ * sessions, so that a repeated command is still recognised, and the timers. With many of these,
+ * implement {@link IncrementalStateMachine}.
  *
  * <p>If the store is empty or too old for the log, the node restores a snapshot and replays the log
- * as usual: {@link SnapshotPart#beginRestore} must clear the store. A crash during that must leave
- * the store empty or as it was before.
+ * as usual: {@link SnapshotPart#beginRestore} must clear the store. It must remove the node state
+ * before any other data, or in the same transaction. The restore then begins again after a crash.
+ * The next {@link #onCheckpoint} shows that the restore is complete; commands may come before it.
  *
  * <p>The node refuses to start with a store of another cluster or shard, or with one that has
  * entries which the log has lost. A cluster that is restored from a backup is another cluster.
@@ -26,7 +28,8 @@ public interface PersistentStateMachine {
 
     /**
      * Called after a batch of commands, at a point where the store may commit. Committing is
-     * optional: the fewer commits, the more of this member's log is replayed after a restart.
+     * optional: the fewer commits, the more of this member's log is replayed after a restart. An
+     * exception stops the member.
      *
      * @param index the last entry that was applied
      * @param state to be committed with it; valid only during the call

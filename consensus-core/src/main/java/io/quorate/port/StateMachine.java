@@ -10,14 +10,16 @@ import org.agrona.MutableDirectBuffer;
  * <p>Implement all methods of {@link SnapshotPart} to let the log be shortened, or none to keep the
  * whole log. For more, implement any of {@link LeadershipListener}, {@link MembershipListener},
  * {@link TimedStateMachine}, {@link TimerStateMachine}, {@link BatchListener},
- * {@link PersistentStateMachine}, {@link GrowingStateMachine}, {@link UpgradeListener},
- * {@link SenderListener} and {@link CloseableStateMachine}; docs/EMBEDDING.md describes each.
+ * {@link PersistentStateMachine}, {@link IncrementalStateMachine}, {@link GrowingStateMachine},
+ * {@link UpgradeListener}, {@link SenderListener} and {@link CloseableStateMachine};
+ * docs/EMBEDDING.md describes each.
  *
  * <p>The calls come one at a time, and each sees what the one before has written:
  * <pre>
  *   when               call                    may
  *   launch             ability, useTimers,     open its store
- *                      committedState
+ *                      committedState,
+ *                      committedRecords
  *   launch, catch-up   beginRestore, restore   replace all state
  *   each entry         onTime, onTimer,        change state; apply and onTimer may
  *                      onMembers, apply        set timers

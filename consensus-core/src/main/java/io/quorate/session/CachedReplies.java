@@ -184,6 +184,11 @@ final class CachedReplies {
         return block;
     }
 
+    /** Returns the first block of the reply that was just appended to the session. */
+    int newest(final int slot) {
+        return tails[slot];
+    }
+
     // ---- one answer -----------------------------------------------------------------------------
 
     int next(final int answer) {

@@ -90,8 +90,22 @@ final class SessionSnapshot implements SnapshotView {
      * Writes all items from offset 0 on, and returns their length. A limit of bytes and an owner
      * are written only where there is one, as old builds do not know these items.
      */
-    static int write(final SessionTable table, final SessionLimits limits,
-            final MutableDirectBuffer out) {
+    static int write(final SessionTable table, final MutableDirectBuffer out) {
+        int at = writeHead(table, out);
+        final SessionRegistry sessions = table.sessions;
+        for (int slot = sessions.oldest(); slot != NONE; slot = sessions.newer[slot]) {
+            at = writeSession(sessions, slot, out, at);
+            for (int reply = table.firstKeptReply(slot); reply != CachedReplies.NONE;
+                    reply = table.replies.next(reply)) {
+                at = writeReply(table.replies, reply, out, at);
+            }
+        }
+        return at;
+    }
+
+    /** Writes the items that belong to no session from offset 0 on, and returns their length. */
+    static int writeHead(final SessionTable table, final MutableDirectBuffer out) {
+        final SessionLimits limits = table.areLimitsOfLog ? table.limits : SessionLimits.usual();
         int at = putInts(out, 0, HEAD, limits.maxSessions());
         at = putInts(out, at, limits.window(), table.maxReply() + 1);
         at = putLongs(out, at, table.nowMs, limits.timeoutMs());
@@ -102,32 +116,30 @@ final class SessionSnapshot implements SnapshotView {
         for (final long index : table.skipped) {
             at = putLongs(out, at, SKIPPED, index);
         }
-        final SessionRegistry sessions = table.sessions;
-        for (int slot = sessions.oldest(); slot != NONE; slot = sessions.newer[slot]) {
-            at = putInts(out, at, SESSION, 0);
-            at = putLongs(out, at, sessions.ids[slot], sessions.heardMs[slot]);
-            at = putLongs(out, at, sessions.firstOutstanding[slot], sessions.lastExecuted[slot]);
-            final String owner = sessions.owner(slot);
-            if (!owner.isEmpty()) {
-                at = putInts(out, at, OWNER, owner.length());
-                at += out.putStringWithoutLengthAscii(at, owner);
-            }
-            at = writeReplies(table.replies,
-                    table.replies.firstFrom(slot, sessions.firstOutstanding[slot]), out, at);
+        return at;
+    }
+
+    /** Writes a session and its owner; returns where the next item begins. */
+    static int writeSession(final SessionRegistry sessions, final int slot,
+            final MutableDirectBuffer out, final int begin) {
+        int at = putInts(out, begin, SESSION, 0);
+        at = putLongs(out, at, sessions.ids[slot], sessions.heardMs[slot]);
+        at = putLongs(out, at, sessions.firstOutstanding[slot], sessions.lastExecuted[slot]);
+        final String owner = sessions.owner(slot);
+        if (!owner.isEmpty()) {
+            at = putInts(out, at, OWNER, owner.length());
+            at += out.putStringWithoutLengthAscii(at, owner);
         }
         return at;
     }
 
-    private static int writeReplies(final CachedReplies replies, final int first,
+    /** Writes a reply; returns where the next item begins. */
+    static int writeReply(final CachedReplies replies, final int reply,
             final MutableDirectBuffer out, final int begin) {
-        int at = begin;
-        for (int reply = first; reply != CachedReplies.NONE; reply = replies.next(reply)) {
-            at = putInts(out, at, ANSWER, replies.length(reply));
-            at = putLongs(out, at, replies.seq(reply), replies.index(reply));
-            replies.copyTo(reply, out, at);
-            at += Math.max(0, replies.length(reply));
-        }
-        return at;
+        int at = putInts(out, begin, ANSWER, replies.length(reply));
+        at = putLongs(out, at, replies.seq(reply), replies.index(reply));
+        replies.copyTo(reply, out, at);
+        return at + Math.max(0, replies.length(reply));
     }
 
     private static int putInts(final MutableDirectBuffer out, final int at, final int first,

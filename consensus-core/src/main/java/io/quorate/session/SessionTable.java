@@ -1,6 +1,7 @@
 package io.quorate.session;
 
 import io.quorate.Internal;
+import io.quorate.checkpoint.RecordOwner;
 import io.quorate.port.SnapshotPart;
 import io.quorate.port.SnapshotView;
 import io.quorate.wire.Crc32c;
@@ -46,6 +47,7 @@ public final class SessionTable implements SnapshotPart {
     boolean areLimitsOfLog;              // else they are this member's own, and nothing uses them
 
     private final HistoryState history;
+    private SessionRecords records;      // null unless a store keeps keyed records
     private int maxReply = SessionEntry.NO_MAX_REPLY;
     private long seq;                    // of the command that was applied last
     private int repeatedReply;
@@ -81,11 +83,15 @@ public final class SessionTable implements SnapshotPart {
             remove(slot);
             return SessionAction.DONE;
         }
-        sessions.touch(slot, nowMs);
         sessions.firstOutstanding[slot] = Math.max(sessions.firstOutstanding[slot],
                 SessionEntry.firstOutstanding(payload, at));
+        if (isTracking()) {
+            records.onActive(slot);
+            records.onRepliesFreed(slot, sessions.firstOutstanding[slot]);
+        }
+        sessions.touch(slot, nowMs);
         final boolean isCommand = type == EntryType.SESSION_COMMAND;
-        if (!isCommand || replies.longBytes() > 0) {
+        if (!isCommand || replies.longBytes() > 0 || isTracking()) {
             replies.freeBelow(slot, sessions.firstOutstanding[slot]);
         }
         return isCommand ? classify(SessionEntry.seq(payload, at)) : SessionAction.DONE;
@@ -154,6 +160,9 @@ public final class SessionTable implements SnapshotPart {
     }
 
     private void remove(final int session) {
+        if (isTracking()) {
+            records.onRemoved(session);
+        }
         replies.freeBelow(session, Long.MAX_VALUE);
         sessions.remove(session);
     }
@@ -163,6 +172,9 @@ public final class SessionTable implements SnapshotPart {
             return SessionAction.FULL;
         }
         add(idOpenedAt(index), nowMs);
+        if (isTracking()) {
+            records.onActive(slot);
+        }
         return SessionAction.OPENED;
     }
 
@@ -245,6 +257,9 @@ public final class SessionTable implements SnapshotPart {
         final long settled = sessions.firstOutstanding[slot];
         sessions.lastExecuted[slot] = seq;
         replies.append(slot, seq, settled, index, reply, 0, hasRoom(length) ? length : NOT_KEPT);
+        if (isTracking()) {
+            records.onReplyKept(slot);
+        }
         if (seq % COMMANDS_PER_CLEARANCE == 0) {
             replies.freeBelow(slot, settled);
         }
@@ -320,7 +335,29 @@ public final class SessionTable implements SnapshotPart {
      * Writes the whole table at offset 0, as one record that can be restored; returns its length.
      */
     public int encode(final MutableDirectBuffer target) {
-        return SessionSnapshot.write(this, areLimitsOfLog ? limits : SessionLimits.usual(), target);
+        return SessionSnapshot.write(this, target);
+    }
+
+    /** Writes what {@link #records} lack, as {@link #encode} does; returns its length. */
+    public int encodeHead(final MutableDirectBuffer target) {
+        return SessionSnapshot.writeHead(this, target);
+    }
+
+    /** Returns the sessions and their replies as keyed records. */
+    public RecordOwner records() {
+        if (records == null) {
+            records = new SessionRecords(this);
+        }
+        return records;
+    }
+
+    private boolean isTracking() {
+        return records != null && records.isTracking();
+    }
+
+    /** Returns the oldest reply that the client of the session in that slot may ask for again. */
+    int firstKeptReply(final int session) {
+        return replies.firstFrom(session, sessions.firstOutstanding[session]);
     }
 
     @Override

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
+import io.quorate.checkpoint.RecordDatabase;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.kv.KeyValueStore;
@@ -20,8 +21,8 @@ import io.quorate.node.NodeCounter;
 import io.quorate.node.RaftNode;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.HistoryListener;
+import io.quorate.port.IncrementalStateMachine;
 import io.quorate.port.NodeState;
-import io.quorate.port.PersistentStateMachine;
 import io.quorate.shard.ShardedClient;
 import io.quorate.shard.ShardedNode;
 import java.io.IOException;
@@ -29,8 +30,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -120,44 +121,60 @@ class BackupRestoreTest {
     }
 
     @Test
-    void theOriginalsDatabaseIsRefusedByTheRestoredCluster() {
+    void theRestoredClusterRefusesTheOriginalsDatabaseAndFillsAnEmptyOne() {
         final NodeConfig original = configs("original", 1).get(0);
-        final Persistent database = new Persistent(null);
-        clusters.launch(original, database);
+        final RecordDatabase old = new RecordDatabase();
+        clusters.launch(original, new Persistent(old));
         final QuorateClient client = clusters.connect(original);
-        fill(client, 1);
+        fill(client, KEYS);
         backup.save(client);
+        final RecordDatabase ofBackup = new RecordDatabase();
+        ofBackup.head = old.head;
+        fill(client, KEYS);                              // the database is ahead of the backup
         clusters.close();
-        final List<NodeConfig> copy = configs("copy", 1);
-        backup.restore(copy);
+        final NodeConfig copy = configs("copy", 1).get(0);
+        backup.restore(List.of(copy));
 
-        final String refusal = assertThrows(RuntimeException.class,
-                () -> clusters.launch(copy.get(0), new Persistent(database.state))).getMessage();
+        for (final RecordDatabase each : List.of(ofBackup, old)) {
+            final String refusal = assertThrows(RuntimeException.class,
+                    () -> clusters.launch(copy, new Persistent(each))).getMessage();
+            assertTrue(refusal.contains("a restored backup is another cluster"), refusal);
+        }
 
-        assertTrue(refusal.contains("a restored backup is another cluster"), refusal);
+        final RecordDatabase empty = new RecordDatabase();
+        clusters.launch(copy, new Persistent(empty));
+        assertHoldsTheBackup(clusters.connect(copy));
+        clusters.close();
+        clusters.launch(copy, new Persistent(empty));
+        fill(clusters.connect(copy), 1);
+        clusters.close();
+        assertEquals(1, empty.clears, "the second start continues from the records");
     }
 
-    /** A store of keys that commits the node's state at each checkpoint. */
+    /** A store of keys that commits the node's records at each checkpoint. */
     private static final class Persistent extends ForwardingStateMachine
             implements
-                PersistentStateMachine {
-        private volatile DirectBuffer state;
+                IncrementalStateMachine {
+        private final RecordDatabase database;
 
-        Persistent(final DirectBuffer state) {
+        Persistent(final RecordDatabase database) {
             super(new KeyValueStore());
-            this.state = state;
+            this.database = database;
         }
 
         @Override
         public DirectBuffer committedState() {
-            return state;
+            return database.committedState();
         }
 
         @Override
-        public void onCheckpoint(final long index, final NodeState next) {
-            final ExpandableArrayBuffer bytes = new ExpandableArrayBuffer();
-            next.write(bytes, 0);
-            state = bytes;
+        public void committedRecords(final BiConsumer<Long, byte[]> records) {
+            database.records.forEach(records);
+        }
+
+        @Override
+        public void onCheckpoint(final long index, final NodeState state) {
+            database.commit(state.writeChanges(database));
         }
     }
 

@@ -2,7 +2,10 @@ package io.quorate.node.apply;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.quorate.checkpoint.RecordOwner;
+import io.quorate.checkpoint.RecordSet;
 import io.quorate.port.SnapshotSink;
+import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -13,9 +16,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <pre>
  *   node state without a date   | timers by date |
  *   node state with a date      | length | date | length | timers by date | length | by duration |
+ *   head of keyed records       | length | date |, or nothing
  * </pre>
  */
-public final class ClockAndTimersCodec {
+public final class ClockAndTimersCodec implements RecordOwner {
     private final ReplicatedWallClock date;
     private final StateMachineTimers timers;
     private final boolean hasTimers;
@@ -72,11 +76,29 @@ public final class ClockAndTimersCodec {
         if (!date.isSet()) {
             return hasTimers ? timers.byDate.encode(target, offset) : 0;
         }
-        int at = offset;
-        at += frame(target, at, date.encode(target, at + Integer.BYTES));
+        int at = offset + encodeDate(target, offset);
         at += frame(target, at, timers.byDate.encode(target, at + Integer.BYTES));
         at += frame(target, at, timers.byDuration.encode(target, at + Integer.BYTES));
         return at - offset;
+    }
+
+    /** Writes the date alone, if there is one; returns its length. */
+    public int encodeDate(final MutableDirectBuffer target, final int offset) {
+        return date.isSet() ? frame(target, offset, date.encode(target, offset + Integer.BYTES))
+                : 0;
+    }
+
+    @Override
+    public List<RecordSet<?>> recordSets() {
+        return List.of(timers.byDate.records, timers.byDuration.records);
+    }
+
+    /** Drops the timers if the machine supports none, one by one so that the store does too. */
+    @Override
+    public void onRecordsRestored() {
+        while (!hasTimers && !timers.isEmpty()) {
+            timers.removeNext(0);
+        }
     }
 
     private static int frame(final MutableDirectBuffer target, final int at, final int length) {

@@ -1,5 +1,6 @@
 package io.quorate.node.apply;
 
+import io.quorate.checkpoint.RecordKind;
 import io.quorate.port.Timers;
 import io.quorate.session.SessionTable;
 
@@ -13,8 +14,8 @@ final class StateMachineTimers implements Timers {
     static final int KIND_BY_DURATION = 17;
     private static final long TIME_MS_MAX = 1L << 61;    // sums and differences do not overflow
 
-    final TimerTable byDate = new TimerTable(KIND_BY_DATE);
-    final TimerTable byDuration = new TimerTable(KIND_BY_DURATION);
+    final TimerTable byDate = new TimerTable(KIND_BY_DATE, RecordKind.TIMER_BY_DATE);
+    final TimerTable byDuration = new TimerTable(KIND_BY_DURATION, RecordKind.TIMER_BY_DURATION);
     private final SessionTable sessions;
     private final ReplicatedWallClock date;
 
@@ -33,7 +34,7 @@ final class StateMachineTimers implements Timers {
 
     @Override
     public void scheduleAfter(final long id, final long delayMs) {
-        cancel(id);
+        (date.isSet() ? byDate : byDuration).cancel(id);
         final long deadlineMs = bounded(sessions.nowMs()) + bounded(delayMs);
         (date.isSet() ? byDuration : byDate).schedule(id, deadlineMs);
     }

@@ -2,8 +2,12 @@ package io.quorate.node.apply;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.quorate.checkpoint.RecordKind;
+import io.quorate.checkpoint.RecordSet;
 import io.quorate.port.SnapshotSink;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
@@ -12,7 +16,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Timers of one clock, ordered by deadline and then by number: a binary heap, and a map
  * that finds a timer in it. The order is the same on all members, whatever they were restored from.
- * Allocates only for more timers than ever before.
+ * Allocates only for more timers than ever before, unless a store keeps them as keyed records.
  *
  * <p>In a snapshot, its records stand among those of the sessions, whose items have other kinds:
  * <pre>
@@ -31,20 +35,25 @@ final class TimerTable {
     private static final int CAPACITY = 16;
     private static final long ABSENT = -1;
 
+    final RecordSet<Long> records;
     private final int kind;
     private final Long2LongHashMap positions = new Long2LongHashMap(ABSENT);
     private long[] ids = new long[CAPACITY];
     private long[] deadlinesMs = new long[CAPACITY];
     private int size;
 
-    /** Creates an empty table whose records have that kind. */
-    TimerTable(final int kind) {
+    /** Creates an empty table whose records have these kinds in a snapshot and in a store. */
+    TimerTable(final int kind, final RecordKind storedKind) {
         this.kind = kind;
+        records = new RecordSet<>(storedKind, this::forEachId, this::encodeOne, this::restoreOne);
     }
 
     /** Adds a timer, in place of one with the same number. */
     void schedule(final long id, final long deadlineMs) {
-        cancel(id);
+        if (records.isTracking()) {
+            records.onChanged(id);
+        }
+        removeFromHeap(id);
         if (size == ids.length) {
             ids = Arrays.copyOf(ids, 2 * size);
             deadlinesMs = Arrays.copyOf(deadlinesMs, 2 * size);
@@ -55,6 +64,13 @@ final class TimerTable {
 
     /** Removes a timer; returns false if there is none of that number. */
     boolean cancel(final long id) {
+        if (records.isTracking()) {
+            records.onRemoved(id);
+        }
+        return removeFromHeap(id);
+    }
+
+    private boolean removeFromHeap(final long id) {
         final int position = (int) positions.remove(id);
         if (position == ABSENT) {
             return false;
@@ -127,6 +143,26 @@ final class TimerTable {
     /** How many timers there are. */
     int size() {
         return size;
+    }
+
+    // ---- for a store: each keyed record is an id and a deadline ---------------------------------
+
+    private void forEachId(final Consumer<Long> visitor) {
+        for (int i = 0; i < size; i++) {
+            visitor.accept(ids[i]);
+        }
+    }
+
+    private byte[] encodeOne(final long id) {
+        return ByteBuffer.allocate(TIMER_LENGTH).order(LITTLE_ENDIAN).putLong(id)
+                .putLong(deadlinesMs[(int) positions.get(id)]).array();
+    }
+
+    private long restoreOne(final byte[] record) {
+        final ByteBuffer in = ByteBuffer.wrap(record).order(LITTLE_ENDIAN);
+        final long id = in.getLong();
+        schedule(id, in.getLong());
+        return id;
     }
 
     // ---- for a snapshot -------------------------------------------------------------------------

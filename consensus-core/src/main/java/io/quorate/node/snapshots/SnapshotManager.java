@@ -28,6 +28,7 @@ public final class SnapshotManager {
     private final SnapshotSchedule schedule;
     private final SnapshotLoadProgress progress;
     private final long[] recent = new long[RETAINED];    // last entries of the newest snapshots
+    private StoredNodeState committed;                   // null until the start
     private int taken;
     private boolean takesNone;                           // the state machine has no snapshots
     private volatile boolean isAsked;
@@ -53,7 +54,8 @@ public final class SnapshotManager {
      * Loads the initial state: from the state machine's own store, or else from the newest
      * snapshot.
      */
-    public void start(final StoredNodeState committed) {
+    public void start(final StoredNodeState stored) {
+        committed = stored;
         if (committed.restore(new StoreOriginCheck(clusterId, storage, raft))) {
             raft.alreadyCommitted(applier.appliedIndex());
             noteNewest();
@@ -178,6 +180,7 @@ public final class SnapshotManager {
         if (taker.isUnderWay()) {
             taker.end();
         }
+        committed.onRestoreBegun();
         restorer.begin(storage.snapshots().newest());
         noteNewest();
     }

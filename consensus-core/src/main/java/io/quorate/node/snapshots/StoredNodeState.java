@@ -3,8 +3,11 @@ package io.quorate.node.snapshots;
 import static io.quorate.node.snapshots.StoreOriginCheck.require;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.quorate.checkpoint.KeyedRecords;
+import io.quorate.checkpoint.RecordOwner;
 import io.quorate.node.apply.Applier;
 import io.quorate.node.apply.ClockAndTimersCodec;
+import io.quorate.port.IncrementalStateMachine;
 import io.quorate.port.LogStorage;
 import io.quorate.port.NodeState;
 import io.quorate.port.PersistentStateMachine;
@@ -12,7 +15,12 @@ import io.quorate.port.StateMachine;
 import io.quorate.session.SessionTable;
 import io.quorate.wire.Crc32c;
 import io.quorate.wire.EntryFrame;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 import org.agrona.ExpandableDirectByteBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -28,10 +36,15 @@ import org.agrona.concurrent.UnsafeBuffer;
  * The last three are the lengths of what follows in that order: the sessions, the
  * {@link ClockAndTimersCodec}, and the configuration as of that entry. The format is 2 once the log
  * has a date, which takes an upgraded cluster, and 1 before.
+ *
+ * <p>Format 3 is the head of {@link KeyedRecords}. It lacks the sessions and timers that these
+ * hold, and the sessions' part ends with their checksum. Its layout is the same, so that older
+ * builds refuse it as newer, not as damaged.
  */
 public final class StoredNodeState implements NodeState {
     private static final int FORMAT = 1;
     private static final int FORMAT_WITH_DATE = 2;
+    private static final int FORMAT_WITH_RECORDS = 3;
     private static final int CRC = 0;
     private static final int FORMAT_AT = 4;
     private static final int CLUSTER_ID = 8;
@@ -40,7 +53,7 @@ public final class StoredNodeState implements NodeState {
     private static final int SESSIONS_LENGTH = 32;
     private static final int TIMERS_LENGTH = 36;
     private static final int MEMBERS_LENGTH = 40;
-    private static final int HEAD_LENGTH = 44;
+    private static final int FIXED_LENGTH = 44;
 
     private final long clusterId;
     private final LogStorage log;
@@ -48,9 +61,12 @@ public final class StoredNodeState implements NodeState {
     private final ClockAndTimersCodec time;
     private final Applier applier;
     private final PersistentStateMachine machine;        // null if it has no store of its own
+    private final IncrementalStateMachine incremental;   // null if its store keeps no records
+    private final KeyedRecords records;
     private final UnsafeBuffer entry = new UnsafeBuffer(0, 0);
-    private final ExpandableDirectByteBuffer bytes = new ExpandableDirectByteBuffer(HEAD_LENGTH);
+    private final ExpandableDirectByteBuffer bytes = new ExpandableDirectByteBuffer(FIXED_LENGTH);
     private long index;                                  // the last one that was offered
+    private boolean isOffered;                           // true during onCheckpoint
 
     public StoredNodeState(final long clusterId, final LogStorage log, final SessionTable sessions,
             final ClockAndTimersCodec time, final Applier applier,
@@ -61,6 +77,10 @@ public final class StoredNodeState implements NodeState {
         this.sessions = sessions;
         this.time = time;
         machine = stateMachine.ability(PersistentStateMachine.class);
+        incremental = stateMachine.ability(IncrementalStateMachine.class);
+        records = new KeyedRecords(incremental == null ? List.of()
+                : Stream.of(sessions.records(), time, stateMachine.ability(RecordOwner.class))
+                        .filter(Objects::nonNull).toList());
     }
 
     /**
@@ -81,18 +101,63 @@ public final class StoredNodeState implements NodeState {
         if (machine != null && applier.appliedIndex() > index
                 && applier.configuration().capacity() > 0 && applier.hasWholeFrames()) {
             index = applier.appliedIndex();
-            machine.onCheckpoint(index, this);
+            isOffered = true;
+            try {
+                machine.onCheckpoint(index, this);
+            } finally {
+                isOffered = false;
+            }
         }
+    }
+
+    /** Call it before a snapshot replaces the state, which makes the store's records obsolete. */
+    void onRestoreBegun() {
+        records.forget();
     }
 
     @Override
     public int write(final MutableDirectBuffer target, final int offset) {
+        records.forget();                                // the store may drop them now
         final int sessionsLength = sessions.encode(bytes);
-        final int timersAt = HEAD_LENGTH + sessionsLength;
-        target.putBytes(offset + HEAD_LENGTH, bytes, 0, sessionsLength);
-        final int timersLength = time.encode(target, offset + timersAt);
-        target.putInt(offset + FORMAT_AT, time.hasDate() ? FORMAT_WITH_DATE : FORMAT,
-                LITTLE_ENDIAN);
+        return complete(target, offset, time.hasDate() ? FORMAT_WITH_DATE : FORMAT, sessionsLength,
+                time.encode(target, offset + FIXED_LENGTH + sessionsLength));
+    }
+
+    @Override
+    public byte[] writeChanges(final Changes changes) {
+        requireRecordsWritable();
+        final long checksum = records.write(changes);
+        final int sessionsLength = sessions.encodeHead(bytes) + Long.BYTES;
+        bytes.putLong(sessionsLength - Long.BYTES, checksum, LITTLE_ENDIAN);
+        final ExpandableArrayBuffer head = new ExpandableArrayBuffer();
+        final int length = complete(head, 0, FORMAT_WITH_RECORDS, sessionsLength,
+                time.encodeDate(head, FIXED_LENGTH + sessionsLength));
+        return Arrays.copyOf(head.byteArray(), length);
+    }
+
+    @Override
+    public byte[] writeAllRecords(final Changes changes) {
+        requireRecordsWritable();
+        records.forget();
+        return writeChanges(changes);
+    }
+
+    private void requireRecordsWritable() {
+        require(incremental != null, "asks for node records that it could not read back; implement"
+                + " IncrementalStateMachine, or call NodeState.write");
+        require(isOffered, "asks for node records after onCheckpoint has returned; take the"
+                + " changes during that call, and commit them later");
+    }
+
+    /**
+     * Writes a node state around the timers that {@code target} already has, with the sessions from
+     * {@link #bytes}; returns its length.
+     */
+    private int complete(final MutableDirectBuffer target, final int offset, final int format,
+            final int sessionsLength, final int timersLength) {
+        final int timersAt = FIXED_LENGTH + sessionsLength;
+        target.putBytes(offset + FIXED_LENGTH, bytes, 0, sessionsLength);
+        target.putInt(offset + FORMAT_AT, format, LITTLE_ENDIAN);
         target.putLong(offset + CLUSTER_ID, clusterId, LITTLE_ENDIAN);
         target.putLong(offset + INDEX, index, LITTLE_ENDIAN);
         target.putLong(offset + TERM, termOf(index), LITTLE_ENDIAN);
@@ -131,7 +196,7 @@ public final class StoredNodeState implements NodeState {
         }
         requireSound(stored);
         final long last = stored.getLong(INDEX, LITTLE_ENDIAN);
-        final int timersAt = HEAD_LENGTH + stored.getInt(SESSIONS_LENGTH, LITTLE_ENDIAN);
+        final int timersAt = FIXED_LENGTH + stored.getInt(SESSIONS_LENGTH, LITTLE_ENDIAN);
         final int membersAt = timersAt + stored.getInt(TIMERS_LENGTH, LITTLE_ENDIAN);
         final UnsafeBuffer members =
                 new UnsafeBuffer(new byte[stored.getInt(MEMBERS_LENGTH, LITTLE_ENDIAN)]);
@@ -140,25 +205,36 @@ public final class StoredNodeState implements NodeState {
                 stored.getLong(TERM, LITTLE_ENDIAN))) {
             return false;
         }
-        sessions.beginRestore();
-        sessions.restore(stored, HEAD_LENGTH, timersAt - HEAD_LENGTH);
-        time.decode(stored, timersAt, membersAt - timersAt,
-                stored.getInt(FORMAT_AT, LITTLE_ENDIAN) == FORMAT_WITH_DATE);
+        restoreTables(stored, timersAt, membersAt);
         index = last;
         applier.skipTo(last, members);
         return true;
     }
 
+    private void restoreTables(final DirectBuffer stored, final int timersAt, final int membersAt) {
+        final int format = stored.getInt(FORMAT_AT, LITTLE_ENDIAN);
+        final int sessionsEnd = format == FORMAT_WITH_RECORDS ? timersAt - Long.BYTES : timersAt;
+        sessions.beginRestore();
+        sessions.restore(stored, FIXED_LENGTH, sessionsEnd - FIXED_LENGTH);
+        time.decode(stored, timersAt, membersAt - timersAt, format != FORMAT);
+        if (format == FORMAT_WITH_RECORDS) {
+            require(incremental != null, "keeps the node state as records; implement"
+                    + " IncrementalStateMachine to read them, or empty the store to rebuild it");
+            records.restore(incremental::committedRecords,
+                    stored.getLong(sessionsEnd, LITTLE_ENDIAN));
+        }
+    }
+
     private static void requireSound(final DirectBuffer stored) {
-        final int length = stored.capacity() < HEAD_LENGTH ? -1
-                : HEAD_LENGTH + stored.getInt(SESSIONS_LENGTH, LITTLE_ENDIAN)
+        final int length = stored.capacity() < FIXED_LENGTH ? -1
+                : FIXED_LENGTH + stored.getInt(SESSIONS_LENGTH, LITTLE_ENDIAN)
                         + stored.getInt(TIMERS_LENGTH, LITTLE_ENDIAN)
                         + stored.getInt(MEMBERS_LENGTH, LITTLE_ENDIAN);
-        require(length >= HEAD_LENGTH && length <= stored.capacity()
+        require(length >= FIXED_LENGTH && length <= stored.capacity()
                 && stored.getInt(CRC, LITTLE_ENDIAN) == checksum(stored, 0, length),
                 "has a damaged node state; empty the store to rebuild it");
         final int format = stored.getInt(FORMAT_AT, LITTLE_ENDIAN);
-        require(format == FORMAT || format == FORMAT_WITH_DATE, "was written by a newer version"
+        require(format >= FORMAT && format <= FORMAT_WITH_RECORDS, "was written by a newer version"
                 + " of Quorate; use that version, or empty the store to rebuild it");
     }
 }

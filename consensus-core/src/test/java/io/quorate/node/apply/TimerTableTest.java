@@ -2,6 +2,7 @@ package io.quorate.node.apply;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.quorate.checkpoint.RecordKind;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,7 +19,8 @@ class TimerTableTest {
     void timersExpireInTheOrderOfTheirDeadlinesWhateverWasScheduledAndCancelled(final long seed) {
         final Random random = new Random(seed);
         final Map<Long, Long> model = new HashMap<>();
-        TimerTable timers = new TimerTable(StateMachineTimers.KIND_BY_DATE);
+        TimerTable timers =
+                new TimerTable(StateMachineTimers.KIND_BY_DATE, RecordKind.TIMER_BY_DATE);
         for (int i = 0; i < 20_000; i++) {
             final long id = random.nextLong(200) - 100;
             switch (random.nextInt(5)) {
@@ -45,7 +47,8 @@ class TimerTableTest {
     }
 
     private static TimerTable restored(final TimerTable timers) {
-        final TimerTable copy = new TimerTable(StateMachineTimers.KIND_BY_DATE);
+        final TimerTable copy =
+                new TimerTable(StateMachineTimers.KIND_BY_DATE, RecordKind.TIMER_BY_DATE);
         copy.schedule(1_000, 1);                             // is forgotten
         copy.clear();
         timers.putAll(copy::restore);
