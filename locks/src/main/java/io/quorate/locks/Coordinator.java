@@ -1,11 +1,13 @@
 package io.quorate.locks;
 
+import io.quorate.checkpoint.RecordOwner;
 import io.quorate.kv.KeyValueStore;
 import io.quorate.locks.protocol.CoordinatorRequest;
 import io.quorate.locks.protocol.CoordinatorResponse;
 import io.quorate.locks.state.CoordinatorCheckpointer;
 import io.quorate.locks.state.CoordinatorCommandApplier;
 import io.quorate.locks.state.CoordinatorQueryHandler;
+import io.quorate.locks.state.CoordinatorRecords;
 import io.quorate.locks.state.CoordinatorSnapshotter;
 import io.quorate.locks.state.CoordinatorTables;
 import io.quorate.locks.state.SessionOwnerMonitor;
@@ -93,8 +95,9 @@ public final class Coordinator extends ForwardingStateMachine
 
     /**
      * Wraps a service's state machine in a coordinator. If the service is a
-     * {@link PersistentStateMachine}, each of its checkpoints includes the whole {@link Store}, so
-     * keep that small.
+     * {@link PersistentStateMachine}, each of its checkpoints includes the whole {@link Store} and
+     * up to 4 MiB of watched changes. An {@link io.quorate.port.IncrementalStateMachine} writes
+     * only what has changed.
      */
     public static Coordinator around(final StateMachine service) {
         return new Coordinator(service);
@@ -248,6 +251,9 @@ public final class Coordinator extends ForwardingStateMachine
     public <T> T ability(final Class<T> type) {
         if (type == HistoryAwareStateMachine.class) {
             return type.cast((HistoryAwareStateMachine) tables::useHistory);
+        }
+        if (type == RecordOwner.class) {
+            return type.cast(new CoordinatorRecords(tables));
         }
         final T found = super.ability(type);
         if (type == CommandValidator.class && found != null) {

@@ -11,6 +11,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Calls a coordinator as its node would, with timers that a test lets expire. */
@@ -34,11 +35,17 @@ final class Member implements Timers {
     void pass(final long ms) {
         nowMs += ms;
         coordinator.onTime(nowMs);
-        Map.copyOf(timers).forEach((id, deadlineMs) -> {
+        new TreeMap<>(timers).forEach((id, deadlineMs) -> {
             if (deadlineMs <= nowMs && cancel(id)) {
                 coordinator.onTimer(id);
             }
         });
+    }
+
+    /** Takes what the node would restore for a member that replaces {@code crashed}. */
+    void takeClockAndTimersOf(final Member crashed) {
+        pass(crashed.nowMs - nowMs);
+        timers.putAll(crashed.timers);
     }
 
     byte[] apply(final byte[] command) {

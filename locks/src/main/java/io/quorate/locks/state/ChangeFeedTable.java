@@ -1,5 +1,7 @@
 package io.quorate.locks.state;
 
+import io.quorate.checkpoint.RecordKind;
+import io.quorate.checkpoint.RecordSet;
 import io.quorate.locks.protocol.KeyChange;
 import io.quorate.locks.protocol.WatchedKeys;
 import java.io.DataInput;
@@ -35,6 +37,12 @@ final class ChangeFeedTable {
 
     private final Map<WatchedKeys, KeyChangeFeed> feeds = new LinkedHashMap<>();
     private final Deque<Kept> kept = new ArrayDeque<>();
+    final RecordSet<WatchedKeys> feedRecords = DataRecords.setOf(RecordKind.CHANGE_FEED,
+            feeds.keySet()::forEach, this::writeFeed, this::restoreFeed);
+    final RecordSet<KeyChange> changeRecords = new RecordSet<>(RecordKind.KEY_CHANGE,
+            visitor -> kept.forEach(entry -> visitor.accept(entry.change)),
+            change -> KeyChange.encode(List.of(change)),
+            record -> restoreChange(KeyChange.decode(record).get(0)));
     private final List<KeyChangeFeed> covering = new ArrayList<>();
     private final VersionSequence versions;
     private final CoordinatorTimers deadlines;
@@ -72,6 +80,7 @@ final class ChangeFeedTable {
 
     private void add(final KeyChangeFeed feed) {
         feeds.put(feed.keys, feed);
+        feedRecords.onChanged(feed.keys);
         index.set(feed.keys, feed);
         feedsBytes += bytesOf(feed.keys);
         deadlines.register(feed.deadline, () -> remove(feed));
@@ -79,6 +88,7 @@ final class ChangeFeedTable {
 
     private void remove(final KeyChangeFeed feed) {
         feeds.remove(feed.keys);
+        feedRecords.onRemoved(feed.keys);
         index.set(feed.keys, null);
         feedsBytes -= bytesOf(feed.keys);
         deadlines.cancel(feed.deadline);
@@ -87,6 +97,7 @@ final class ChangeFeedTable {
 
     void removeAll() {
         List.copyOf(feeds.values()).forEach(this::remove);
+        kept.forEach(entry -> changeRecords.onRemoved(entry.change));
         clear();
     }
 
@@ -107,9 +118,19 @@ final class ChangeFeedTable {
                 valueLength < 0 ? null : copy(buffer, offset + keyLength, valueLength)));
         covering.forEach(waker);
         while (changesBytes > CHANGES_BYTES_MAX) {
-            final Kept oldest = kept.remove();
-            changesBytes -= oldest.bytes();
-            oldest.feeds.forEach(feed -> feed.drop(oldest.change.version()));
+            dropOldest();
+        }
+    }
+
+    private void dropOldest() {
+        final Kept oldest = kept.remove();
+        changeRecords.onRemoved(oldest.change);
+        changesBytes -= oldest.bytes();
+        for (final KeyChangeFeed feed : oldest.feeds) {
+            feed.drop(oldest.change.version());
+            if (feedRecords.isTracking() && feeds.containsKey(feed.keys)) {      // not expired
+                feedRecords.onChanged(feed.keys);
+            }
         }
     }
 
@@ -123,6 +144,7 @@ final class ChangeFeedTable {
         final Kept entry = new Kept(change, List.copyOf(covering));
         entry.feeds.forEach(feed -> feed.add(change));
         kept.add(entry);
+        changeRecords.onChanged(change);
         changesBytes += entry.bytes();
     }
 
@@ -145,27 +167,41 @@ final class ChangeFeedTable {
 
     void write(final DataOutput out) throws IOException {
         out.writeInt(feeds.size());
-        for (final KeyChangeFeed feed : feeds.values()) {
-            out.writeUTF(feed.keys.encode());
-            out.writeLong(feed.deadline);
-            out.writeLong(feed.base());
+        for (final WatchedKeys keys : feeds.keySet()) {
+            writeFeed(keys, out);
         }
         final byte[] changes = KeyChange.encode(kept.stream().map(Kept::change).toList());
         out.writeInt(changes.length);
         out.write(changes);
     }
 
+    private void writeFeed(final WatchedKeys keys, final DataOutput out) throws IOException {
+        final KeyChangeFeed feed = feeds.get(keys);
+        out.writeUTF(keys.encode());
+        out.writeLong(feed.deadline);
+        out.writeLong(feed.base());
+    }
+
     void read(final DataInput in) throws IOException {
         for (int left = in.readInt(); left > 0; left--) {
-            add(new KeyChangeFeed(WatchedKeys.decode(in.readUTF()), in.readLong(), in.readLong()));
+            restoreFeed(in);
         }
         final byte[] changes = new byte[in.readInt()];
         in.readFully(changes);
-        for (final KeyChange change : KeyChange.decode(changes)) {
-            covering.clear();
-            index.collect(new UnsafeBuffer(change.key()), 0, change.key().length, covering);
-            covering.removeIf(feed -> feed.base() >= change.version());
-            keep(change);
-        }
+        KeyChange.decode(changes).forEach(this::restoreChange);
+    }
+
+    private WatchedKeys restoreFeed(final DataInput in) throws IOException {
+        final WatchedKeys keys = WatchedKeys.decode(in.readUTF());
+        add(new KeyChangeFeed(keys, in.readLong(), in.readLong()));
+        return keys;
+    }
+
+    private KeyChange restoreChange(final KeyChange change) {
+        covering.clear();
+        index.collect(new UnsafeBuffer(change.key()), 0, change.key().length, covering);
+        covering.removeIf(feed -> feed.base() >= change.version());
+        keep(change);
+        return change;
     }
 }

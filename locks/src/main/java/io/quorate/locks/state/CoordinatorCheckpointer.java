@@ -14,7 +14,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <pre>
  *  magic 8 │ length 4 │ record │ length ... │ -1 │ the node's state
  * </pre>
- * A node state without the magic number is from before the service was wrapped.
+ * A node state without the magic number is from before the service was wrapped, or it is the head
+ * of keyed records, to which the node adds the {@link CoordinatorRecords} itself.
  */
 public final class CoordinatorCheckpointer implements PersistentStateMachine {
     private static final long MAGIC = 0xC0_51_4C_4F_43_4B_43_01L;
@@ -49,10 +50,26 @@ public final class CoordinatorCheckpointer implements PersistentStateMachine {
 
     @Override
     public void onCheckpoint(final long index, final NodeState state) {
-        service.onCheckpoint(index, (target, offset) -> write(state, target, offset));
+        service.onCheckpoint(index, new NodeState() {
+            @Override
+            public int write(final MutableDirectBuffer target, final int offset) {
+                return writeWhole(state, target, offset);
+            }
+
+            @Override
+            public byte[] writeChanges(final Changes changes) {
+                return state.writeChanges(changes);
+            }
+
+            @Override
+            public byte[] writeAllRecords(final Changes changes) {
+                return state.writeAllRecords(changes);
+            }
+        });
     }
 
-    private int write(final NodeState state, final MutableDirectBuffer target, final int offset) {
+    private int writeWhole(final NodeState state, final MutableDirectBuffer target,
+            final int offset) {
         target.putLong(offset, MAGIC, BIG_ENDIAN);
         final MutableInteger at = new MutableInteger(offset + Long.BYTES);
         snapshots.writeOwn((record, from, length) -> {

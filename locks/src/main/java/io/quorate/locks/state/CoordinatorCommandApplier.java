@@ -141,10 +141,9 @@ public final class CoordinatorCommandApplier {
         if (known != null) {
             return answerClaim(ResponseStatus.OK, known.token);
         }
-        if (request.number() <= session.lastClaim) {
+        if (!tables.sessions.useClaimNumber(session, request.number())) {
             return CoordinatorResponse.of(ResponseStatus.NO_CLAIM);
         }
-        session.lastClaim = request.number();
         if (request.op() == Opcode.TRY_LOCK
                 && (tables.locks.first(request.name()) != null || tables.grace.remainingMs() > 0)) {
             return answerClaim(ResponseStatus.NOT_HELD, 0);
@@ -159,7 +158,7 @@ public final class CoordinatorCommandApplier {
     }
 
     private void unlock(final SessionTable.Entry session, final long number) {
-        session.lastClaim = Math.max(session.lastClaim, number);
+        tables.sessions.useClaimNumber(session, number);
         final Claim claim = tables.locks.find(session.id, number);
         if (claim != null) {
             tables.locks.release(claim);

@@ -17,6 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Creates the tables of the coordinator, and connects them with each other and with the store. */
 public final class CoordinatorTables implements KeyValueStore.Listener {
     final KeyValueStore store;
+    final StoreRecords keys;
     final VersionSequence versions = new VersionSequence();
     final SessionTable sessions;
     final LockTable locks;
@@ -33,6 +34,7 @@ public final class CoordinatorTables implements KeyValueStore.Listener {
 
     public CoordinatorTables(final KeyValueStore store, final SessionOwnerMonitor monitor) {
         this.store = store;
+        keys = new StoreRecords(store);
         sessions = new SessionTable(deadlines, monitor, this::onSessionEnded);
         grace = new GracePeriod(deadlines, this::onGraceEnded);
         locks = new LockTable(versions, this::wake, grace::delaysGrant);
@@ -112,12 +114,14 @@ public final class CoordinatorTables implements KeyValueStore.Listener {
      * Listens to the store's changes only when needed, as while a key is watched or has a lifetime.
      */
     void listenIfNeeded() {
-        store.listen(onPut == null && feeds.isEmpty() && lifetimes.isEmpty() ? null : this);
+        store.listen(onPut == null && feeds.isEmpty() && lifetimes.isEmpty()
+                && !keys.records.isTracking() ? null : this);
     }
 
     @Override
     public void onPut(final DirectBuffer buffer, final int keyOffset, final int keyLength,
             final int valueLength) {
+        keys.onPut(buffer, keyOffset, keyLength);
         lifetimes.onChange(buffer, keyOffset, keyLength);
         feeds.onChange(buffer, keyOffset, keyLength, valueLength);
         if (onPut != null) {
@@ -127,6 +131,7 @@ public final class CoordinatorTables implements KeyValueStore.Listener {
 
     @Override
     public void onDelete(final DirectBuffer buffer, final int keyOffset, final int keyLength) {
+        keys.onDelete(buffer, keyOffset, keyLength);
         lifetimes.onChange(buffer, keyOffset, keyLength);
         feeds.onChange(buffer, keyOffset, keyLength, -1);
     }

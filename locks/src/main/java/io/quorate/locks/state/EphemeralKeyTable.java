@@ -1,5 +1,7 @@
 package io.quorate.locks.state;
 
+import io.quorate.checkpoint.RecordKind;
+import io.quorate.checkpoint.RecordSet;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -22,10 +24,12 @@ final class EphemeralKeyTable {
     static final int LIFETIME_BYTES = 400;
 
     /** A key, and the session or the deadline with which it goes; the other is 0. */
-    private record Lifetime(UnsafeBuffer key, long session, long deadline) {
+    record Lifetime(UnsafeBuffer key, long session, long deadline) {
     }
 
     private final Map<UnsafeBuffer, Lifetime> byKey = new LinkedHashMap<>();
+    final RecordSet<Lifetime> records = DataRecords.setOf(RecordKind.KEY_LIFETIME,
+            byKey.values()::forEach, EphemeralKeyTable::writeOne, this::restoreOne);
     private final Map<Long, Set<Lifetime>> bySession = new HashMap<>();
     private final UnsafeBuffer sought = new UnsafeBuffer(0, 0);
     private final VersionSequence versions;
@@ -53,6 +57,7 @@ final class EphemeralKeyTable {
 
     private void add(final Lifetime lifetime) {
         byKey.put(lifetime.key, lifetime);
+        records.onChanged(lifetime);
         usedBytes += LIFETIME_BYTES + lifetime.key.capacity();
         if (lifetime.session != 0) {
             bySession.computeIfAbsent(lifetime.session, id -> new LinkedHashSet<>()).add(lifetime);
@@ -77,6 +82,7 @@ final class EphemeralKeyTable {
         if (lifetime == null) {
             return;
         }
+        records.onRemoved(lifetime);
         usedBytes -= LIFETIME_BYTES + length;
         if (lifetime.session != 0) {
             bySession.get(lifetime.session).remove(lifetime);
@@ -107,18 +113,28 @@ final class EphemeralKeyTable {
     void write(final DataOutput out) throws IOException {
         out.writeInt(byKey.size());
         for (final Lifetime lifetime : byKey.values()) {
-            out.writeInt(lifetime.key.capacity());
-            out.write(lifetime.key.byteArray());
-            out.writeLong(lifetime.session);
-            out.writeLong(lifetime.deadline);
+            writeOne(lifetime, out);
         }
+    }
+
+    private static void writeOne(final Lifetime lifetime, final DataOutput out) throws IOException {
+        out.writeInt(lifetime.key.capacity());
+        out.write(lifetime.key.byteArray());
+        out.writeLong(lifetime.session);
+        out.writeLong(lifetime.deadline);
     }
 
     void read(final DataInput in) throws IOException {
         for (int left = in.readInt(); left > 0; left--) {
-            final byte[] key = new byte[in.readInt()];
-            in.readFully(key);
-            add(new Lifetime(new UnsafeBuffer(key), in.readLong(), in.readLong()));
+            restoreOne(in);
         }
+    }
+
+    private Lifetime restoreOne(final DataInput in) throws IOException {
+        final byte[] key = new byte[in.readInt()];
+        in.readFully(key);
+        final Lifetime lifetime = new Lifetime(new UnsafeBuffer(key), in.readLong(), in.readLong());
+        add(lifetime);
+        return lifetime;
     }
 }

@@ -1,5 +1,7 @@
 package io.quorate.locks.state;
 
+import io.quorate.checkpoint.RecordKind;
+import io.quorate.checkpoint.RecordSet;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -41,6 +43,12 @@ final class LockTable {
     }
 
     private final Map<String, Set<Claim>> queues = new LinkedHashMap<>();
+    /** Keeps the order of the queues, in which {@link #grantAll} draws tokens. */
+    final RecordSet<String> queueRecords = DataRecords.setOf(RecordKind.LOCK_QUEUE,
+            queues.keySet()::forEach, (name, out) -> out.writeUTF(name), this::restoreQueue);
+    final RecordSet<Claim> claimRecords = DataRecords.setOf(RecordKind.LOCK_CLAIM,
+            visitor -> queues.values().forEach(queue -> queue.forEach(visitor)),
+            LockTable::writeClaim, this::restoreClaim);
     private final Map<Long, Map<Long, Claim>> bySession = new HashMap<>();
     private final VersionSequence versions;
     private final Consumer<Object> waker;
@@ -78,7 +86,12 @@ final class LockTable {
     }
 
     private void add(final Claim claim) {
-        queues.computeIfAbsent(claim.name, name -> new LinkedHashSet<>()).add(claim);
+        final Set<Claim> queue = queues.computeIfAbsent(claim.name, name -> new LinkedHashSet<>());
+        if (queue.isEmpty()) {
+            queueRecords.onChanged(claim.name);
+        }
+        queue.add(claim);
+        claimRecords.onChanged(claim);
         bySession.computeIfAbsent(claim.session, id -> new TreeMap<>()).put(claim.number, claim);
         usedBytes += bytesOf(claim.name);
     }
@@ -102,8 +115,10 @@ final class LockTable {
     private void remove(final Claim claim) {
         final Set<Claim> queue = queues.get(claim.name);
         queue.remove(claim);
+        claimRecords.onRemoved(claim);
         if (queue.isEmpty()) {
             queues.remove(claim.name);
+            queueRecords.onRemoved(claim.name);
             waker.accept(new HolderOf(claim.name));
         }
         final Map<Long, Claim> ofSession = bySession.get(claim.session);
@@ -125,6 +140,7 @@ final class LockTable {
         final Claim first = first(name);
         if (first != null && first.token == 0 && !isGrantDelayed.getAsBoolean()) {
             first.token = versions.next();
+            claimRecords.onChanged(first);
             waker.accept(first);
             waker.accept(new HolderOf(name));
         }
@@ -144,19 +160,34 @@ final class LockTable {
         out.writeInt(queues.values().stream().mapToInt(Set::size).sum());
         for (final Set<Claim> queue : queues.values()) {
             for (final Claim claim : queue) {
-                out.writeLong(claim.session);
-                out.writeLong(claim.number);
-                out.writeUTF(claim.name);
-                out.writeLong(claim.token);
+                writeClaim(claim, out);
             }
         }
     }
 
+    private static void writeClaim(final Claim claim, final DataOutput out) throws IOException {
+        out.writeLong(claim.session);
+        out.writeLong(claim.number);
+        out.writeUTF(claim.name);
+        out.writeLong(claim.token);
+    }
+
     void read(final DataInput in) throws IOException {
         for (int left = in.readInt(); left > 0; left--) {
-            final Claim claim = new Claim(in.readLong(), in.readLong(), in.readUTF());
-            claim.token = in.readLong();
-            add(claim);
+            restoreClaim(in);
         }
+    }
+
+    private String restoreQueue(final DataInput in) throws IOException {
+        final String name = in.readUTF();
+        queues.put(name, new LinkedHashSet<>());
+        return name;
+    }
+
+    private Claim restoreClaim(final DataInput in) throws IOException {
+        final Claim claim = new Claim(in.readLong(), in.readLong(), in.readUTF());
+        claim.token = in.readLong();
+        add(claim);
+        return claim;
     }
 }

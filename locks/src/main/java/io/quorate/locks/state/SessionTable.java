@@ -1,5 +1,7 @@
 package io.quorate.locks.state;
 
+import io.quorate.checkpoint.RecordKind;
+import io.quorate.checkpoint.RecordSet;
 import java.io.DataInput;
 import java.io.DataOutput;
 import java.io.IOException;
@@ -21,7 +23,7 @@ final class SessionTable {
         final String client;                     // the name of the key that opened it
         final long timeoutMs;
         final SessionOwnerAddress address;
-        long lastClaim;                          // the highest number of a claim so far
+        private long lastClaim;                  // the highest number of a claim so far
 
         Entry(final long id, final String owner, final String client, final long timeoutMs,
                 final SessionOwnerAddress address) {
@@ -34,6 +36,8 @@ final class SessionTable {
     }
 
     private final Map<Long, Entry> byId = new LinkedHashMap<>();
+    final RecordSet<Entry> records = DataRecords.setOf(RecordKind.LOCK_SESSION,
+            byId.values()::forEach, SessionTable::writeOne, this::restoreOne);
     private final CoordinatorTimers deadlines;
     private final SessionOwnerMonitor monitor;
     private final Consumer<Entry> onEnded;
@@ -52,6 +56,7 @@ final class SessionTable {
 
     private void add(final Entry session) {
         byId.put(session.id, session);
+        records.onChanged(session);
         deadlines.register(session.id, () -> end(session));
         monitor.add(session.id, session.address);
     }
@@ -65,8 +70,19 @@ final class SessionTable {
         deadlines.set(session.id, session.timeoutMs);
     }
 
+    /** Uses up the session's claim numbers up to {@code number}; returns whether that was new. */
+    boolean useClaimNumber(final Entry session, final long number) {
+        if (number <= session.lastClaim) {
+            return false;
+        }
+        session.lastClaim = number;
+        records.onChanged(session);
+        return true;
+    }
+
     void end(final Entry session) {
         byId.remove(session.id);
+        records.onRemoved(session);
         deadlines.cancel(session.id);
         monitor.remove(session.id);
         onEnded.accept(session);
@@ -89,22 +105,31 @@ final class SessionTable {
     void write(final DataOutput out) throws IOException {
         out.writeInt(byId.size());
         for (final Entry session : byId.values()) {
-            out.writeLong(session.id);
-            out.writeUTF(session.owner);
-            out.writeUTF(session.client);
-            out.writeLong(session.timeoutMs);
-            out.writeInt(session.address.id());
-            out.writeUTF(session.address.address());
-            out.writeLong(session.lastClaim);
+            writeOne(session, out);
         }
+    }
+
+    private static void writeOne(final Entry session, final DataOutput out) throws IOException {
+        out.writeLong(session.id);
+        out.writeUTF(session.owner);
+        out.writeUTF(session.client);
+        out.writeLong(session.timeoutMs);
+        out.writeInt(session.address.id());
+        out.writeUTF(session.address.address());
+        out.writeLong(session.lastClaim);
     }
 
     void read(final DataInput in) throws IOException {
         for (int left = in.readInt(); left > 0; left--) {
-            final Entry session = new Entry(in.readLong(), in.readUTF(), in.readUTF(),
-                    in.readLong(), new SessionOwnerAddress(in.readInt(), in.readUTF()));
-            session.lastClaim = in.readLong();
-            add(session);
+            restoreOne(in);
         }
+    }
+
+    private Entry restoreOne(final DataInput in) throws IOException {
+        final Entry session = new Entry(in.readLong(), in.readUTF(), in.readUTF(),
+                in.readLong(), new SessionOwnerAddress(in.readInt(), in.readUTF()));
+        session.lastClaim = in.readLong();
+        add(session);
+        return session;
     }
 }
