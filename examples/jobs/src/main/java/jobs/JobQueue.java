@@ -1,8 +1,8 @@
 package jobs;
 
 import io.quorate.port.CloseableStateMachine;
+import io.quorate.port.IncrementalStateMachine;
 import io.quorate.port.NodeState;
-import io.quorate.port.PersistentStateMachine;
 import io.quorate.port.TimerStateMachine;
 import io.quorate.port.Timers;
 import io.quorate.typed.Codec;
@@ -10,9 +10,9 @@ import io.quorate.typed.RefusedException;
 import io.quorate.typed.TypedStateMachine;
 import java.nio.file.Path;
 import java.sql.SQLException;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import jobs.JobTable.Row;
 import jobs.Jobs.Count;
 import jobs.Jobs.Done;
@@ -20,7 +20,6 @@ import jobs.Jobs.Lease;
 import jobs.Jobs.Put;
 import jobs.Jobs.Take;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -31,7 +30,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class JobQueue extends TypedStateMachine
         implements
             TimerStateMachine,
-            PersistentStateMachine,
+            IncrementalStateMachine,
             CloseableStateMachine {
     private static final int TEXT_MAX = 10_000;
     private static final long LEASE_MS_MAX = 86_400_000;
@@ -39,7 +38,6 @@ final class JobQueue extends TypedStateMachine
     record Snapshot(List<Row> jobs) {}
 
     private final JobTable table;
-    private final ExpandableArrayBuffer nodeState = new ExpandableArrayBuffer();
     private Timers timers;
 
     JobQueue(Path database) {
@@ -101,9 +99,14 @@ final class JobQueue extends TypedStateMachine
     }
 
     @Override
+    public void committedRecords(BiConsumer<Long, byte[]> records) {
+        table.forEachNodeRecord(records);
+    }
+
+    @Override
     public void onCheckpoint(long index, NodeState state) {
-        int length = state.write(nodeState, 0);
-        table.commit(Arrays.copyOf(nodeState.byteArray(), length));
+        byte[] head = state.writeChanges(table.nodeRecords);
+        table.commit(head);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package jobs;
 
+import io.quorate.port.NodeState;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -8,6 +9,8 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
 
 /** One member's H2 database: the jobs, and the node's state. Only {@link #commit} commits. */
 final class JobTable {
@@ -17,6 +20,24 @@ final class JobTable {
     private interface Reader<T> {
         T read(ResultSet row) throws SQLException;
     }
+
+    /** Writes the node's sessions and timers, one row each, into the open transaction. */
+    final NodeState.Changes nodeRecords = new NodeState.Changes() {
+        @Override
+        public void put(long key, byte[] value) {
+            update("merge into node_records values (?, ?)", key, value);
+        }
+
+        @Override
+        public void remove(long key) {
+            update("delete from node_records where id = ?", key);
+        }
+
+        @Override
+        public void clear() {
+            update("delete from node_records");
+        }
+    };
 
     private final Connection connection;
 
@@ -32,6 +53,8 @@ final class JobTable {
                 + " (id bigint primary key, text varchar not null, token bigint not null)");
         update("create index if not exists free_jobs on jobs (token, id)");
         update("create table if not exists node (id int primary key, state varbinary not null)");
+        update("create table if not exists node_records"
+                + " (id bigint primary key, bytes varbinary not null)");
     }
 
     void insert(Row job) {
@@ -66,15 +89,20 @@ final class JobTable {
         update("delete from node");
     }
 
-    /** The node's state as it was committed last; null if there is none. */
+    /** The head of the node's state as it was committed last; null if there is none. */
     byte[] nodeState() {
         return select("select state from node", row -> row.getBytes(1)).stream().findFirst()
                 .orElse(null);
     }
 
-    /** Commits the jobs and the node's state in one transaction. */
-    void commit(byte[] nodeState) {
-        update("merge into node values (1, ?)", (Object) nodeState);
+    void forEachNodeRecord(BiConsumer<Long, byte[]> visitor) {
+        select("select * from node_records", row -> Map.entry(row.getLong(1), row.getBytes(2)))
+                .forEach(record -> visitor.accept(record.getKey(), record.getValue()));
+    }
+
+    /** Commits the jobs, the node's records and their head in one transaction. */
+    void commit(byte[] head) {
+        update("merge into node values (1, ?)", (Object) head);
         update("commit");
     }
 
