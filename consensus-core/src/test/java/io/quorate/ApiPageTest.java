@@ -21,7 +21,7 @@ class ApiPageTest {
     private static final Pattern ROW = Pattern.compile("\\|[^|]*\\| `([a-z.]+)` \\|([^|]*)\\|");
     private static final Pattern NAME = Pattern.compile("`(\\w+)`");
 
-    private static Set<String> listed() throws IOException {
+    static Set<String> listed() throws IOException {
         final Set<String> types = new TreeSet<>();
         for (final String line : Files.readAllLines(Path.of("API.md"))) {
             final Matcher row = ROW.matcher(line);

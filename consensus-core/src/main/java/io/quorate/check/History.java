@@ -17,13 +17,13 @@ public final class History<C> {
     public History() {
     }
 
-    /** Records that a client has made a call; returns the operation's number. */
+    /** Records a client's call, which is kept and must not change; returns its number. */
     public int called(final int client, final String key, final C call, final long nowNs) {
         operations.add(new Operation<>(client, key, call, next(nowNs), Operation.NEVER));
         return operations.size() - 1;
     }
 
-    /** Records the answer of an operation, which {@code call} now contains. */
+    /** Records an operation's answer as part of {@code call}, which is kept and must not change. */
     public void answered(final int number, final C call, final long nowNs) {
         final Operation<C> asked = operations.get(number);
         operations.set(number, new Operation<>(asked.client(), asked.key(), call, asked.callNs(),

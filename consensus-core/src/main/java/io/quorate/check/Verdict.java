@@ -25,6 +25,11 @@ public record Verdict(Result result, int operations, long steps, String key,
         UNDECIDED
     }
 
+    /** Copies the excerpt. */
+    public Verdict {
+        excerpt = List.copyOf(excerpt);
+    }
+
     /** Whether the history is linearizable. */
     public boolean isLinearizable() {
         return result == Result.LINEARIZABLE;

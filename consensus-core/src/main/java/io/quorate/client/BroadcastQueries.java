@@ -103,7 +103,7 @@ final class BroadcastQueries {
             final byte[] bytes = new byte[reply.bodyLength()];
             reply.buffer().getBytes(ClientReply.bodyOffset(), bytes);
             calls.element().answers.put(member,
-                    Reply.of(outcome, reply.index(), reply.leaderId(), bytes));
+                    Reply.wrap(outcome, reply.index(), reply.leaderId(), bytes));
         }
     }
 

@@ -129,7 +129,7 @@ final class ClientAgent implements Agent {
                 (ended, outcome, reply) -> {
                     final byte[] bytes = new byte[reply.bodyLength()];
                     reply.buffer().getBytes(ClientReply.bodyOffset(), bytes);
-                    onReply.accept(Reply.of(outcome, reply.index(), reply.leaderId(), bytes));
+                    onReply.accept(Reply.wrap(outcome, reply.index(), reply.leaderId(), bytes));
                 });
         call.answers = answers;
         if (isClosed) {

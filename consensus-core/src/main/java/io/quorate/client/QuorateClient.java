@@ -40,8 +40,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  *       client.submit(KeyValue.put("key", "value")).join();
  *   }
  * </pre>
- * Any thread may call it. The client's own thread does the work and completes the calls. A client
- * that was connected {@link ClientBuilder#inline inline} has none: its owner runs {@link #doWork}.
+ * Each call copies its command or query, so you may reuse the array at once.
+ *
+ * <p>Any thread may call it. The client's own thread does the work and completes the calls. A
+ * client that was connected {@link ClientBuilder#inline inline} has none: its owner runs
+ * {@link #doWork}.
  */
 public final class QuorateClient implements AutoCloseable {
     private static final byte[] NOTHING = {};
@@ -111,6 +114,12 @@ public final class QuorateClient implements AutoCloseable {
      *         but not wait for them there: use {@code thenCompose}
      */
     public CompletableFuture<Reply> submit(final byte[] command) {
+        return submitUncopied(command.clone());
+    }
+
+    /** Executes a command once, and keeps its array, which the caller must leave as it is. */
+    @Internal
+    public CompletableFuture<Reply> submitUncopied(final byte[] command) {
         return agent.future(CallKind.COMMAND, 0, command);
     }
 
@@ -120,7 +129,7 @@ public final class QuorateClient implements AutoCloseable {
      * @param onReply called once, by the client's thread; it may submit commands
      */
     public void submit(final byte[] command, final Consumer<Reply> onReply) {
-        agent.begin(CallKind.COMMAND, 0, command, onReply);
+        agent.begin(CallKind.COMMAND, 0, command.clone(), onReply);
     }
 
     /**
@@ -141,12 +150,18 @@ public final class QuorateClient implements AutoCloseable {
 
     /** Runs a read-only query on the state machine, at the given consistency level. */
     public CompletableFuture<Reply> read(final ReadLevel level, final byte[] query) {
+        return readUncopied(level, query.clone());
+    }
+
+    /** Runs a query, and keeps its array, which the caller must leave as it is. */
+    @Internal
+    public CompletableFuture<Reply> readUncopied(final ReadLevel level, final byte[] query) {
         return agent.future(CallKind.READ, level.code(), query);
     }
 
     /** Runs a query; the client's thread passes the reply to the handler, whatever the outcome. */
     public void read(final ReadLevel level, final byte[] query, final Consumer<Reply> onReply) {
-        agent.begin(CallKind.READ, level.code(), query, onReply);
+        agent.begin(CallKind.READ, level.code(), query.clone(), onReply);
     }
 
     /** Requests the status of the member that this client talks to: the leader, if known. */
@@ -245,19 +260,19 @@ public final class QuorateClient implements AutoCloseable {
         return agent.future(CallKind.SNAPSHOT, 0, NOTHING);
     }
 
-    /** Runs the read that checks a typed command before it is submitted. */
+    /** Runs the read that checks a typed command before it is sent, and keeps the array. */
     @Internal
     public CompletableFuture<Reply> checkCommand(final ReadLevel level, final byte[] query) {
         return agent.future(CallKind.CHECK, level.code(), query);
     }
 
-    /** Runs that read at every member, and returns the replies of those that answer in time. */
+    /** Runs that read at every member, keeps the array, and returns the replies sent in time. */
     @Internal
     public CompletableFuture<Map<Integer, Reply>> checkCommandEverywhere(final byte[] query) {
         return agent.broadcast(CallKind.CHECK, ReadLevel.LOCAL.code(), query);
     }
 
-    /** Sends one request on behalf of {@code io.quorate.backup.Backup}. */
+    /** Sends one request on behalf of {@code io.quorate.backup.Backup}, and keeps the array. */
     @Internal
     public CompletableFuture<Reply> backupRequest(final int level, final byte[] body) {
         return agent.future(CallKind.BACKUP, level, body);

@@ -21,6 +21,11 @@ public record KeyPage(List<byte[]> keys, boolean hasMore) {
     private static final int KEYS_MAX = 1_000;
     private static final int HEAD_LENGTH = 2;
 
+    /** Copies the list, but keeps the arrays in it, which must not change afterwards. */
+    public KeyPage {
+        keys = new ArrayList<>(keys);
+    }
+
     /**
      * Reads a reply.
      *

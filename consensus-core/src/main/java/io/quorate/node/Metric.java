@@ -32,7 +32,7 @@ public final class Metric {
         this.name = name;
         this.unit = unit;
         this.description = description;
-        this.tags = tags;
+        this.tags = Map.copyOf(tags);
         this.value = value;
         this.count = count;
     }

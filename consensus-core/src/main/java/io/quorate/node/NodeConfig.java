@@ -9,8 +9,8 @@ import io.quorate.node.config.Settings;
 import io.quorate.node.requests.IncomingRequest;
 import io.quorate.port.Durability;
 import io.quorate.port.StorageFactory;
-import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory;
+import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.RaftConfig;
 import io.quorate.security.Keyring;
@@ -148,6 +148,7 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
             List<Long> held, int oldMaxReply, long maxStateBytes) {
         /** Checks that the longest command alone trips no circuit breaker. */
         public Limits {
+            held = List.copyOf(held);
             for (final Breaker breaker : Breaker.values()) {
                 final long bytes = admission.of(breaker);
                 require(bytes >= IncomingRequest.OVERHEAD + (long) maxCommandLength,

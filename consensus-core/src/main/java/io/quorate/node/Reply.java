@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.Internal;
 import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -21,8 +22,15 @@ public final class Reply {
         this.bytes = bytes;
     }
 
-    /** Creates a reply from its fields. */
+    /** Creates a reply from its fields, with a copy of the bytes. */
     public static Reply of(final Outcome outcome, final long index, final int leaderId,
+            final byte[] bytes) {
+        return wrap(outcome, index, leaderId, bytes == null ? null : bytes.clone());
+    }
+
+    /** Creates a reply that keeps the array. */
+    @Internal
+    public static Reply wrap(final Outcome outcome, final long index, final int leaderId,
             final byte[] bytes) {
         return new Reply(outcome, index, leaderId, bytes);
     }

@@ -13,8 +13,8 @@ public interface SnapshotSink {
     void put(DirectBuffer record, int offset, int length);
 
     /**
-     * Puts one record whose bytes do not change until the view is closed. A long one is then copied
-     * in pieces over many duty cycles, and delays no commits.
+     * Puts one record that may be read later, and so must not change until the view is closed. A
+     * long one is then copied in pieces over many duty cycles, and delays no commits.
      */
     default void putUnchanging(final DirectBuffer record, final int offset, final int length) {
         put(record, offset, length);

@@ -8,8 +8,8 @@ import org.agrona.DirectBuffer;
  */
 public interface SnapshotView extends AutoCloseable {
     /**
-     * Creates a view that consists of one record of any length. The record must not change
-     * afterwards.
+     * Creates a view of one record, which is not copied and must not change until the view is
+     * closed. The record may have any length.
      */
     static SnapshotView of(final DirectBuffer record) {
         return new SnapshotView() {

@@ -1,6 +1,8 @@
 package io.quorate.port;
 
 import io.quorate.security.Keyring;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -51,6 +53,12 @@ public interface TransportFactory {
             Map<String, String> options, int longestBody, Keyring keyring) {
         /** Length of the longest body that any transport accepts, in bytes. */
         public static final int BODY_MAX = (2 << 20) - 1024;
+
+        /** Copies the members and the options, in their order. */
+        public Settings {
+            members = List.copyOf(members);
+            options = Collections.unmodifiableMap(new LinkedHashMap<>(options));
+        }
 
         /** Without keys. */
         public Settings(final String name, final long clusterId, final int self,

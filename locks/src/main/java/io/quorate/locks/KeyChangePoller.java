@@ -112,8 +112,8 @@ final class KeyChangePoller implements Registration {
             all.add(new Change(names.get(i), present.get(i).value(),
                     all.size() == last ? stateVersion : 0));
         }
-        final State state = new State(List.copyOf(all.subList(reported.size(), all.size())),
-                List.copyOf(all.subList(0, reported.size())), stateVersion);
+        final State state = new State(all.subList(reported.size(), all.size()),
+                all.subList(0, reported.size()), stateVersion);
         reported.clear();
         reported.addAll(names);
         version = stateVersion;

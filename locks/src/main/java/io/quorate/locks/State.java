@@ -10,4 +10,9 @@ import java.util.List;
  * @param version from which a later watch of the same keys goes on
  */
 public record State(List<Change> entries, List<Change> removed, long version) {
+    /** Copies the lists. */
+    public State {
+        entries = List.copyOf(entries);
+        removed = List.copyOf(removed);
+    }
 }

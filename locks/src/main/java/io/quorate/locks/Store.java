@@ -149,7 +149,7 @@ public final class Store {
     private CoordinatorResponse read(final CoordinatorRequest query) {
         try {
             return CoordinatorConnection.decode(
-                    UninterruptibleWaits.forCall(client.read(ReadLevel.LINEARIZABLE,
+                    UninterruptibleWaits.forCall(client.readUncopied(ReadLevel.LINEARIZABLE,
                             query.encode())).bytes());
         } catch (final ClientException e) {
             if (e.outcome() == Outcome.UNSUPPORTED) {
@@ -162,7 +162,7 @@ public final class Store {
     CoordinatorResponse write(final CoordinatorRequest command) {
         checkCoordinator();
         return CoordinatorConnection.decode(
-                UninterruptibleWaits.forCall(client.submit(command.encode())).bytes());
+                UninterruptibleWaits.forCall(client.submitUncopied(command.encode())).bytes());
     }
 
     static byte[] bodyOf(final CoordinatorResponse response) {
