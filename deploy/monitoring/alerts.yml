@@ -11,6 +11,15 @@ groups:
           summary: '{{ $labels.instance }} does not answer'
           description: 'Start the member; the end of its log says why it ended.'
 
+      - alert: QuorateMemberStopped
+        expr: quorate_running == 0
+        for: 30s
+        labels:
+          severity: critical
+        annotations:
+          summary: 'Member {{ $labels.member }} of {{ $labels.group }} has stopped, but its process still runs'
+          description: 'Its log says why it stopped. Fix that, then restart the process.'
+
       - alert: QuorateNoLeader
         expr: max by (job, group) (quorate_leader) == 0
         for: 30s
@@ -30,7 +39,7 @@ groups:
           description: 'Take a thread dump (kill -QUIT), then restart the member.'
 
       - alert: QuorateVoterMissing
-        expr: max by (job, group) (quorate_cluster_health) == 1
+        expr: max by (job, group) (quorate_cluster_health == 1)
         for: 5m
         labels:
           severity: warning

@@ -12,7 +12,7 @@ public enum ClusterHealth {
     GREEN("all voters are up to date"),
     /** There is a leader and a quorum, but some voter is missing or behind. */
     YELLOW("some voter is missing or behind"),
-    /** No leader is known, so nothing can be committed. */
+    /** No leader is known, so nothing can be committed; or this member has stopped. */
     RED("no leader is known");
 
     private final String sentence;

@@ -161,9 +161,13 @@ public final class NodeAgent implements Agent {
 
     /** Stops the node permanently and silently, as a crash would. All files stay open. */
     public void stop() {
-        cycle.pipeline.submitters.stop();
-        cycle.pipeline.admission.stop();
-        cycle.admin.mailbox().stop();
+        try {
+            cycle.publishNoLeader();       // first, so that no thread sees a stopped leader
+        } finally {
+            cycle.pipeline.submitters.stop();
+            cycle.pipeline.admission.stop();
+            cycle.admin.mailbox().stop();
+        }
         counters.values().set(NodeCounter.STOPPED, 1);
         counters.publish();
     }

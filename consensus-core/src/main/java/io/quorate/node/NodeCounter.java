@@ -2,7 +2,10 @@ package io.quorate.node;
 
 /** The counters of a node: its role, its positions, what it answered and what it dropped. */
 public enum NodeCounter {
-    /** 1 once the node has stopped; the other counters then keep their last values. */
+    /**
+     * 1 once the node has stopped. It then counts as a follower that knows no leader, in a red
+     * cluster. Positions, totals and measurements keep their last values.
+     */
     STOPPED("stopped"),
     /** The ordinal of its {@link io.quorate.raft.Role}. */
     ROLE("role: 0 follower, 1 pre-candidate, 2 candidate, 3 leader"),

@@ -215,19 +215,19 @@ public final class RaftNode implements AutoCloseable {
         return agent.upgrade();
     }
 
-    /** The role of this node; after it has stopped, its last role. */
+    /** The role of this node; {@link Role#FOLLOWER} once it has stopped. */
     public Role role() {
         return counters.role();
     }
 
-    /** The leader as far as this node knows; 0 if it knows none. */
+    /** The leader as far as this node knows; 0 if it knows none, or has stopped. */
     public int leaderId() {
         return (int) counters.get(NodeCounter.LEADER);
     }
 
     /**
-     * The health of the cluster as its leader sees it; after this node has stopped, the last that
-     * it knew.
+     * The health of the cluster as its leader sees it; {@link ClusterHealth#RED} once this node has
+     * failed or was closed.
      */
     public ClusterHealth clusterHealth() {
         return counters.clusterHealth();
@@ -242,7 +242,8 @@ public final class RaftNode implements AutoCloseable {
         final Explanation explanation = agent.isStopped() ? null
                 : runner.isInline() || runner.isOwnThread() ? agent.explain()
                 : agent.askForExplanation();
-        return explanation != null ? explanation : Explanation.ofStopped(role(), failure());
+        return explanation != null ? explanation
+                : Explanation.ofStopped(agent.raft().role(), failure());
     }
 
     /** The node's counters: role, positions, refused requests, dropped messages. */
@@ -282,7 +283,7 @@ public final class RaftNode implements AutoCloseable {
      * leader. If no member takes over in time, they will elect one.
      */
     private void transferLeadership(final long timeoutNs) {
-        if (role() == Role.LEADER && isRunning() && !runner.isInline() && !runner.isOwnThread()) {
+        if (role() == Role.LEADER && !runner.isInline() && !runner.isOwnThread()) {
             transfer(0).exceptionally(refusal -> null)
                     .completeOnTimeout(null, timeoutNs, TimeUnit.NANOSECONDS).join();
         }

@@ -2,8 +2,8 @@ package io.quorate.shard;
 
 import io.quorate.node.MembershipView;
 import io.quorate.node.RaftNode;
-import io.quorate.raft.Configuration.Member;
 import io.quorate.raft.Configuration;
+import io.quorate.raft.Configuration.Member;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.Role;
 import java.util.List;
@@ -43,7 +43,7 @@ final class ShardLeaderBalancer {
 
     /** Requests a change of priorities if one is due, and repeats a request that was refused. */
     void onTime(final long nowNs) {
-        if (node.role() != Role.LEADER || !node.isRunning() || !asked.isDone()) {
+        if (node.role() != Role.LEADER || !asked.isDone()) {
             return;
         }
         final MembershipView view = node.membership();

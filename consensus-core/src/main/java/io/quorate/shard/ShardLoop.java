@@ -129,7 +129,7 @@ final class ShardLoop implements AutoCloseable {
     private void transferLeadership() {
         final List<Future<?>> transfers = new ArrayList<>();
         for (final RaftNode node : nodes) {
-            if (node.isRunning() && node.role() == Role.LEADER) {
+            if (node.role() == Role.LEADER) {
                 transfers.add(node.transfer(0));
             }
         }

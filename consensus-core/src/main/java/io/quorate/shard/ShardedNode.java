@@ -148,7 +148,7 @@ public final class ShardedNode implements AutoCloseable {
     public int led() {
         int led = 0;
         for (final RaftNode node : nodes) {
-            led += node.isRunning() && node.role() == Role.LEADER ? 1 : 0;
+            led += node.role() == Role.LEADER ? 1 : 0;
         }
         return led;
     }
@@ -157,8 +157,7 @@ public final class ShardedNode implements AutoCloseable {
     public ClusterHealth health() {
         ClusterHealth worst = ClusterHealth.GREEN;
         for (final RaftNode node : nodes) {
-            final ClusterHealth health =
-                    node.isRunning() ? node.clusterHealth() : ClusterHealth.RED;
+            final ClusterHealth health = node.clusterHealth();
             worst = health.compareTo(worst) > 0 ? health : worst;
         }
         return worst;

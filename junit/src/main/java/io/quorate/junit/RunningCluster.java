@@ -116,7 +116,7 @@ final class RunningCluster<M extends StateMachine> implements AutoCloseable {
     }
 
     private boolean isFollowedByMajority(final TestMember<M> leader) {
-        if (leader.node().role() != Role.LEADER || !leader.node().isRunning()) {
+        if (leader.node().role() != Role.LEADER) {
             return false;
         }
         final List<Integer> voters = leader.node().membership().configuration().members().stream()

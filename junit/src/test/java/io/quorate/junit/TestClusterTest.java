@@ -89,7 +89,7 @@ class TestClusterTest {
             cluster.stop("test");
 
             cluster.kill(1);
-            assertEquals(Role.LEADER, cluster.node(1).role());
+            assertEquals("stopped; it was a " + Role.LEADER, cluster.node(1).explain().node());
             cluster.restart(1);
             cluster.awaitApplied();
 

@@ -66,6 +66,17 @@ class QuorateMetricsTest {
     }
 
     @Test
+    void aMemberThatHasStoppedIsRedAndKnowsNoLeader() {
+        metrics.bindTo(registry);
+        cluster.call(new byte[1], Await.TIMEOUT);
+
+        node.close();
+
+        assertEquals(0, registry.get("quorate.leader").gauge().value());
+        assertEquals(2, registry.get("quorate.cluster.health").gauge().value());
+    }
+
+    @Test
     void closingRemovesAllMeters() {
         metrics.bindTo(registry);
 

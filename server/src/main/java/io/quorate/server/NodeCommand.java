@@ -190,7 +190,7 @@ public final class NodeCommand extends Verb {
 
     private void show(final RunningMember node) {
         final String role = node.role();
-        if (!role.equals(shown)) {
+        if (!role.equals(shown) && node.isRunning()) {
             shown = role;
             log.info(role);
         }

@@ -16,6 +16,7 @@ import io.quorate.port.Storage;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportCounters;
 import io.quorate.raft.Raft;
+import io.quorate.raft.Role;
 
 /** Copies the state of the node's parts into its counters, at the end of each cycle. */
 public final class CounterPublisher {
@@ -84,6 +85,18 @@ public final class CounterPublisher {
         counters.set(NodeCounter.LEADER_SUSPECTED_NS, raft.status().leaderSuspectedNs());
         counters.set(NodeCounter.LINK_ENDED_NS, liveness.endedNs());
         elections.publish(raft, nowNs);
+        published.publish();
+    }
+
+    /** Resets the counters that are only true while the node runs, and publishes them. */
+    @SuppressWarnings("EnumOrdinal")
+    void publishNoLeader() {
+        counters.set(NodeCounter.ROLE, Role.FOLLOWER.ordinal());
+        counters.set(NodeCounter.LEADER, 0);
+        counters.set(NodeCounter.CLUSTER, ClusterHealth.RED.ordinal());
+        counters.set(NodeCounter.CONFIRMED_ROUND, 0);
+        counters.set(NodeCounter.INACTIVE_PEERS, 0);
+        counters.set(NodeCounter.READS_WAITING, 0);
         published.publish();
     }
 

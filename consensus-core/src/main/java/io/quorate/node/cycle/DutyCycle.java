@@ -135,6 +135,12 @@ public final class DutyCycle {
         return work;
     }
 
+    /** Publishes that this node neither leads nor knows a leader, as it runs no more cycles. */
+    public void publishNoLeader() {
+        apply.sampler.forgetLags();
+        counterPublisher.publishNoLeader();
+    }
+
     /** Explains why the cluster makes no progress. */
     public Explanation explain() {
         final Explanation waits = ExplanationBuilder.of(raft.status().standing(),

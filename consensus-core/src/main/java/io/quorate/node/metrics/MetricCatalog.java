@@ -1,8 +1,8 @@
 package io.quorate.node.metrics;
 
 import io.quorate.node.Breaker;
-import io.quorate.node.Metric.Kind;
 import io.quorate.node.Metric;
+import io.quorate.node.Metric.Kind;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.raft.Role;
@@ -53,15 +53,17 @@ public final class MetricCatalog {
         gauge("running", "1 until this member fails or is closed, then 0.",
                 () -> isRunning() ? 1 : 0);
         gauge("leading", "1 while this member leads, else 0.",
-                () -> isRunning() && counters.role() == Role.LEADER ? 1 : 0);
+                () -> counters.role() == Role.LEADER ? 1 : 0);
         gauge("leader", "The id of the leader; 0 while none is known.", of(NodeCounter.LEADER));
         gauge("term", "The newest term that this member knows.", of(NodeCounter.TERM));
         add(Kind.COUNTER, "elections", NO_UNIT, "Terms that began since this member started.",
                 Map.of(), () -> counters.get(NodeCounter.TERM) - sampler.firstTerm);
         gauge("cluster.health", "0 green, 1 yellow (a voter is missing or behind), 2 red (no"
-                + " leader).", of(NodeCounter.CLUSTER));
-        gauge("member.health", "0 healthy, 1 slow disk, 2 slow state machine, 3 late duty cycle.",
-                of(NodeCounter.HEALTH));
+                + " leader, or this member has stopped).", of(NodeCounter.CLUSTER));
+        all.add(new Metric(Kind.GAUGE, PREFIX + "member.health", NO_UNIT, "0 healthy, 1 slow disk,"
+                + " 2 slow state machine, 3 late duty cycle; NaN once it has stopped.", Map.of(),
+                () -> isRunning() ? (double) counters.get(NodeCounter.HEALTH) : Double.NaN,
+                () -> 0));
     }
 
     private void addLog(final MetricsSampler sampler) {

@@ -88,6 +88,11 @@ public final class MetricsSampler {
         }
     }
 
+    /** Makes the lag of all followers unknown, as this member has stopped. */
+    public void forgetLags() {
+        followers.forEach(follower -> follower.lag.setRelease(UNKNOWN));
+    }
+
     private void listFollowers() {
         configurationIndex = raft.configurationIndex();
         configurationTerm = raft.term();
