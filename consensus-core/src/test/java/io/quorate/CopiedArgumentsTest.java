@@ -42,7 +42,7 @@ class CopiedArgumentsTest {
                 config.transportSettings(), new KeyPage(List.of(), false),
                 new BackupInfo(Instant.EPOCH, List.of()),
                 new Verdict(Verdict.Result.LINEARIZABLE, 0, 0, null, List.of()),
-                new DetectorSettings(List.of(DetectorKind.values()[0]), 1, 1, 1, 8, 1, 1),
+                new DetectorSettings(List.of(DetectorKind.values()), 1, 1, 1, 8, 1, 1),
                 new Explanation("", ClusterHealth.RED, List.of()),
                 new Explanation.Finding(Explanation.Subject.LEADER, "", List.of()),
                 new StorageInspection(0, 0, 0, 0, 0, 0, 0, "", List.of()),

@@ -86,6 +86,7 @@ public final class Backup {
     }
 
     private BackupInfo save(final List<QuorateClient> shards) {
+        shards.forEach(client -> client.thread().guard().check());
         return run("saved", () -> new BackupWriter(file, timeout, progress).save(shards));
     }
 

@@ -4,6 +4,7 @@ import io.quorate.Idle;
 import io.quorate.WaitingIdleStrategy;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
+import io.quorate.waits.GuardedFuture;
 import io.quorate.wire.ClientReply;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -41,8 +42,10 @@ final class ClientAgent implements Agent {
     private final NanoClock clock;
     private final WaitingIdleStrategy idle;
     private final Executor callbacks;
+    final ClientThread thread;
     private long workedNs;
-    private Thread thread;                       // completes the calls; only it must see this
+    private boolean isInCycle;                   // of an inline client
+    private boolean isCloseDue;                  // a callback has closed the client
     private volatile AgentRunner runner;         // null if inline
     private volatile Runnable waker;
     private volatile boolean isClosed;
@@ -51,6 +54,7 @@ final class ClientAgent implements Agent {
             final CommandListener listener, final Executor callbacks, final NanoClock clock) {
         this.clock = clock;
         this.callbacks = callbacks;
+        thread = new ClientThread(channel);
         name = "quorate-client-" + settings.clusterId();
         workedNs = clock.nanoTime();
         pool = listener == null ? null : poolOf(2 * settings.window(), listener);
@@ -75,12 +79,23 @@ final class ClientAgent implements Agent {
 
     /** Starts the client's own thread. */
     void startThread() {
-        runner = new AgentRunner(idle, ClientAgent::report, null, this);
+        runner = new AgentRunner(idle, this::onError, null, this);
         AgentRunner.startOnThread(runner, task -> {
-            thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
+            final Thread own = new Thread(task, name);
+            own.setDaemon(true);
+            return own;
         });
+    }
+
+    @Override
+    public void onStart() {
+        thread.enter();
+    }
+
+    private void onError(final Throwable thrown) {
+        if (!(isCloseDue && thrown instanceof AgentTerminationException)) {
+            report(thrown);
+        }
     }
 
     /** Reports what the client or a handler has thrown, and lets the thread go on. */
@@ -106,7 +121,7 @@ final class ClientAgent implements Agent {
 
     private CompletableFuture<Reply> future(final CallKind kind, final int level, final byte[] body,
             final Map<Integer, Reply> answers) {
-        final ReplyFuture<Reply> future = new ReplyFuture<>(() -> thread);
+        final GuardedFuture<Reply> future = new GuardedFuture<>(thread.guardOf(kind, level));
         begin(kind, level, body, answers, reply -> {
             final boolean isWhole = reply.outcome().isDone()
                     && reply.outcome() != Outcome.ANSWER_TOO_LONG;
@@ -169,7 +184,8 @@ final class ClientAgent implements Agent {
             return 0;
         }
         final boolean isInterrupted = Thread.interrupted();      // transports would end by it
-        thread = Thread.currentThread();
+        thread.loop.enter();
+        isInCycle = true;
         try {
             return doWork();
         } catch (final AgentTerminationException e) {
@@ -180,15 +196,29 @@ final class ClientAgent implements Agent {
             report(e);
             return 0;
         } finally {
-            thread = null;
+            endInlineCycle();
             if (isInterrupted) {
                 Thread.currentThread().interrupt();
             }
         }
     }
 
+    private void endInlineCycle() {
+        isInCycle = false;
+        try {
+            if (isCloseDue) {
+                onClose();
+            }
+        } finally {
+            thread.loop.leave();
+        }
+    }
+
     @Override
     public int doWork() {
+        if (isCloseDue) {
+            throw new AgentTerminationException();
+        }
         final long nowNs = clock.nanoTime();
         if (nowNs - workedNs > pauseNs) {
             connection.resume(nowNs);
@@ -214,6 +244,7 @@ final class ClientAgent implements Agent {
         refuseSubmitted();
         offered.forEach(call -> call.giveUp(Outcome.STOPPED));
         offered.clear();
+        thread.loop.release();
     }
 
     @Override
@@ -246,7 +277,9 @@ final class ClientAgent implements Agent {
     void close() {
         final boolean wasClosed = isClosed;
         isClosed = true;
-        if (runner != null) {
+        if (thread.loop.isCurrent(false) && (runner != null || isInCycle)) {
+            isCloseDue |= !wasClosed;            // the rest of the cycle still uses the channel
+        } else if (runner != null) {
             runner.close();
         } else if (!wasClosed) {
             onClose();

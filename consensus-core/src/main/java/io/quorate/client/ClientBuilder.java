@@ -187,7 +187,8 @@ public final class ClientBuilder {
 
     /**
      * Completes futures on {@code executor}, so that their callbacks may block. By default the
-     * client's own thread completes them, which avoids a hand-over between threads.
+     * client's own thread completes them, which avoids a hand-over between threads. A callback that
+     * waits for another call needs a second thread in the executor, to complete that call.
      */
     public ClientBuilder callbacks(final Executor executor) {
         callbacks = executor;

@@ -4,6 +4,8 @@ import io.quorate.node.AnswerHandler;
 import io.quorate.node.Outcome;
 import io.quorate.node.RaftNode;
 import io.quorate.node.Submitter;
+import io.quorate.node.launch.Destination;
+import io.quorate.node.launch.MemberThread;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
 import java.util.ArrayList;
@@ -25,6 +27,7 @@ final class LocalChannel implements Channel {
     private final Int2ObjectHashMap<Submitter> submitters = new Int2ObjectHashMap<>();
     private final Int2ObjectHashMap<Submitter> forQueries = new Int2ObjectHashMap<>();
     private final LocalLeaderNotices notices = new LocalLeaderNotices();
+    private final List<MemberThread> threads;
     private final int[] ids;
     private final int window;
     private final List<Submitter> all = new ArrayList<>();
@@ -37,6 +40,7 @@ final class LocalChannel implements Channel {
 
     LocalChannel(final Map<Integer, RaftNode> members, final int window) {
         this.window = window;
+        threads = members.values().stream().map(RaftNode::thread).toList();
         ids = members.keySet().stream().mapToInt(Integer::intValue).toArray();
         members.forEach((id, node) -> {
             final Submitter submitter = node.submitter(window);
@@ -83,6 +87,11 @@ final class LocalChannel implements Channel {
             notices.poll(id, nodes.get(id).counters(), handler);
         }
         return answers;
+    }
+
+    /** Any thread: the members to which calls can go. */
+    Destination destination() {
+        return Destination.of(threads);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.node.Outcome;
+import io.quorate.node.launch.Destination;
 import io.quorate.port.ClientTransport;
 import io.quorate.port.Liveness;
 import io.quorate.port.Transport;
@@ -43,7 +44,7 @@ final class NetworkChannel implements Channel {
     private final Transport.FrameHandler onFrame = this::onFrame;
     private Map<Integer, String> connected;      // the members that the transport knows
     private ReplyHandler handler;
-    private long cluster;                // its identity; 0 until a member has told it
+    private volatile long cluster;               // its identity; 0 until a member has told it
     private int leader;                  // as the newest reply named it
     private long change = LeaderNotice.POLL;     // the correlation of the newest change of members
     private boolean hasAnswer;
@@ -238,7 +239,9 @@ final class NetworkChannel implements Channel {
         if (!replies.isIdentityCommitted()) {
             return true;
         }
-        cluster = cluster == 0 ? replies.clusterIdentity() : cluster;
+        if (cluster == 0) {
+            cluster = replies.clusterIdentity();
+        }
         final boolean isOwn = cluster == replies.clusterIdentity();
         if (!isOwn) {
             foreignMember = replies.from();
@@ -247,6 +250,11 @@ final class NetworkChannel implements Channel {
             foreignMember = 0;
         }
         return isOwn;
+    }
+
+    /** Any thread: the members to which calls can go. */
+    Destination destination() {
+        return new Destination(clusterId, cluster, members());
     }
 
     @Override

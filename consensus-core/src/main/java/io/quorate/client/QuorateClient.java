@@ -21,11 +21,13 @@ import io.quorate.node.health.ExplanationCodec;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MembershipChange;
 import io.quorate.security.SecurityStatus;
+import io.quorate.waits.GuardedFuture;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -45,6 +47,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Any thread may call it. The client's own thread does the work and completes the calls. A
  * client that was connected {@link ClientBuilder#inline inline} has none: its owner runs
  * {@link #doWork}.
+ *
+ * <p>A wait for a future throws an {@link IllegalStateException} on the thread that runs the
+ * client, and on the thread of a member that the call needs, such as the leader. The call itself
+ * goes on.
  */
 public final class QuorateClient implements AutoCloseable {
     private static final byte[] NOTHING = {};
@@ -233,7 +239,7 @@ public final class QuorateClient implements AutoCloseable {
      */
     public CompletableFuture<Reply> found() {
         // The order is never resent, so a request that is finds the member first.
-        return status().thenCompose(status -> agent.future(CallKind.FOUND, 0, NOTHING));
+        return afterStatus(status -> agent.future(CallKind.FOUND, 0, NOTHING));
     }
 
     /**
@@ -243,11 +249,16 @@ public final class QuorateClient implements AutoCloseable {
      */
     public CompletableFuture<Reply> upgrade() {
         // An old build would not answer, or take an earlier upgrade for this one.
-        return status().thenCompose(status -> !status.formats().isOldBuild()
+        return afterStatus(status -> !status.formats().isOldBuild()
                 ? agent.future(CallKind.UPGRADE, 0, NOTHING)
                 : CompletableFuture.failedFuture(new NotAllowedException("the cluster was not"
                         + " upgraded: member " + status.id() + " runs an old build; start every"
                         + " member with the new build, or remove it, and ask again")));
+    }
+
+    private CompletableFuture<Reply> afterStatus(
+            final Function<MemberStatus, CompletableFuture<Reply>> call) {
+        return GuardedFuture.of(status().thenCompose(call), thread().guard());
     }
 
     /**
@@ -318,6 +329,12 @@ public final class QuorateClient implements AutoCloseable {
 
     // ---- work -----------------------------------------------------------------------------------
 
+    /** Returns the record of which thread runs this client. */
+    @Internal
+    public ClientThread thread() {
+        return agent.thread;
+    }
+
     /**
      * Runs one duty cycle of an inline client; returns the amount of work done. If the calling
      * thread is interrupted, the client goes on, and the interrupt is still set afterwards.
@@ -346,7 +363,8 @@ public final class QuorateClient implements AutoCloseable {
 
     /**
      * Ends the session and all calls: those that may have been executed as
-     * {@link Outcome#INDETERMINATE}, the others as {@link Outcome#STOPPED}. Idempotent.
+     * {@link Outcome#INDETERMINATE}, the others as {@link Outcome#STOPPED}. Idempotent. In a
+     * callback on the client's thread it returns at once, and the calls end after the callback.
      */
     @Override
     public void close() {

@@ -1,12 +1,15 @@
 package io.quorate.node;
 
+import io.quorate.node.launch.MemberThread;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Submits one command or read at a time to a node and waits for its reply. For embedders who prefer
- * ease to speed. Any thread may call; calls wait for one another.
+ * ease to speed. Any thread may call; calls wait for one another. A call throws an
+ * {@link IllegalStateException}, and submits nothing, on the thread of a member that it needs.
  */
 public final class Caller implements AutoCloseable {
     /** The window of its submitter: calls that timed out keep their slot until answered. */
@@ -16,11 +19,14 @@ public final class Caller implements AutoCloseable {
     private static final long OVERLOAD_PARK_NS = 1_000_000;
 
     private final Submitter submitter;
+    private final MemberThread member;
+    private final ReentrantLock lock = new ReentrantLock();      // held for a whole call
     private long correlationId;
     private Reply reply;
 
-    Caller(final Submitter submitter) {
+    Caller(final Submitter submitter, final MemberThread member) {
         this.submitter = submitter;
+        this.member = member;
     }
 
     /**
@@ -29,8 +35,8 @@ public final class Caller implements AutoCloseable {
      * @param timeout how long to wait; an accepted command then ends as
      *     {@link Outcome#INDETERMINATE}
      */
-    public synchronized Reply call(final byte[] command, final Duration timeout) {
-        return insist(null, command, timeout);
+    public Reply call(final byte[] command, final Duration timeout) {
+        return callInTurn(null, command, timeout);
     }
 
     /**
@@ -39,9 +45,18 @@ public final class Caller implements AutoCloseable {
      * @param level   how current the answer must be
      * @param timeout how long to wait; the read then ends as {@link Outcome#INDETERMINATE}
      */
-    public synchronized Reply read(final ReadLevel level, final byte[] query,
-            final Duration timeout) {
-        return insist(level, query, timeout);
+    public Reply read(final ReadLevel level, final byte[] query, final Duration timeout) {
+        return callInTurn(level, query, timeout);
+    }
+
+    private Reply callInTurn(final ReadLevel level, final byte[] bytes, final Duration timeout) {
+        member.checkWaitFor(level);
+        lock.lock();
+        try {
+            return insist(level, bytes, timeout);
+        } finally {
+            lock.unlock();
+        }
     }
 
     private Reply insist(final ReadLevel level, final byte[] bytes, final Duration timeout) {
@@ -91,9 +106,17 @@ public final class Caller implements AutoCloseable {
         }
     }
 
-    /** Closes the caller. Idempotent. */
+    /** Closes the caller, after it has waited for a call that is under way. Idempotent. */
     @Override
-    public synchronized void close() {
-        submitter.close();
+    public void close() {
+        if (!lock.tryLock()) {
+            member.checkWaitFor(null);
+            lock.lock();
+        }
+        try {
+            submitter.close();
+        } finally {
+            lock.unlock();
+        }
     }
 }

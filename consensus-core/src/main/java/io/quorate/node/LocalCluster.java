@@ -119,9 +119,16 @@ public final class LocalCluster implements AutoCloseable {
         return nodes.size();
     }
 
-    /** Closes all members. Idempotent. */
+    /**
+     * Closes all members. Idempotent. On a member's thread it returns without waiting, because
+     * members that apply the same command would wait for each other.
+     */
     @Override
     public void close() {
+        if (nodes.stream().anyMatch(node -> node.thread().isCurrent())) {
+            new Thread(this::close, "quorate-close").start();
+            return;
+        }
         callers.forEach(Caller::close);
         nodes.forEach(RaftNode::close);
     }

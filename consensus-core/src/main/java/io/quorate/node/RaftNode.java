@@ -1,14 +1,17 @@
 package io.quorate.node;
 
+import io.quorate.Internal;
 import io.quorate.Uninterrupted;
 import io.quorate.node.apply.StateMachineCloser;
 import io.quorate.node.events.StartAndCloseLogger;
+import io.quorate.node.launch.MemberThread;
 import io.quorate.node.launch.NodeLauncher;
 import io.quorate.node.launch.NodeRunner;
 import io.quorate.port.StateMachine;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.Role;
 import io.quorate.raft.TransferOutcome;
+import io.quorate.waits.GuardedFuture;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -20,6 +23,9 @@ import org.agrona.ErrorHandler;
  * <p>By default it runs on a thread of its own. With {@link Threading#INLINE} it runs in the
  * caller's loop, by {@link #doWork}. All other methods may be called from any thread. A node that
  * fails stops for good, and {@link #failure} tells why.
+ *
+ * <p>The thread that runs the node also calls its state machine and completes its futures. If that
+ * thread waits for a call that needs this member, the wait throws an {@link IllegalStateException}.
  */
 public final class RaftNode implements AutoCloseable {
     private static final long HURRIED_TRANSFER_NS = 500_000_000;
@@ -90,7 +96,9 @@ public final class RaftNode implements AutoCloseable {
 
     private RaftNode announceTo(final LaunchListener listener) {
         try {
-            if (listener != null) {
+            if (listener != null && runner.isInline()) {
+                thread().runBeforeLoop(() -> listener.onLaunched(this));
+            } else if (listener != null) {
                 listener.onLaunched(this);
             }
             return this;
@@ -155,7 +163,13 @@ public final class RaftNode implements AutoCloseable {
             throw new IllegalStateException("nobody would run this node while its caller waits;"
                     + " use a submitter, or launch it with threading = thread-per-node");
         }
-        return new Caller(agent.submitter(Caller.WINDOW));
+        return new Caller(agent.submitter(Caller.WINDOW), thread());
+    }
+
+    /** Returns the record of which thread runs this node. */
+    @Internal
+    public MemberThread thread() {
+        return runner.thread();
     }
 
     /** Requests a snapshot of the applied state as soon as possible. */
@@ -173,7 +187,7 @@ public final class RaftNode implements AutoCloseable {
      * the node's thread, which must not be blocked. An inline node must be run meanwhile.
      */
     public CompletableFuture<ChangeAnswer> change(final MembershipChange change) {
-        return agent.change(change);
+        return GuardedFuture.of(agent.change(change), thread());
     }
 
     /**
@@ -185,7 +199,7 @@ public final class RaftNode implements AutoCloseable {
      *         exceptionally if the transfer was refused, with the reason in the message
      */
     public CompletableFuture<TransferOutcome> transfer(final int toId) {
-        return agent.transfer(toId);
+        return GuardedFuture.of(agent.transfer(toId), thread());
     }
 
     /**
@@ -199,7 +213,7 @@ public final class RaftNode implements AutoCloseable {
      *         shortest election timeout. An inline node must be run meanwhile
      */
     public CompletableFuture<Void> found() {
-        return agent.found();
+        return GuardedFuture.of(agent.found(), thread());
     }
 
     /**
@@ -212,7 +226,7 @@ public final class RaftNode implements AutoCloseable {
      *         runs an old build or does not answer. An inline node must be run meanwhile
      */
     public CompletableFuture<Void> upgrade() {
-        return agent.upgrade();
+        return GuardedFuture.of(agent.upgrade(), thread());
     }
 
     /** The role of this node; {@link Role#FOLLOWER} once it has stopped. */
@@ -240,7 +254,7 @@ public final class RaftNode implements AutoCloseable {
      */
     public Explanation explain() {
         final Explanation explanation = agent.isStopped() ? null
-                : runner.isInline() || runner.isOwnThread() ? agent.explain()
+                : runner.isInline() || thread().isCurrent() ? agent.explain()
                 : agent.askForExplanation();
         return explanation != null ? explanation
                 : Explanation.ofStopped(agent.raft().role(), failure());
@@ -283,7 +297,7 @@ public final class RaftNode implements AutoCloseable {
      * leader. If no member takes over in time, they will elect one.
      */
     private void transferLeadership(final long timeoutNs) {
-        if (role() == Role.LEADER && !runner.isInline() && !runner.isOwnThread()) {
+        if (role() == Role.LEADER && !runner.isInline() && !thread().isCurrent()) {
             transfer(0).exceptionally(refusal -> null)
                     .completeOnTimeout(null, timeoutNs, TimeUnit.NANOSECONDS).join();
         }
@@ -294,7 +308,8 @@ public final class RaftNode implements AutoCloseable {
      * its own thread first transfers leadership if it can. Idempotent. Close an inline node on the
      * thread that runs it. A shutdown hook may call this, even if the node's thread has called
      * {@link System#exit}. If the caller is interrupted, the interrupt stays set and the transfer
-     * gets only half a second.
+     * gets only half a second. Called from within a duty cycle, as by the state machine, it returns
+     * at once, and the node closes after that cycle.
      */
     @Override
     public void close() {

@@ -1,5 +1,7 @@
 package io.quorate.node;
 
+import io.quorate.Internal;
+
 /**
  * How current the result of a read must be, from the strongest to the cheapest level. Every member
  * serves all of them.
@@ -36,6 +38,12 @@ public enum ReadLevel {
     /** Returns the level's number in records and on the wire, starting at 1. */
     public int code() {
         return code;
+    }
+
+    /** Whether a follower must ask the leader before it answers. */
+    @Internal
+    public boolean needsLeader() {
+        return this == LINEARIZABLE || this == LEASE;
     }
 
     /** The level with that number; null if there is none. */

@@ -32,7 +32,8 @@ import org.agrona.MutableDirectBuffer;
  * </pre>
  * The thread that launches the node makes the first calls, the node's thread the others. While a
  * call runs the member sends no heartbeat, so only {@code close} may block for long. No call may
- * wait for a client or for the node: the thread that would answer is the one that waits.
+ * wait for a client or for the node: the thread that would answer is the one that waits. A wait
+ * that needs this member throws an {@link IllegalStateException}.
  */
 @FunctionalInterface
 public interface StateMachine extends SnapshotPart {

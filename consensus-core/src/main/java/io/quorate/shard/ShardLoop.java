@@ -90,6 +90,9 @@ final class ShardLoop implements AutoCloseable {
     }
 
     private void run() {
+        for (final RaftNode node : nodes) {
+            node.thread().enter();
+        }
         try {
             while (!isClosed) {
                 idle.idle(runAll());
@@ -140,11 +143,14 @@ final class ShardLoop implements AutoCloseable {
         }
     }
 
+    /** Tells the loop to end, and does not wait for it. */
+    void beginClose() {
+        isClosed = true;
+    }
+
     @Override
     public void close() {
-        isClosed = true;
-        if (Thread.currentThread() != thread) {
-            ThreadJoiner.awaitEndOrExit(thread);
-        }
+        beginClose();
+        ThreadJoiner.awaitEndOrExit(thread);
     }
 }

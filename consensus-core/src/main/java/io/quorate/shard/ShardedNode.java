@@ -177,9 +177,14 @@ public final class ShardedNode implements AutoCloseable {
                 .orElse(null);
     }
 
-    /** Transfers leadership of the shards led here, then closes their groups. Idempotent. */
+    /**
+     * Transfers leadership of the shards led here, then closes their groups. Idempotent. On a
+     * shard's thread it returns without waiting, because two such threads could wait for each
+     * other.
+     */
     @Override
     public void close() {
-        loops.forEach(ShardLoop::close);
+        final boolean isOwnThread = nodes.stream().anyMatch(node -> node.thread().isCurrent());
+        loops.forEach(isOwnThread ? ShardLoop::beginClose : ShardLoop::close);
     }
 }

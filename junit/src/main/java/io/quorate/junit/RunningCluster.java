@@ -4,6 +4,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.node.ClusterConfig;
 import io.quorate.node.FreePorts;
 import io.quorate.node.NodeCounter;
+import io.quorate.node.launch.Destination;
 import io.quorate.port.Durability;
 import io.quorate.port.StateMachine;
 import io.quorate.port.TransportFactory.Peer;
@@ -146,8 +147,10 @@ final class RunningCluster<M extends StateMachine> implements AutoCloseable {
                 lastIndex[leader] = member(leader).counter(NodeCounter.LAST_INDEX);
             }
             final long wanted = Math.max(1, lastIndex[leader]);
-            return reachedBy(leader).stream().allMatch(
-                    member -> member.counter(NodeCounter.APPLIED_INDEX) >= wanted) ? leader : 0;
+            final List<TestMember<M>> behind = reachedBy(leader).stream()
+                    .filter(member -> member.counter(NodeCounter.APPLIED_INDEX) < wanted).toList();
+            behind.forEach(member -> member.node().thread().check());
+            return behind.isEmpty() ? leader : 0;
         });
     }
 
@@ -160,6 +163,7 @@ final class RunningCluster<M extends StateMachine> implements AutoCloseable {
         int found = looking.getAsInt();
         while (found == 0) {
             requireNoFailure();
+            Destination.guard(this::destination, true).check();
             if (System.nanoTime() - startNs > TIMEOUT.toNanos()) {
                 throw new AssertionError("waited " + TIMEOUT.toSeconds() + " s in vain for " + what
                         + members.stream().map(member -> "\n" + member.node().explain())
@@ -169,6 +173,10 @@ final class RunningCluster<M extends StateMachine> implements AutoCloseable {
             found = looking.getAsInt();
         }
         return found;
+    }
+
+    private Destination destination() {
+        return Destination.of(members.stream().map(member -> member.node().thread()).toList());
     }
 
     /** Throws the failure of a member that has stopped by itself. Each failure is thrown once. */

@@ -47,6 +47,7 @@ final class TestMember<M extends StateMachine> {
 
     /** Kills the member, and waits until its ports and files are free. */
     void kill() {
+        node.thread().check(() -> !node.isRunning());
         transport.kill();
         while (node.isRunning()) {                       // or closing would transfer leadership
             LockSupport.parkNanos(LOOK_NS);

@@ -9,15 +9,19 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.Caller;
+import io.quorate.port.StateMachine;
 import io.quorate.raft.Role;
 import io.quorate.typed.Codec;
 import io.quorate.typed.Command;
 import io.quorate.typed.TypedStateMachine;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.function.Executable;
 
 class TestClusterTest {
     record Add(long amount) implements Command<Long> {
@@ -76,6 +80,25 @@ class TestClusterTest {
             cluster.awaitApplied();
 
             assertEquals(3, cluster.stateMachine(leader).count);
+        }
+    }
+
+    @Test
+    void aStateMachineCannotWaitForItsOwnMember() {
+        final List<Executable> waits = new CopyOnWriteArrayList<>();
+        final TestCluster<StateMachine> cluster =
+                TestCluster.of(1, id -> (index, command, offset, length, reply) -> {
+                    waits.forEach(wait -> assertTrue(assertThrows(IllegalStateException.class, wait)
+                            .getMessage().startsWith("this thread runs member 1")));
+                    return 0;
+                });
+        waits.add(() -> cluster.kill(1));
+        waits.add(() -> cluster.client().status().join());
+        cluster.start("test");
+        try {
+            cluster.client().submit(new byte[1]).join();
+        } finally {
+            cluster.stop("test");
         }
     }
 

@@ -7,6 +7,7 @@ import io.quorate.locks.protocol.ResponseStatus;
 import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
+import io.quorate.waits.WaitGuard;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -27,6 +28,7 @@ class CoordinatorConnection {
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(50);
 
     final Scheduler scheduler;
+    final WaitGuard guard;
     private final QuorateClient client;
     private final long waitMs;
     private long seen;
@@ -34,6 +36,7 @@ class CoordinatorConnection {
     CoordinatorConnection(final QuorateClient client, final Scheduler scheduler) {
         this.client = client;
         this.scheduler = scheduler;
+        guard = client.thread().guard();
         waitMs = client.responseTimeout().toMillis() / 4 * 3;
     }
 

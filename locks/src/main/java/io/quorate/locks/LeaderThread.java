@@ -76,8 +76,8 @@ final class LeaderThread implements LeadershipCampaign.Callbacks {
             last = thread;
         }
         if (!Thread.currentThread().equals(last)) {
-            UninterruptibleWaits.forEnd(last);
-            UninterruptibleWaits.forRelease(closed);
+            UninterruptibleWaits.forEnd(last, connection.guard);
+            UninterruptibleWaits.forRelease(closed, connection.guard);
         }
     }
 }

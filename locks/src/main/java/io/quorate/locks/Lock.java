@@ -44,7 +44,7 @@ public final class Lock implements AutoCloseable {
 
     /**
      * Releases the lock, and waits up to three seconds for the cluster to confirm. A second call
-     * does nothing.
+     * does nothing. A thread that the release needs, such as the client's, does not wait.
      *
      * @throws LockLostException if it was lost before, so another may have held it meanwhile
      */
@@ -58,7 +58,7 @@ public final class Lock implements AutoCloseable {
                 throw lost;
             }
         }
-        UninterruptibleWaits.forRelease(released);
+        UninterruptibleWaits.forRelease(released, connection.guard);
     }
 
     private LockLostException lost() {

@@ -35,7 +35,9 @@ import java.util.function.Consumer;
  * <p><b>Code that runs on after a pause does not know of the loss.</b> Only a {@link Condition} or
  * a token stops its writes.
  *
- * <p>Any thread may call it but the client's own, as in a callback of the client.
+ * <p>Any thread may call it. A call that waits for the cluster throws an
+ * {@link IllegalStateException} on a thread that the answer needs, such as the client's own or the
+ * leading member's.
  */
 public final class Session implements AutoCloseable {
     private static final long OPEN_SECONDS = 30;
@@ -135,6 +137,7 @@ public final class Session implements AutoCloseable {
             throws InterruptedException {
         final LockRequest claim = new LockRequest(lease,
                 LockNameValidator.check("a lock's name", name));
+        connection.guard.check();
         final CountDownLatch decided = new CountDownLatch(1);
         synchronized (connection) {
             requireOpen();
@@ -296,12 +299,21 @@ public final class Session implements AutoCloseable {
             closing = List.copyOf(leaders);
             closing.forEach(LeaderThread::beginClose);
         }
+        try {
+            endAfter(closing);
+        } catch (final IllegalStateException cannotWait) {
+            connection.scheduler.execute(() -> endAfter(closing));
+            throw cannotWait;
+        }
+    }
+
+    private void endAfter(final List<LeaderThread> closing) {
         closing.forEach(LeaderThread::close);
         final CompletableFuture<Void> closed = new CompletableFuture<>();
         synchronized (connection) {
             lease.close(() -> closed.complete(null));
         }
-        UninterruptibleWaits.forRelease(closed);
+        UninterruptibleWaits.forRelease(closed, connection.guard);
         if (listener != null) {
             listener.close();
         }

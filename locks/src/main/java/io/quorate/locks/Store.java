@@ -16,7 +16,7 @@ import java.util.Optional;
 
 /**
  * The keys that sessions watch: those of {@code quorate node}, or of a {@link Coordinator} beside a
- * service's own state. Any thread may call it.
+ * service's own state. The same threads may call it as a {@link Session}.
  *
  * <p>Calls wait for the answer. They throw a {@link ClientException} as the
  * client does, and an {@link IllegalStateException} if the cluster has no coordinator.
@@ -160,6 +160,7 @@ public final class Store {
     }
 
     CoordinatorResponse write(final CoordinatorRequest command) {
+        client.thread().guard().check();         // first, so that a refused call writes nothing
         checkCoordinator();
         return CoordinatorConnection.decode(
                 UninterruptibleWaits.forCall(client.submitUncopied(command.encode())).bytes());

@@ -1,8 +1,12 @@
 package io.quorate.locks;
 
+import io.quorate.ThreadJoiner;
+import io.quorate.Uninterrupted;
+import io.quorate.waits.WaitGuard;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 /** The waits that an interrupt does not end; it stays set. */
 final class UninterruptibleWaits {
@@ -12,24 +16,31 @@ final class UninterruptibleWaits {
     private UninterruptibleWaits() {
     }
 
-    /** Waits a few seconds at most for the cluster to confirm a release. */
-    static void forRelease(final CompletableFuture<Void> released) {
-        released.completeOnTimeout(null, RELEASE_SECONDS, TimeUnit.SECONDS).join();
+    /**
+     * Waits a few seconds at most for the cluster to confirm a release. A thread that the release
+     * needs does not wait.
+     */
+    static void forRelease(final CompletableFuture<Void> released, final WaitGuard guard) {
+        if (guard.conflict(false) == null) {
+            released.completeOnTimeout(null, RELEASE_SECONDS, TimeUnit.SECONDS).join();
+        }
     }
 
-    /** Waits for {@code thread} to end; does nothing if it is null. */
-    static void forEnd(final Thread thread) {
-        boolean isInterrupted = false;
-        while (thread != null && thread.isAlive()) {
-            try {
-                thread.join();
-            } catch (final InterruptedException e) {
-                isInterrupted = true;
-            }
+    /**
+     * Waits for {@code thread} to end; does nothing if it is null. That thread may be waiting for a
+     * call, so a thread that calls need waits only a few seconds, and then throws.
+     */
+    static void forEnd(final Thread thread, final WaitGuard guard) {
+        if (thread == null) {
+            return;
         }
-        if (isInterrupted) {
-            Thread.currentThread().interrupt();
+        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(RELEASE_SECONDS);
+        while (thread.isAlive() && guard.conflict(false) != null
+                && System.nanoTime() - deadlineNs < 0) {
+            Uninterrupted.run(() -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1)));
         }
+        guard.check(() -> !thread.isAlive());
+        ThreadJoiner.awaitEnd(thread);
     }
 
     /** Waits for the result of a client call, and throws its failure unwrapped. */

@@ -153,7 +153,8 @@ public final class NodeLauncher {
 
     private NodeRunner run(final NodeAgent agent, final NodeEventLogger events,
             final ErrorHandler onFailure) {
-        final NodeRunner runner = new NodeRunner(agent, events, reason -> {
+        final MemberThread member = new MemberThread(config, parts.groupOf(config), agent);
+        final NodeRunner runner = new NodeRunner(agent, member, events, reason -> {
             Uninterrupted.run(() -> LostHistoryMarker.onFailure(config.disk().directory(), reason));
             onFailure.onError(reason);
         });

@@ -20,14 +20,19 @@ import org.agrona.concurrent.IdleStrategy;
  */
 public final class NodeRunner {
     private final NodeAgent agent;
+    private final MemberThread member;
     private final NodeEventLogger events;
     private final ErrorHandler onFailure;
     private final AtomicBoolean isClosed = new AtomicBoolean();
     private Thread thread;                               // set before the node is handed out
+    private boolean isCloseDue;                          // an inline node was closed in its cycle
+    private boolean isInCycle;                           // of an inline node
 
     /** Creates a runner without a thread: {@link #doWork} runs the node, unless it is started. */
-    NodeRunner(final NodeAgent agent, final NodeEventLogger events, final ErrorHandler onFailure) {
+    NodeRunner(final NodeAgent agent, final MemberThread member, final NodeEventLogger events,
+            final ErrorHandler onFailure) {
         this.agent = agent;
+        this.member = member;
         this.events = events;
         this.onFailure = onFailure;
     }
@@ -43,12 +48,12 @@ public final class NodeRunner {
         return thread == null;
     }
 
-    /** Whether the caller is the node's own thread, which must not wait for itself. */
-    public boolean isOwnThread() {
-        return thread == Thread.currentThread();
+    public MemberThread thread() {
+        return member;
     }
 
     private void run(final IdleStrategy idle) {
+        member.enter();
         while (!isClosed.get()) {
             Thread.interrupted();                // clears an interrupt, which the node ignores
             final int work = cycle();
@@ -81,9 +86,17 @@ public final class NodeRunner {
     /** Runs one cycle on the caller's thread; returns 0 once the node is closed. */
     public int doWork() {
         final boolean isInterrupted = Thread.interrupted();
+        member.enter();
+        isInCycle = true;
         try {
-            return cycle();
+            final int work = cycle();
+            if (isCloseDue) {
+                closeAgent();
+            }
+            return work;
         } finally {
+            isInCycle = false;
+            member.leave();
             if (isInterrupted) {
                 Thread.currentThread().interrupt();
             }
@@ -151,12 +164,16 @@ public final class NodeRunner {
      * that the exit waits for.
      */
     public void close() {
+        if (isInCycle && member.isCurrent() && !agent.isStopped()) {
+            isCloseDue = true;                   // the rest of the cycle still uses the files
+            return;
+        }
         if (isInline()) {
             closeAgent();
             return;
         }
         agent.askToStop();
-        if (!isOwnThread() && !ThreadJoiner.awaitEndOrExit(thread)) {
+        if (!member.isCurrent() && !ThreadJoiner.awaitEndOrExit(thread)) {
             closeAgent();
         }
     }

@@ -1,0 +1,55 @@
+package io.quorate.client;
+
+import io.quorate.Internal;
+import io.quorate.node.ReadLevel;
+import io.quorate.node.launch.Destination;
+import io.quorate.waits.LoopThread;
+import io.quorate.waits.WaitGuard;
+import java.util.function.Supplier;
+
+/** Records which thread runs a client, and guards the waits for the client's calls. */
+@Internal
+public final class ClientThread {
+    final LoopThread loop = new LoopThread();
+    private final WaitGuard forLeader;
+    private final WaitGuard forAnyMember;
+
+    ClientThread(final Channel channel) {
+        final Supplier<Destination> destination =
+                () -> channel instanceof LocalChannel local ? local.destination()
+                        : channel instanceof NetworkChannel network ? network.destination() : null;
+        forLeader = withOwnThread(Destination.guard(destination, true));
+        forAnyMember = withOwnThread(Destination.guard(destination, false));
+    }
+
+    private WaitGuard withOwnThread(final WaitGuard ofMembers) {
+        return orRanLast -> loop.isCurrent(orRanLast) ? misuse() : ofMembers.conflict(orRanLast);
+    }
+
+    private String misuse() {
+        return loop.isCurrent(false)
+                ? "a callback runs on the client's own thread, which cannot wait for another reply"
+                        + " of this client; return that call's future to thenCompose, or set"
+                        + " ClientBuilder.callbacks(executor)"
+                : "this thread runs an inline client, so it cannot wait for a reply of that client;"
+                        + " call doWork() until the call has ended, or wait on another thread";
+    }
+
+    /** Marks the calling thread as the only one that will ever run this client. */
+    public void enter() {
+        loop.enter();
+    }
+
+    /** Returns the guard of waits for commands, and for other calls that need the leader. */
+    public WaitGuard guard() {
+        return forLeader;
+    }
+
+    WaitGuard guardOf(final CallKind kind, final int level) {
+        return switch (kind) {
+            case STATUS, MEMBERS, SNAPSHOT -> forAnyMember;
+            case READ -> ReadLevel.ofCode(level).needsLeader() ? forLeader : forAnyMember;
+            default -> forLeader;        // also a CHECK, as its command's future derives from it
+        };
+    }
+}
