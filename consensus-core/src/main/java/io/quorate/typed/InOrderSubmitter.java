@@ -47,7 +47,7 @@ final class InOrderSubmitter {
         final CompletableFuture<Sent> sent;
         synchronized (this) {
             if (isKnown && waiting.isEmpty()) {
-                return client.submit(command.complete.sent().array());
+                return client.submitUncopied(command.complete.sent().array());
             }
             // A future of the client's own kind refuses a wait that could never end.
             sent = (isKnown ? waiting.element().sent : check).newIncompleteFuture();
@@ -92,7 +92,7 @@ final class InOrderSubmitter {
             return () -> releaseAfter(first.check);
         }
         waiting.remove();
-        final Sent sent = new Sent(client.submit(form.sent().array()));
+        final Sent sent = new Sent(client.submitUncopied(form.sent().array()));
         return () -> first.sent.complete(sent);
     }
 }

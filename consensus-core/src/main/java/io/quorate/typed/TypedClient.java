@@ -102,7 +102,7 @@ public final class TypedClient implements AutoCloseable {
                 new EncodedCall(query, codec, UnaryOperator.identity(), checks.isUpgraded());
         queryNames.claim(type, "");
         final Function<EncodedCall.Form, CompletableFuture<Reply>> send =
-                form -> client.read(level, form.sent().array());
+                form -> client.readUncopied(level, form.sent().array());
         return (checks.isUpgraded() ? send.apply(call.complete)
                 : checks.formOf(call, level).thenCompose(send))
                 .thenApply(answer -> decode(answer.bytes(), reply));
