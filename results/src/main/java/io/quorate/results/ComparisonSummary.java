@@ -52,7 +52,8 @@ public final class ComparisonSummary {
             case INCONCLUSIVE -> ": not settled" + (row.moreForks() == 0 ? "."
                     : row.moreForks() >= ComparisonRow.MANY
                             ? ", nor would " + ComparisonRow.MANY + " more forks settle it."
-                    : ", " + row.moreForks() + " more forks of each would.");
+                    : ", " + row.moreForks() + " more fork" + (row.moreForks() == 1 ? "" : "s")
+                            + " of each might settle it.");
         } + (row.verdict() == ComparisonVerdict.DIFFERENT && row.hasFewForks()
                 ? " So few forks call equal things different up to one time in seven: run "
                         + ComparisonRow.ENOUGH_FORKS + " or more." : "");

@@ -3,6 +3,7 @@ package io.quorate.results;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -84,6 +85,12 @@ public final class HtmlReport {
                 .replace("/*CHARTS*/", charts())
                 .replace("/*SCRIPT*/", resource("/io/quorate/results/report.js"))
                 .replace("/*DATA*/", Json.text(page).replace("<", "\\u003c"));
+        try {
+            Files.createDirectories(file.toAbsolutePath().getParent());
+        } catch (final IOException e) {
+            throw new ResultsException("cannot make the folder of " + file + ": " + Json.reason(e),
+                    e);
+        }
         AtomicFileWriter.replace(file, html);
     }
 

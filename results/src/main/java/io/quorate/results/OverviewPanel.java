@@ -35,7 +35,7 @@ record OverviewPanel(String title, List<Side> sides) {
     private record Entry(RecordedRun run, Series series) {
     }
 
-    /** Returns the panels of these runs, with those that compare something first. */
+    /** Returns the panels of these runs: those that compare something first, the floor last. */
     static List<OverviewPanel> of(final List<RecordedRun> runs) {
         final Map<String, List<Entry>> byMetric = new LinkedHashMap<>();
         runs.forEach(run -> run.series().stream().filter(series -> isMain(series, run))
@@ -45,7 +45,8 @@ record OverviewPanel(String title, List<Side> sides) {
         final List<OverviewPanel> panels = new ArrayList<>();
         byMetric.forEach((title, entries) -> byWorkload(title, entries).forEach((workload, some) ->
                 panels.add(new OverviewPanel(workload, sides(runs, some)))));
-        panels.sort(Comparator.comparing(panel -> panel.sides.size() < 2));
+        panels.sort(Comparator.comparing((OverviewPanel panel) -> panel.title.startsWith("Floor."))
+                .thenComparing(panel -> panel.sides.size() < 2));
         return panels;
     }
 

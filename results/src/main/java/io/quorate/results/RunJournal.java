@@ -11,10 +11,12 @@ import java.util.stream.Stream;
  * was typed. Runs of earlier versions have none.
  *
  * @param cases    each benchmark with its parameters, in the order of the plan
+ * @param code     a checksum of what the forks run; null if it is not known
  * @param notes    what the command said about settings that it changed or could not apply
  * @param failures the forks that have failed, the oldest first
  */
-public record RunJournal(List<String> cases, List<String> notes, List<FailedFork> failures) {
+public record RunJournal(List<String> cases, String code, List<String> notes,
+        List<FailedFork> failures) {
     private static final String FILE = "journal.json";
 
     /**
@@ -36,7 +38,7 @@ public record RunJournal(List<String> cases, List<String> notes, List<FailedFork
     public static RunJournal read(final Path run) {
         final Path file = run.resolve(FILE);
         return Files.exists(file) ? Json.read(file, new TypeReference<>() {})
-                : new RunJournal(List.of(), List.of(), List.of());
+                : new RunJournal(List.of(), null, List.of(), List.of());
     }
 
     /** Replaces the journal in a run's folder. */
@@ -46,7 +48,7 @@ public record RunJournal(List<String> cases, List<String> notes, List<FailedFork
 
     /** Returns a copy with one more failure. */
     public RunJournal with(final FailedFork failure) {
-        return new RunJournal(cases, notes,
+        return new RunJournal(cases, code, notes,
                 Stream.concat(failures.stream(), Stream.of(failure)).toList());
     }
 }

@@ -73,12 +73,14 @@ public record Series(
     }
 
     /**
-     * Whether this series is an open loop's throughput, and fell below 99 % of the offered rate.
+     * Whether this series is an open loop's throughput, and fell below 99 % of the offered rate in
+     * any fork. That fork's backlog is in the latencies, however well the others did.
      */
     public boolean missedItsRate() {
         final String rate = params.getOrDefault("rate", "");
         return metric.unit() == BenchmarkMetric.Unit.OPS_PER_SECOND && rate.matches("\\d+")
-                && observations.quantile(0.5) < RATE_MET * Double.parseDouble(rate);
+                && Arrays.stream(ForkGroups.quantiles(observations, 0.5))
+                        .anyMatch(achieved -> achieved < RATE_MET * Double.parseDouble(rate));
     }
 
     /**

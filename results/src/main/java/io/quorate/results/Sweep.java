@@ -96,8 +96,19 @@ public final class Sweep {
 
     /** Keeps a sentence that limits some cell, for as long as the cells are kept. */
     public void addNote(final String note) {
-        new RunJournal(List.of(), Stream.concat(notes().stream(), Stream.of(note)).toList(),
+        new RunJournal(List.of(), RunJournal.read(folder).code(),
+                Stream.concat(notes().stream(), Stream.of(note)).distinct().toList(),
                 List.of()).write(folder);
+    }
+
+    /** Records the checksum of the running code, and adds a note if there are cells of another. */
+    public void continueWith(final String code) {
+        if (cells.isEmpty()) {
+            new RunJournal(List.of(), code, notes(), List.of()).write(folder);
+        } else if (!code.equals(RunJournal.read(folder).code())) {
+            addNote("cells were kept from another build or JDK; delete the folder "
+                    + folder.getFileName() + " to measure all with one");
+        }
     }
 
     /** Returns the sentences that were given to {@link #addNote}. */

@@ -69,7 +69,7 @@ class ComparisonCaveatsTest {
     @Test
     void aSettingWithoutEffectIsRepeatedWithEveryAnswer() {
         final Path run = commits("window", "1");
-        new RunJournal(List.of(), List.of("dir has no effect"), List.of()).write(run);
+        new RunJournal(List.of(), null, List.of("dir has no effect"), List.of()).write(run);
         final RecordedRun recorded = RecordedRun.open(run);
 
         for (final Object answer : List.of(ComparisonTable.headlines(compare(run, run)),

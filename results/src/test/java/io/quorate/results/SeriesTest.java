@@ -2,8 +2,10 @@ package io.quorate.results;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -27,6 +29,13 @@ class SeriesTest {
                 new double[] {30, 50}).figure(0.5).orElseThrow();
         assertEquals(20, median.estimate(), 1e-9);
         assertEquals(20 * Math.exp(4.302653 * Math.log(2) / Math.sqrt(3)), median.high(), 1e-3);
+    }
+
+    @Test
+    void oneForkThatMissesTheRateIsEnough() {
+        assertTrue(new Series("a.B.c", new TreeMap<>(Map.of("rate", "100")),
+                BenchmarkMetric.throughput(), trials(new double[] {100}, new double[] {95},
+                        new double[] {100}).observations()).missedItsRate());
     }
 
     @Test

@@ -40,6 +40,19 @@ class SweepTest {
     }
 
     @Test
+    void cellsOfOtherCodeAreKeptWithANote() {
+        final Sweep sweep = Sweep.open(folder);
+        sweep.continueWith("one");
+        sweep.add(cell(10, 90, 2));
+        sweep.continueWith("one");
+        assertEquals(List.of(), sweep.notes());
+
+        sweep.continueWith("other");
+
+        assertTrue(Sweep.open(folder).notes().get(0).contains("another build"));
+    }
+
+    @Test
     void onTheFrontNothingIsBothFasterAndCalmer() {
         final Sweep sweep = Sweep.open(folder);
         List.of(cell(5, 60, 100), cell(10, 80, 20), cell(20, 90, 30), cell(25, 100, 0),

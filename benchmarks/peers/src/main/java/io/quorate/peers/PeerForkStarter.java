@@ -68,6 +68,11 @@ record PeerForkStarter(PeerComparisonPlan peers, UserSuppliedPeers external)
         return settings;
     }
 
+    @Override
+    public List<Path> code() {
+        return Stream.concat(ForkStarter.super.code().stream(), external.code()).toList();
+    }
+
     /** Forks are known by their numbers, so none may have been added, as by installing etcd. */
     @Override
     public void requireResumable(final InterruptedRun run) {

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Peers that are not part of Quorate: from jars of users, and programs that speak the protocol of
@@ -107,6 +108,14 @@ final class UserSuppliedPeers {
     /** All external systems. */
     List<PeerKind> kinds() {
         return kinds;
+    }
+
+    /** The jars, and the arguments of the programs that name a script or an executable file. */
+    Stream<Path> code() {
+        return Stream.concat(jars.stream(), programs.stream()
+                .flatMap(each -> Stream.of(each.substring(each.indexOf('=') + 1).split("\\s+", -1)))
+                .map(Path::of).filter(file -> Files.isExecutable(file)
+                        || file.toString().matches(".*\\.(jar|java|js|py|rb|sh)")));
     }
 
     /** The class path of a fork. */

@@ -179,6 +179,11 @@ record ComparedBuild(String name, Path home, Path jar, Git git) implements ForkS
                 git);
     }
 
+    @Override
+    public List<Path> code() {
+        return List.of(jar);
+    }
+
     /** Runs one fork by the jar's own command line. */
     @Override
     public Collection<RunResult> run(final BenchmarkCase of, final List<String> flags,

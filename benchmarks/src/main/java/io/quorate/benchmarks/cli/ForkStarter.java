@@ -4,9 +4,11 @@ import io.quorate.results.Git;
 import io.quorate.results.InterruptedRun;
 import io.quorate.results.RunFolder;
 import io.quorate.server.BadInputException;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.stream.Stream;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.format.OutputFormat;
 
@@ -51,6 +53,12 @@ public interface ForkStarter {
      */
     default void requireResumable(final InterruptedRun run) {
         // the commit and the command line are the same
+    }
+
+    /** The jars and programs that the forks run. */
+    default List<Path> code() {
+        return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .map(Path::of).toList();
     }
 
     /** The commit that the forks run. */

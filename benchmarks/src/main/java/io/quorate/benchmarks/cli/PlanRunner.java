@@ -11,12 +11,14 @@ import io.quorate.results.RunFolder;
 import io.quorate.results.RunJournal;
 import io.quorate.server.BadInputException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.agrona.CloseHelper;
 import org.openjdk.jmh.infra.BenchmarkParams;
@@ -31,6 +33,7 @@ import org.openjdk.jmh.runner.format.OutputFormat;
  */
 public final class PlanRunner implements AutoCloseable {
     private static final int ROUNDS_MIN = 2;
+    private static final long OVERDUE_FACTOR = 5;
 
     private final MeasurementPlan plan;
     private final List<Turn> turns;
@@ -75,7 +78,8 @@ public final class PlanRunner implements AutoCloseable {
     private void begin(final MeasurementPlan.Side side) {
         final RunFolder folder = side.starter().newFolder(plan, side);
         recorders.add(new RunRecorder(folder));
-        new RunJournal(side.caseIds(), plan.notes(), List.of()).write(folder.path());
+        new RunJournal(side.caseIds(), CodeChecksum.of(side.starter().code()), plan.notes(),
+                List.of()).write(folder.path());
     }
 
     private void resume() {
@@ -85,7 +89,9 @@ public final class PlanRunner implements AutoCloseable {
         for (int side = 0; side < runs.size(); side++) {
             plan.sides().get(side).starter().requireResumable(runs.get(side));
             requireSameCases(plan.sides().get(side), runs.get(side).path());
+            requireSameCode(plan.sides().get(side).starter(), runs.get(side).path());
         }
+        runs.forEach(run -> new ForkProcesses(run.path()).kill());
         runs.forEach(run -> recorders.add(new RunRecorder(run.resume())));
     }
 
@@ -94,6 +100,18 @@ public final class PlanRunner implements AutoCloseable {
         if (!RunJournal.read(run).cases().equals(side.caseIds())) {
             throw new BadInputException(run + " began with other parameters, which its journal.json"
                     + " lists; undo the change to your settings, or run without --resume");
+        }
+    }
+
+    /** Returns whether new forks would run the code with which that run began. */
+    static boolean hasSameCode(final ForkStarter starter, final Path run) {
+        return CodeChecksum.of(starter.code()).equals(RunJournal.read(run).code());
+    }
+
+    private static void requireSameCode(final ForkStarter starter, final Path run) {
+        if (!hasSameCode(starter, run)) {
+            throw new BadInputException(run + " began with other code or another JDK, and one"
+                    + " figure must not mix the two; undo the change, or begin a new run");
         }
     }
 
@@ -135,6 +153,7 @@ public final class PlanRunner implements AutoCloseable {
     private void runAll(final OutputFormat output,
             final BiConsumer<Turn, ForkStarter.Failure> onFailure) {
         final List<Turn> left = new ArrayList<>(left());
+        final int earlier = turns.size() - left.size();
         try {
             while (!left.isEmpty() && !isOverBudget(left.get(0))) {
                 final Turn turn = left.remove(0);
@@ -145,6 +164,10 @@ public final class PlanRunner implements AutoCloseable {
                 });
             }
         } finally {
+            if (earlier > 0) {
+                output.println("# JMH's table lacks the forks from before the interruption ("
+                        + earlier + "); the summary below it has all");
+            }
             output.endRun(results.entrySet().stream()
                     .map(each -> new RunResult(each.getKey(), each.getValue())).toList());
         }
@@ -185,10 +208,14 @@ public final class PlanRunner implements AutoCloseable {
     private Optional<ForkStarter.Failure> run(final Turn turn, final OutputFormat output) {
         final ForkStarter starter = plan.sides().get(turn.side()).starter();
         final RunFolder folder = folder(turn);
+        requireSameCode(starter, folder.path());
         final long startNs = System.nanoTime();
         final List<String> flags = new ArrayList<>(folder.jvmArgs());
         flags.add("-D" + ForkSeed.PROPERTY + "=" + turn.number());
         final PendingFork pending = PendingFork.begin(folder.path(), resultFile(turn));
+        final CompletableFuture<?> overdue = new ForkProcesses(folder.path()).reportAfter(
+                Duration.ofMinutes(1).plusSeconds(OVERDUE_FACTOR * seconds(List.of(turn))),
+                text -> System.err.println("\nquorate: " + text));
         try (pending) {
             if (turn.round() == 0) {
                 starter.warmUp(turn.of(), output);
@@ -208,6 +235,8 @@ public final class PlanRunner implements AutoCloseable {
             pending.noteFailure(turn.of().title() + " has failed" + (failure.output().isEmpty()
                     ? ": " + failure.getMessage() : failure.output()));
             return Optional.of(failure);
+        } finally {
+            overdue.cancel(false);
         }
         plannedSeconds += turn.of().seconds();
         usedSeconds += (System.nanoTime() - startNs) / 1e9;

@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 
 /** {@code quorate quick}: measures elections, failovers, commits and the floor in minutes. */
 @Command(name = "quick",
-        header = "Measures the headlines in two minutes, and records them.",
+        header = "Measures the headlines in three minutes, and records them.",
         synopsisHeading = "%nUsage: ",
         description = """
 
@@ -26,7 +26,7 @@ final class QuickCommand extends Verb {
     private static final String AFTERWORD = """
 
             Next:
-              quorate run Failover -f 10 -i 40                 trials enough to speak of a p99
+              quorate run FailoverTime -f 10 -i 40             trials enough to speak of a p99
               quorate run Election -p heartbeatMs=10,50        does the heartbeat matter?
               quorate run Commit -p storage=mapped,chronicle   does the storage?
               quorate compare A B                              two folders of results/runs

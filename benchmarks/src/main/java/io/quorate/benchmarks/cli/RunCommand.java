@@ -2,6 +2,7 @@ package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.CommitThroughputBenchmark;
 import io.quorate.benchmarks.FloorBenchmark;
+import io.quorate.benchmarks.ForkSeed;
 import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.benchmarks.profile.AsyncProfilerSetup;
 import io.quorate.benchmarks.profile.FlameProfiler;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.format.OutputFormat;
 import org.openjdk.jmh.runner.format.OutputFormatFactory;
@@ -50,8 +52,8 @@ import picocli.CommandLine.Parameters;
 
         Examples:
           quorate run Election -p heartbeatMs=10,50 -f 8
-          quorate run Failover --config raft-fast
-          quorate run Failover -prof phases
+          quorate run FailoverTime --config raft-fast
+          quorate run FailoverTime -prof phases
           quorate run CommitThroughput -p window=1024 --flame
           quorate run CommitThroughput --config curve-nodes
           quorate run DeployedCommits -p links=hosts,loopback,loopback-64k
@@ -157,6 +159,14 @@ final class RunCommand extends Verb {
     private void noteIdle(final Options typed) {
         if (!typed.shouldFailOnError().orElse(true)) {
             note("-foe false has no effect: a recorded run ends at the first fork that fails");
+        }
+        if (arguments.stream().anyMatch(word -> word.contains("-D" + ForkSeed.PROPERTY + "="))) {
+            note("-D" + ForkSeed.PROPERTY + " can give all forks the same random draws, and then"
+                    + " intervals are too narrow; use it to repeat one fork, with -f 1");
+        }
+        if (typed.getBenchModes().size() > 1 || typed.getBenchModes().contains(Mode.All)) {
+            note("each mode of -bm has a JVM of its own with the same random draws, so intervals of"
+                    + " trials and latencies are too narrow; give one mode");
         }
         if (typed.getWarmupMode().hasValue() && typed.getWarmupMode().get().isBulk()) {
             note("-wm warms up no other benchmark, as each fork has one; name them with -wmb");

@@ -288,7 +288,7 @@ final class RunSummary {
         }
         out.println(table);
         if (rates().stream().anyMatch(Series::missedItsRate)) {
-            out.println("FAILED: the rate was missed; latencies are those of a queue that grew");
+            out.println("FAILED: the rate was missed; a queue grew in one fork or more");
         }
     }
 

@@ -105,6 +105,7 @@ final class SweepCommand extends Verb {
         final ElectionCount count = count();
         final Sweep sweep = Sweep.open(RunRecorder.results().resolve(
                 Path.of("runs", "sweeps", (isSimulated ? "sim_" : "real_") + grid.name())));
+        sweep.continueWith(CodeChecksum.of(new JmhFork().code()));
         printNotes(grid, sweep);
         final GridMeasurement measurement =
                 new GridMeasurement(isSimulated, count, seed, pauses(sweep.folder()), typed());

@@ -49,12 +49,15 @@ public final class OrphanGuard implements AutoCloseable {
                 () -> ChildProcess.awaitExit(child.destroyForcibly()), "kill -9 \"$1\"");
     }
 
-    /** Starts a guard that asks {@code child} to end, so that it can clean up after itself. */
+    /**
+     * Starts a guard that asks {@code child} to end, so that it can clean up after itself. If this
+     * JVM is killed, its children are asked too, because JMH leaves its fork behind.
+     */
     public static OrphanGuard stopping(final Process child) {
         return new OrphanGuard(Long.toString(child.pid()), () -> {
             child.destroy();
             ChildProcess.awaitExit(child);
-        }, "kill \"$1\"");
+        }, "kill \"$1\" $(cat /proc/\"$1\"/task/*/children)");
     }
 
     /** Starts a guard that removes {@code directory} shortly after this JVM has ended. */

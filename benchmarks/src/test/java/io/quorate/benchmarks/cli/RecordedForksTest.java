@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.benchmarks.OneJmhAtATime;
 import io.quorate.benchmarks.rig.SafetyViolation;
 import io.quorate.results.RecordedRun;
+import io.quorate.results.RunJournal;
 import io.quorate.server.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -132,6 +133,11 @@ class RecordedForksTest {
         final List<Path> interrupted = runs();
         final Path first = interrupted.get(0).resolve("jmh/00.json");
         final String measured = Files.readString(first);
+
+        final RunJournal journal = RunJournal.read(interrupted.get(0));
+        new RunJournal(journal.cases(), "other", List.of(), List.of()).write(interrupted.get(0));
+        assertEquals(ExitCode.BAD_INPUT, run("-f", "2", "-jvm", java.toString(), "--resume"));
+        journal.write(interrupted.get(0));
 
         assertEquals(ExitCode.OK, run("-f", "2", "-jvm", java.toString(), "--resume"),
                 err.toString());

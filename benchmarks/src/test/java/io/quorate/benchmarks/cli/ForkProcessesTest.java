@@ -1,0 +1,40 @@
+package io.quorate.benchmarks.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(60)
+class ForkProcessesTest {
+    private static Process forkOf(final Path run) throws IOException {
+        final Process fork = new ProcessBuilder("sh", "-c", "echo; read line",
+                "-Dquorate.run=" + run, "Main").start();
+        assertEquals('\n', fork.getInputStream().read());
+        return fork;
+    }
+
+    @Test
+    void onlyTheForksOfThatRunAreNamedAndKilled(@TempDir final Path runs) throws Exception {
+        final Process own = forkOf(runs.resolve("a"));
+        final Process other = forkOf(runs.resolve("a-2"));
+        try {
+            final ForkProcesses forks = new ForkProcesses(runs.resolve("a"));
+            forks.reportAfter(Duration.ZERO,
+                    text -> assertTrue(text.endsWith("kill -9 " + own.pid()), text)).join();
+
+            forks.kill();
+
+            assertEquals(137, own.waitFor());
+            assertTrue(other.isAlive());
+        } finally {
+            own.destroy();
+            other.destroy();
+        }
+    }
+}
