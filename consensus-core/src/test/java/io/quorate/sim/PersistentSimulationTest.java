@@ -2,15 +2,18 @@ package io.quorate.sim;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.checkpoint.RecordDatabase;
+import io.quorate.port.IncrementalStateMachine;
 import io.quorate.port.NodeState;
-import io.quorate.port.PersistentStateMachine;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
 import io.quorate.port.TimedStateMachine;
 import io.quorate.port.TimerStateMachine;
 import io.quorate.port.Timers;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiConsumer;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -24,19 +27,22 @@ import org.junit.jupiter.api.Test;
 class PersistentSimulationTest {
     private static final int SEEDS = 12;
 
+    private static final int ROW_HEAD = Long.BYTES + Integer.BYTES;
+
     private final AtomicInteger continued = new AtomicInteger();
     private final AtomicInteger restored = new AtomicInteger();
 
-    /** The database has the hash, then the node's state. */
+    /** The database has the hash, then the node's records; the one with key 0 is their head. */
     private final class Machine
             implements
                 StateMachine,
-                PersistentStateMachine,
+                IncrementalStateMachine,
                 TimedStateMachine,
                 TimerStateMachine {
         private final SimulatedDatabase database;
         private final long commitEvery;
         private final ExpandableArrayBuffer transaction = new ExpandableArrayBuffer();
+        private final RecordDatabase rows = new RecordDatabase();
         private Timers timers;
         private long nowMs;
         private long hash;
@@ -84,16 +90,41 @@ class PersistentSimulationTest {
                 return null;
             }
             continued.incrementAndGet();
-            return new UnsafeBuffer(content, Long.BYTES, content.capacity() - Long.BYTES);
+            int at = Long.BYTES;
+            while (at < content.capacity()) {
+                final byte[] value = new byte[content.getInt(at + Long.BYTES)];
+                content.getBytes(at + ROW_HEAD, value);
+                rows.records.put(content.getLong(at), value);
+                at += ROW_HEAD + value.length;
+            }
+            return new UnsafeBuffer(rows.records.remove(0L));
+        }
+
+        @Override
+        public void committedRecords(final BiConsumer<Long, byte[]> records) {
+            rows.records.forEach(records);
         }
 
         @Override
         public void onCheckpoint(final long index, final NodeState state) {
-            if (++checkpoints % commitEvery == 0) {
-                transaction.putLong(0, hash);
-                database.commit(transaction, 0,
-                        Long.BYTES + state.write(transaction, Long.BYTES));
+            if (++checkpoints % commitEvery != 0) {
+                return;
             }
+            if ((index / 100 + commitEvery) % 2 == 0) {  // it moves between the two ways
+                rows.commitWhole(state);
+            } else {
+                rows.commit(state.writeChanges(rows));
+            }
+            rows.records.put(0L, rows.head);
+            transaction.putLong(0, hash);
+            int at = Long.BYTES;
+            for (final Map.Entry<Long, byte[]> row : rows.records.entrySet()) {
+                transaction.putLong(at, row.getKey());
+                transaction.putInt(at + Long.BYTES, row.getValue().length);
+                transaction.putBytes(at + ROW_HEAD, row.getValue());
+                at += ROW_HEAD + row.getValue().length;
+            }
+            database.commit(transaction, 0, at);
         }
 
         @Override
