@@ -6,6 +6,7 @@ import java.lang.reflect.Array;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -76,7 +77,9 @@ interface NativeLinker {
         if (ModuleLayer.boot().findModule(INCUBATOR).isEmpty()) {
             require(Object.class.getModule().isExported("jdk.internal.module",
                     NativeLinker.class.getModule()),
-                    "it needs --add-opens=java.base/jdk.internal.module=ALL-UNNAMED");
+                    "it needs --add-opens=java.base/jdk.internal.module="
+                            + Objects.toString(NativeLinker.class.getModule().getName(),
+                                    "ALL-UNNAMED"));
             final Class<?> modules = Class.forName("jdk.internal.module.Modules");
             synchronized (modules) {                     // as its own methods are
                 if (((Optional<?>) modules.getMethod("findLoadedModule", String.class)
