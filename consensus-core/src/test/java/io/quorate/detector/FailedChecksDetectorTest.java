@@ -53,7 +53,7 @@ class FailedChecksDetectorTest extends FailureDetectorContract {
         }).summaryStatistics();
 
         assertEquals(3 * (1000 + 10_000), afterMs.getMax());
-        assertEquals(32_000, afterMs.getMin(), (double) WatchedPeer.ROUND_TRIP / MS);
+        assertEquals(32_000, (double) afterMs.getMin(), (double) WatchedPeer.ROUND_TRIP / MS);
     }
 
     @ParameterizedTest

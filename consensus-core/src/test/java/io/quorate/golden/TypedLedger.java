@@ -110,6 +110,7 @@ final class TypedLedger extends TypedStateMachine {
                 () -> client.untyped().status().join().positions().snapshot() >= index);
     }
 
+    @SuppressWarnings("NullOptional")
     private static void fill(final TypedClient client) {
         final Numbers zeros = new Numbers(false, (byte) 0, '\0', 0, 0, 0, 0L, null);
         List.of(zeros,

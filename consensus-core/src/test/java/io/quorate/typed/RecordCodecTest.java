@@ -214,6 +214,7 @@ class RecordCodecTest {
     }
 
     @Test
+    @SuppressWarnings("NullOptional")
     void anOlderBuildIsGivenNothingThatItCannotRead() {
         final Nested nullOptional = new Nested(List.of(), Set.of(), Map.of(), null);
         for (final Encoding encoding : List.of(Encoding.OLD_CALL, Encoding.OLD_SNAPSHOT)) {

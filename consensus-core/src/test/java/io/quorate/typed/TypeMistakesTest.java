@@ -38,6 +38,7 @@ class TypeMistakesTest {
     record Nameless() implements Query<Long> {
     }
 
+    @SuppressWarnings("ArrayRecordComponent")
     record Right(int[] numbers, TreeMap<String, LocalDateTime> dates) implements Command<Void> {
     }
 

@@ -242,7 +242,10 @@ class CoordinatorTest {
         final UnsafeBuffer put = new UnsafeBuffer(KeyValue.put("key/plain", "value"));
         final UnsafeBuffer get = new UnsafeBuffer(KeyValue.get("key/plain"));
         final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        member.apply(put.byteArray());
+        member.apply(put.byteArray());                   // the first calls load classes
+        member.coordinator.addedBytes(put, 0, put.capacity());
+        member.coordinator.waitOf(get, 0, get.capacity());
+        member.coordinator.query(get, 0, get.capacity(), member.reply);
         final long before = threads.getCurrentThreadAllocatedBytes();
 
         for (int i = 0; i < 20_000; i++) {
