@@ -242,13 +242,11 @@ class CoordinatorTest {
         final UnsafeBuffer put = new UnsafeBuffer(KeyValue.put("key/plain", "value"));
         final UnsafeBuffer get = new UnsafeBuffer(KeyValue.get("key/plain"));
         final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        member.apply(put.byteArray());                   // the first calls load classes
-        member.coordinator.addedBytes(put, 0, put.capacity());
-        member.coordinator.waitOf(get, 0, get.capacity());
-        member.coordinator.query(get, 0, get.capacity(), member.reply);
-        final long before = threads.getCurrentThreadAllocatedBytes();
+        member.apply(put.byteArray());
+        long before = 0;
 
-        for (int i = 0; i < 20_000; i++) {
+        for (int i = 0; i < 21_000; i++) {               // the first thousand warm up
+            before = i == 1_000 ? threads.getCurrentThreadAllocatedBytes() : before;
             member.coordinator.addedBytes(put, 0, put.capacity());
             member.coordinator.apply(100 + i, put, 0, put.capacity(), member.reply);
             member.coordinator.waitOf(get, 0, get.capacity());
