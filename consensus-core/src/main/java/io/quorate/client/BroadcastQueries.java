@@ -13,21 +13,21 @@ import org.agrona.collections.IntHashSet;
 
 /**
  * Sends a query to every member, and collects the answers. It waits for a silent member for a
- * while, and then leaves it out. Further queries do not wait for that member for some time, so that
- * one dead host does not delay each of them.
+ * while, and then records silence. Further queries do not wait for that member for some time, so
+ * that one dead host does not delay each of them.
  */
 final class BroadcastQueries {
     private static final long MARK = 3L << 61;
     private static final long NUMBER_MASK = (1L << 29) - 1;
     private static final int WAIT = 2;                   // both in response timeouts
     private static final int SKIP = 20;
+    private static final Reply SILENCE = Reply.of(Outcome.INDETERMINATE, 0, 0, new byte[0]);
 
     private final ClientRequest request;
     private final Channel channel;
     private final long responseNs;
     private final Deque<Call> calls = new ArrayDeque<>();        // only the first is under way
     private final IntHashSet asked = new IntHashSet();
-    private final IntHashSet answered = new IntHashSet();
     private final Map<Integer, Long> skippedUntilNs = new HashMap<>();
     private long number;
     private long beganNs;
@@ -62,10 +62,10 @@ final class BroadcastQueries {
         beganNs = hasBegun ? beganNs : nowNs;
         hasBegun = true;
         final boolean isOverdue = nowNs - beganNs > WAIT * responseNs;
-        boolean isWaiting = false;
+        boolean isWaiting = !isOverdue && !channel.learnMembers(target);
         for (final int member : members) {
             // The channel reports an end only once, and that of the target is for other calls.
-            if (answered.contains(member) || member != target && channel.isGone(member)) {
+            if (call.answers.containsKey(member) || member != target && channel.isGone(member)) {
                 continue;
             }
             ask(member, call);
@@ -77,10 +77,10 @@ final class BroadcastQueries {
         if (isWaiting && nowNs - call.deadlineNs < 0) {
             return 0;
         }
+        members.forEach(member -> call.answers.putIfAbsent(member, SILENCE));
         number++;
         hasBegun = false;
         asked.clear();
-        answered.clear();
         calls.remove().done(Outcome.ANSWERED);
         return 1;
     }
@@ -99,7 +99,6 @@ final class BroadcastQueries {
         final int member = (int) reply.correlation();
         skippedUntilNs.remove(member);
         if (!calls.isEmpty() && reply.correlation() == correlationOf(member)) {
-            answered.add(member);
             final byte[] bytes = new byte[reply.bodyLength()];
             reply.buffer().getBytes(ClientReply.bodyOffset(), bytes);
             calls.element().answers.put(member,

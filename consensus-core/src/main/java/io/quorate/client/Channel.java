@@ -89,6 +89,14 @@ public interface Channel extends Wakeable, AutoCloseable {
         return Map.of();
     }
 
+    /**
+     * Returns whether {@link #members} has what the cluster can add to it. If not, it asks that
+     * member, without waiting.
+     */
+    default boolean learnMembers(final int from) {
+        return true;
+    }
+
     @Override
     void close();
 }

@@ -158,6 +158,17 @@ final class ClientAgent implements Agent {
         }
     }
 
+    /** See {@link QuorateClient#startTimeout}. */
+    Runnable startTimeout() {
+        final long deadlineNs = clock.nanoTime() + callNs;
+        return () -> {
+            if (clock.nanoTime() - deadlineNs > 0) {
+                throw new ClientException(Outcome.BACK_PRESSURED, "the command was not sent within"
+                        + " callTimeout, as it waited for earlier ones; try again; " + asked);
+            }
+        };
+    }
+
     /** See {@link QuorateClient#offer}. */
     boolean offer(final long correlationId, final DirectBuffer command, final int offset,
             final int length) {

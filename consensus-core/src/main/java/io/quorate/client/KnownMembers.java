@@ -55,6 +55,11 @@ final class KnownMembers {
         }
     }
 
+    /** Whether a member has sent its list, or none is wanted. */
+    boolean isComplete() {
+        return !isLearning || configurationIndex > 0;
+    }
+
     private void follow(final Configuration configuration) {
         all.removeIf(known -> known.given == null
                 && configuration.member(known.id) == null);

@@ -135,6 +135,14 @@ final class NetworkChannel implements Channel {
     }
 
     @Override
+    public boolean learnMembers(final int from) {
+        if (!members.isComplete()) {
+            standby.askNow(from);
+        }
+        return members.isComplete();
+    }
+
+    @Override
     public void flush() {
         transport.flush();
     }

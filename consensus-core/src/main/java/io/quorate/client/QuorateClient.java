@@ -283,6 +283,15 @@ public final class QuorateClient implements AutoCloseable {
         return agent.broadcast(CallKind.CHECK, ReadLevel.LOCAL.code(), query);
     }
 
+    /**
+     * Starts the timeout of a command that waits outside this client. The returned check throws a
+     * {@link ClientException} once it has expired.
+     */
+    @Internal
+    public Runnable startTimeout() {
+        return agent.startTimeout();
+    }
+
     /** Sends one request on behalf of {@code io.quorate.backup.Backup}, and keeps the array. */
     @Internal
     public CompletableFuture<Reply> backupRequest(final int level, final byte[] body) {

@@ -31,10 +31,11 @@ final class CborTreeBuilder {
      * Something in a value that another version of the program may not read.
      *
      * @param field null outside a record
+     * @param place within the field: a 1, then a bit for each map, which is set for its values
      * @param what  a constant, a class, the bits that a number needs, whether the field has its
-     *              default, or null for the value null
+     *              default, or the type of a value that is null or empty
      */
-    record Feature(RecordShape.Field field, Object what) {
+    record Feature(RecordShape.Field field, long place, Object what) {
     }
 
     private static final Set<Object> ZEROS =
@@ -43,6 +44,7 @@ final class CborTreeBuilder {
     private final Encoding encoding;
     private final Set<Feature> features;
     private RecordShape.Field field;
+    private long place = 1;
     private int depth;
 
     /** Creates a builder that adds to {@code features}, unless that is null. */
@@ -58,10 +60,10 @@ final class CborTreeBuilder {
     private Object tree(final Object value, final StoredType type) {
         if (!type.isOfFormat1() && (value == null ? !(type.declared() instanceof Class)
                 : type.kind() != StoredType.Kind.UNSUPPORTED)) {
-            requireNewReader("a " + type.raw().getTypeName());
+            requireNewReader(value, type);
         }
         if (value == null && !type.isPrimitive()) {
-            note(null);
+            note(type.declared());
             return type.kind() == StoredType.Kind.OPTIONAL
                     ? special(Cbor.Simple.UNDEFINED, "null in place of an Optional") : null;
         } else if (!type.raw().isInstance(value)) {
@@ -73,6 +75,14 @@ final class CborTreeBuilder {
         }
         final Object tree = treeOf(value, type);
         depth--;
+        return tree;
+    }
+
+    private Object treeAt(final long inner, final Object value, final StoredType type) {
+        final long outer = place;
+        place = inner;
+        final Object tree = tree(value, type);
+        place = outer;
         return tree;
     }
 
@@ -99,19 +109,27 @@ final class CborTreeBuilder {
 
     private void note(final Object what) {
         if (features != null) {
-            features.add(new Feature(field, what));
+            features.add(new Feature(field, place, what));
         }
     }
 
-    private void requireNewReader(final String what) {
-        if (encoding == Encoding.OLD_CALL || encoding == Encoding.OLD_SNAPSHOT) {
-            throw Encoding.needsUpgrade(what);
+    private void requireNewReader(final Object value, final StoredType type) {
+        if (encoding == Encoding.OLD_CALL || encoding == Encoding.OLD_SNAPSHOT
+                || encoding == Encoding.REPLAYED && value != null) {
+            throw Encoding.needsUpgrade("a " + type.raw().getTypeName());
         }
     }
 
     private Object special(final Cbor.Simple tree, final String what) {
-        requireNewReader(what);
-        return encoding == Encoding.OLD_REPLY ? null : tree;
+        return switch (encoding) {
+            case COMPLETE, DIRECT -> tree;
+            case OLD_CALL -> throw Encoding.needsUpgrade(what);
+            case OLD_SNAPSHOT, OLD_REPLY, REPLAYED -> {
+                Warnings.once((field == null ? "a value" : field) + " becomes an empty Optional: "
+                        + Encoding.needsUpgrade(what).getMessage());
+                yield null;
+            }
+        };
     }
 
     private long integer(final long number) {
@@ -143,7 +161,7 @@ final class CborTreeBuilder {
 
     private Object optional(final Optional<?> value, final StoredType content) {
         if (value.isEmpty()) {
-            note(null);
+            note(content.declared());
             return null;
         }
         final Object tree = tree(value.get(), content);
@@ -167,9 +185,9 @@ final class CborTreeBuilder {
             requireNaturalOrder(((SortedMap<?, ?>) entries).comparator());
         }
         final Map<Object, Object> map = new LinkedHashMap<>();
-        entries.forEach((key, value) -> map.put(tree(key, type.element()),
-                tree(value, type.mapValue())));
-        if (map.size() < entries.size()) {
+        entries.forEach((key, value) -> map.put(treeAt(2 * place, key, type.element()),
+                treeAt(2 * place + 1, value, type.mapValue())));
+        if (map.size() < entries.size() && encoding != Encoding.REPLAYED) {
             throw new CodecException("two keys of a map have the same content; use keys that are"
                     + " equal if their content is, which arrays are not");
         }
@@ -196,7 +214,9 @@ final class CborTreeBuilder {
                     throw Encoding.needsUpgrade("null in place of a " + each.type());
                 }
                 note(isDefault);
-                (isDefault ? defaults : map).put(each.name(), tree(value, each.type()));
+                final Object tree = treeAt(1, value, each.type());
+                (isDefault || tree == null && encoding == Encoding.REPLAYED ? defaults : map)
+                        .put(encoding == Encoding.COMPLETE ? each.name() : each.oldName(), tree);
             } catch (final CodecException e) {
                 throw new CodecException(each.toString(), e);
             }

@@ -11,10 +11,10 @@ import java.util.Optional;
  * classes are created. Sets and maps keep their stored order, which is the same on all members.
  *
  * @param refusesUnknownFields false for a reply, of which an older client may ignore a part
- * @param refusesLoss          whether to refuse a value that would change in a type other than the
- *                             writer's. False for format 1, which must replay as it always did
+ * @param isComplete           whether the tree has format 2
+ * @param isNew                false if it may have been stored
  */
-record CborTreeReader(boolean refusesUnknownFields, boolean refusesLoss) {
+record CborTreeReader(boolean refusesUnknownFields, boolean isComplete, boolean isNew) {
     private static final String KEEP_TYPE =
             "; keep the type of a field, and add a new field instead";
 
@@ -38,6 +38,11 @@ record CborTreeReader(boolean refusesUnknownFields, boolean refusesLoss) {
             case UNIT -> unit(tree, type);
             case UNSUPPORTED -> throw type.unsupported();
         };
+    }
+
+    /** Whether to refuse a value that this type would change. Stored format 1 replays as it did. */
+    private boolean refusesLoss() {
+        return isComplete || isNew;
     }
 
     private static <T> T as(final Class<T> stored, final Object tree, final StoredType type) {
@@ -67,7 +72,7 @@ record CborTreeReader(boolean refusesUnknownFields, boolean refusesLoss) {
     private Object real(final double number, final StoredType type) {
         if (type.raw() == Double.class) {
             return number;
-        } else if (refusesLoss && Double.compare((float) number, number) != 0) {
+        } else if (refusesLoss() && Double.compare((float) number, number) != 0) {
             throw tooWide(number, type);
         }
         return (float) number;
@@ -114,7 +119,7 @@ record CborTreeReader(boolean refusesUnknownFields, boolean refusesLoss) {
     }
 
     private void requireAll(final int stored, final int kept, final StoredType type) {
-        if (refusesLoss && kept < stored) {
+        if (refusesLoss() && kept < stored) {
             throw new CodecException("a " + type + " would drop duplicates" + KEEP_TYPE);
         }
     }
@@ -139,7 +144,7 @@ record CborTreeReader(boolean refusesUnknownFields, boolean refusesLoss) {
     private Object record(final Map<?, ?> stored, final StoredType type) {
         final RecordShape shape = RecordShape.of(type.raw());
         for (final Object name : stored.keySet()) {
-            if (refusesUnknownFields && name != null && !shape.has(name)) {
+            if (refusesUnknownFields && name != null && !shape.has(name, isComplete)) {
                 throw new CodecException(type + " has no field " + name + "; update this"
                         + " member, or, if the field was renamed, give it @StoredAs");
             }
@@ -149,10 +154,11 @@ record CborTreeReader(boolean refusesUnknownFields, boolean refusesLoss) {
         final Object[] values = new Object[shape.fields().size()];
         int place = 0;
         for (final RecordShape.Field field : shape.fields()) {
-            final Map<?, ?> source = stored.containsKey(field.name()) ? stored : defaults;
+            final String name = isComplete ? field.name() : shape.nameInFormat1(field, stored);
+            final Map<?, ?> source = stored.containsKey(name) ? stored : defaults;
             try {
-                values[place++] = source.containsKey(field.name())
-                        ? value(source.get(field.name()), field.type())
+                values[place++] = source.containsKey(name)
+                        ? value(source.get(name), field.type())
                         : field.type().defaultValue();
             } catch (final CodecException e) {
                 throw new CodecException(field.toString(), e);

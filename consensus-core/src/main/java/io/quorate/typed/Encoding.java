@@ -13,15 +13,20 @@ enum Encoding {
     COMPLETE,
     /** Format 1 for a command or query. It refuses what an older build would read differently. */
     OLD_CALL,
-    /** Format 1 for a snapshot. It refuses what an older build could not open. */
+    /** Format 1 for a snapshot. It refuses the newer types, which an older build lacks. */
     OLD_SNAPSHOT,
-    /** Format 1 for a reply. It refuses nothing, and a null {@code Optional} becomes empty. */
+    /** Format 1 for a reply. It refuses nothing. */
     OLD_REPLY,
     /**
      * For a program that calls {@link Codec#encode} itself, and may compare the bytes with stored
      * ones. It is format 1, with additions only where that would change the value.
      */
-    DIRECT;
+    DIRECT,
+    /**
+     * The same while an entry from before the upgrade is applied: exactly what an older build
+     * writes, because the bytes may become part of the state.
+     */
+    REPLAYED;
 
     /** The wire version with which format 2 begins. */
     static final int COMPLETE_SINCE = 6;

@@ -71,7 +71,7 @@ final class HandlerTable {
 
     /** Returns the class that the call's handler takes, or throws a {@link CodecException}. */
     Class<?> check(final RequestFormat request) {
-        if (decode(request) == null) {
+        if (RecordCodec.decodeNew(() -> decode(request)) == null) {
             throw new CodecException("the bytes of " + request.name() + " are decoded as null;"
                     + " give members and clients the same codec");
         }

@@ -1,5 +1,6 @@
 package io.quorate.typed;
 
+import io.quorate.client.ClientException;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.Reply;
 import java.util.ArrayDeque;
@@ -8,13 +9,18 @@ import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
 
 /** Submits commands in the order in which they came, while some wait for a check. Any thread. */
 final class InOrderSubmitter {
+    /** How many queued commands go to the client at once; its own queue has a limit. */
+    private static final int PORTION = 2048;
+
     /** A command that waits for its checks, or behind one that does. */
-    private static final class Waiting {
+    private final class Waiting {
         final EncodedCall command;
         final CompletableFuture<Sent> sent;
+        final Runnable timeout = client.startTimeout();
         CompletableFuture<EncodedCall.Form> check;
         boolean areAllAsked;
 
@@ -32,6 +38,8 @@ final class InOrderSubmitter {
     private final QuorateClient client;
     private final MemberChecks checks;
     private final Queue<Waiting> waiting = new ArrayDeque<>();
+    private CompletableFuture<?> firstOfPortion;
+    private int inPortion;
 
     InOrderSubmitter(final QuorateClient client, final MemberChecks checks) {
         this.client = client;
@@ -72,27 +80,51 @@ final class InOrderSubmitter {
         final List<Runnable> callbacks = new ArrayList<>();
         synchronized (this) {
             while (!waiting.isEmpty() && waiting.element().check.isDone()) {
-                callbacks.add(advance(waiting.element()));
+                if (inPortion == PORTION && !firstOfPortion.isDone()) {
+                    break;
+                }
+                advance(waiting.element(), callbacks);
             }
         }
         callbacks.forEach(Runnable::run);
     }
 
-    private Runnable advance(final Waiting first) {
+    private void advance(final Waiting first, final List<Runnable> callbacks) {
         final EncodedCall.Form form;
         try {
             form = first.check.join();
-        } catch (final CompletionException failure) {
+            if (!first.areAllAsked) {
+                first.timeout.run();
+            }
+        } catch (final CompletionException | ClientException failure) {
             waiting.remove();
-            return () -> first.sent.completeExceptionally(failure);
+            callbacks.add(() -> first.sent.completeExceptionally(failure));
+            if (first.areAllAsked && failure.getCause() instanceof CodecException refusal) {
+                refuseAll(checks.like(first.command), refusal);
+            }
+            return;
         }
         if (!first.areAllAsked && !checks.isAccepted(first.command)) {
             first.areAllAsked = true;
             first.check = checks.askAll(first.command, form).thenApply(ok -> form);
-            return () -> releaseAfter(first.check);
+            callbacks.add(() -> releaseAfter(first.check));
+            return;
         }
         waiting.remove();
         final Sent sent = new Sent(client.submitUncopied(form.sent().array()));
-        return () -> first.sent.complete(sent);
+        callbacks.add(() -> first.sent.complete(sent));
+        inPortion = inPortion % PORTION + 1;
+        if (inPortion == 1) {
+            firstOfPortion = sent.reply;
+            callbacks.add(() -> releaseAfter(sent.reply));
+        }
+    }
+
+    /** Fails queued commands without asking, as each round trip would hold up the valid ones. */
+    private void refuseAll(final Predicate<EncodedCall> isLike, final CodecException refusal) {
+        final CompletableFuture<EncodedCall.Form> failed = CompletableFuture
+                .failedFuture(new CodecException("a command like this one was refused", refusal));
+        waiting.stream().filter(each -> isLike.test(each.command))
+                .forEach(each -> each.check = failed);
     }
 }

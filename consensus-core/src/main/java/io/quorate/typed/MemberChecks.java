@@ -4,24 +4,27 @@ import io.quorate.client.QuorateClient;
 import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 
 /**
  * Asks the members which format the cluster has, and whether they can read a command. Any thread.
  *
  * <p>The leader of an upgraded cluster refuses each command that it cannot read, but it does not
  * know the programs of the other members. So all members are asked before the first use of each
- * {@link CborTreeBuilder.Feature}. Before the upgrade the leader may be an older build, which
- * refuses nothing, so one member is asked about each command.
+ * {@link CborTreeBuilder.Feature}, unless all have this client's types. Before the upgrade the
+ * leader may be an older build, which refuses nothing, so one member is asked about each command.
  */
 final class MemberChecks {
     private final QuorateClient client;
     private final NameClaims names = new NameClaims();
     /** What all members that answered have read, for each class of commands. */
     private final Map<Class<?>, Set<CborTreeBuilder.Feature>> accepted = new ConcurrentHashMap<>();
+    private final Set<Class<?>> sameEverywhere = ConcurrentHashMap.newKeySet();
     private volatile boolean isUpgraded;
 
     MemberChecks(final QuorateClient client) {
@@ -36,7 +39,16 @@ final class MemberChecks {
     /** Whether all members have been asked about everything that a command uses. */
     boolean isAccepted(final EncodedCall command) {
         final Set<CborTreeBuilder.Feature> features = accepted.get(command.type);
-        return features != null && features.containsAll(command.features);
+        return sameEverywhere.contains(command.type)
+                || features != null && features.containsAll(command.features);
+    }
+
+    /** Returns a test for the commands that use all that was new in a refused one. */
+    Predicate<EncodedCall> like(final EncodedCall refused) {
+        final Set<CborTreeBuilder.Feature> fresh = new HashSet<>(refused.features);
+        fresh.removeAll(accepted.getOrDefault(refused.type, Set.of()));
+        return other -> other.type == refused.type && !fresh.isEmpty()
+                && other.features.containsAll(fresh);
     }
 
     /** Finds the format for a query. It is not stored, so any new build may get format 2. */
@@ -82,21 +94,25 @@ final class MemberChecks {
     CompletableFuture<Void> askAll(final EncodedCall command, final EncodedCall.Form form) {
         return client.checkCommandEverywhere(form.request().check()).thenAccept(replies -> {
             replies.forEach((member, reply) -> {
-                final String error = errorIn(reply);
+                final String error = answerIn(reply).error();
                 // A build that lacks the format is no longer sent any entries.
                 if (error != null && !error.equals(ResponseFormat.NOT_TYPED)) {
                     throw new CodecException(error + " (member " + member + ")");
                 }
             });
-            if (form.request().isComplete() == isUpgraded) {
+            final String digest = TypeDigest.of(command.type);
+            if (!digest.isEmpty() && replies.values().stream()
+                    .allMatch(reply -> answerIn(reply).digest().equals(digest))) {
+                sameEverywhere.add(command.type);
+            } else if (form.request().isComplete() == isUpgraded) {
                 accepted.computeIfAbsent(command.type, absent -> ConcurrentHashMap.newKeySet())
                         .addAll(command.features);
             }
         });
     }
 
-    private static String errorIn(final Reply reply) {
-        return reply.outcome() == Outcome.ANSWERED
-                ? ResponseFormat.Check.read(reply.bytes()).error() : null;
+    private static ResponseFormat.Check answerIn(final Reply reply) {
+        return reply.outcome() == Outcome.ANSWERED ? ResponseFormat.Check.read(reply.bytes())
+                : new ResponseFormat.Check(null, 0, "", "");
     }
 }

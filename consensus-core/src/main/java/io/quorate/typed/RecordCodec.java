@@ -1,6 +1,8 @@
 package io.quorate.typed;
 
+import io.quorate.node.apply.AppliedVersion;
 import java.lang.reflect.Type;
+import java.util.function.Supplier;
 
 /**
  * The codec of {@link Codec#records}.
@@ -16,6 +18,8 @@ final class RecordCodec implements Codec {
      * it, and a program's own codec may pass the call on to this one, as to compress the bytes.
      */
     private static final ThreadLocal<CborTreeBuilder> BUILDER = new ThreadLocal<>();
+    /** Likewise, whether this thread decodes a call that is not in the log. */
+    private static final ThreadLocal<Boolean> IS_NEW = ThreadLocal.withInitial(() -> false);
 
     private RecordCodec() {
     }
@@ -37,22 +41,35 @@ final class RecordCodec implements Codec {
         }
     }
 
+    /** Decodes a call that can still be refused, so that format 1 need not change it either. */
+    static Object decodeNew(final Supplier<Object> decoder) {
+        IS_NEW.set(true);
+        try {
+            return decoder.get();
+        } finally {
+            IS_NEW.set(false);
+        }
+    }
+
     @Override
     public byte[] encode(final Object value, final Type type) {
         final CborTreeBuilder builder = BUILDER.get();
-        return (builder == null ? new CborTreeBuilder(Encoding.DIRECT, null) : builder)
-                .encode(value, type);
+        if (builder != null) {
+            return builder.encode(value, type);
+        }
+        return new CborTreeBuilder(AppliedVersion.current() < Encoding.COMPLETE_SINCE
+                ? Encoding.REPLAYED : Encoding.DIRECT, null).encode(value, type);
     }
 
     @Override
     public Object decode(final byte[] bytes, final Type type) {
-        return new CborTreeReader(true, Cbor.isTagged(bytes))
+        return new CborTreeReader(true, Cbor.isTagged(bytes), IS_NEW.get())
                 .value(Cbor.read(bytes), StoredType.of(type));
     }
 
     @Override
     public Object decodeReply(final byte[] bytes, final Type type) {
-        return new CborTreeReader(false, Cbor.isTagged(bytes))
+        return new CborTreeReader(false, Cbor.isTagged(bytes), true)
                 .value(Cbor.read(bytes), StoredType.of(type));
     }
 }

@@ -1,12 +1,15 @@
 package io.quorate.typed;
 
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.RecordComponent;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** The fields and the constructor of a record class, looked up once. */
@@ -18,8 +21,13 @@ final class RecordShape {
         }
     };
 
-    /** A field under its name in the log. */
-    record Field(String name, StoredType type, Method accessor) {
+    /**
+     * A field under its name in the log.
+     *
+     * @param oldName its name in format 1. Kotlin puts {@link StoredAs} on the private field alone,
+     *                where older builds do not look
+     */
+    record Field(String name, String oldName, StoredType type, Method accessor) {
         Object of(final Object record) {
             try {
                 return accessor.invoke(record);
@@ -35,6 +43,7 @@ final class RecordShape {
     }
 
     private final Map<String, Field> fields = new LinkedHashMap<>();
+    private final Set<String> oldNames = new HashSet<>();
     private final Constructor<?> constructor;
 
     private RecordShape(final Class<?> type) {
@@ -50,13 +59,23 @@ final class RecordShape {
                     + type.getPackageName() + ";\" to its module-info.java");
         }
         for (final RecordComponent component : components) {
-            final Field field = new Field(StoredNames.of(component, component.getName()),
+            final String oldName = StoredNames.of(component, component.getName());
+            oldNames.add(oldName);
+            final Field field = new Field(StoredNames.of(fieldOf(component), oldName), oldName,
                     StoredType.of(component.getGenericType()), component.getAccessor());
             field.accessor.setAccessible(true);
             if (fields.put(field.name, field) != null) {
                 throw new CodecException(type.getName() + " stores two fields as " + field.name
                         + "; change a @StoredAs");
             }
+        }
+    }
+
+    private static AnnotatedElement fieldOf(final RecordComponent component) {
+        try {
+            return component.getDeclaringRecord().getDeclaredField(component.getName());
+        } catch (final NoSuchFieldException e) {
+            return component;
         }
     }
 
@@ -69,8 +88,14 @@ final class RecordShape {
         return fields.values();
     }
 
-    boolean has(final Object name) {
-        return fields.containsKey(name);
+    boolean has(final Object name, final boolean isComplete) {
+        return fields.containsKey(name) || !isComplete && oldNames.contains(name);
+    }
+
+    /** Returns the name of a field in a record that was stored before or after it was renamed. */
+    String nameInFormat1(final Field field, final Map<?, ?> stored) {
+        return oldNames.contains(field.name) || stored.containsKey(field.oldName) ? field.oldName
+                : field.name;
     }
 
     Object create(final Object[] values) {

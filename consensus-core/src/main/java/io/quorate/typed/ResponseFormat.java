@@ -16,7 +16,8 @@ import org.agrona.DirectBuffer;
  *   0xC3  an error    its message
  * </pre>
  * The answer to a check is an error, or a value without bytes. Two things follow, which older
- * builds neither write nor read: the cluster's format in one byte, and a class name in UTF-8.
+ * builds neither write nor read: the cluster's format in one byte, and in UTF-8 a class name, a
+ * semicolon and a digest.
  */
 final class ResponseFormat {
     static final String NOT_TYPED = "these bytes are no typed call, and were not executed;"
@@ -33,8 +34,9 @@ final class ResponseFormat {
      * @param format       the format in effect, as far as it has applied the log; 0 from an older
      *                     build
      * @param handledClass the class that its handler takes; empty if it does not tell
+     * @param digest       the {@link TypeDigest} of that class; likewise
      */
-    record Check(String error, int format, String handledClass) {
+    record Check(String error, int format, String handledClass, String digest) {
         static Check read(final byte[] response) {
             final ByteBuffer source = ByteBuffer.wrap(response);
             final String error = switch (response.length == 0 ? 0 : source.get()) {
@@ -42,18 +44,19 @@ final class ResponseFormat {
                 case ERROR -> text(source);
                 default -> throw notTyped();
             };
-            return new Check(error, source.hasRemaining() ? source.get() : 0,
-                    new String(rest(source), UTF_8));
+            final int format = source.hasRemaining() ? source.get() : 0;
+            final String[] handler = (new String(rest(source), UTF_8) + ";").split(";", -1);
+            return new Check(error, format, handler[0], handler[1]);
         }
 
         /** Encodes it, and shortens the texts if it would exceed {@code limit} bytes. */
         byte[] bytes(final int limit) {
             final byte[] head = error == null ? value(new byte[0]) : ResponseFormat.error(error);
             if (head.length >= limit && error != null && !error.isEmpty()) {
-                return new Check(error.substring(0, error.length() * 3 / 4), format, "")
+                return new Check(error.substring(0, error.length() * 3 / 4), format, "", "")
                         .bytes(limit);
             }
-            final byte[] name = handledClass.getBytes(UTF_8);
+            final byte[] name = (error == null ? handledClass + ";" + digest : "").getBytes(UTF_8);
             final int told = head.length + 1 + name.length > limit ? 0 : name.length;
             return ByteBuffer.allocate(head.length + 1 + told).put(head).put((byte) format)
                     .put(name, 0, told).array();

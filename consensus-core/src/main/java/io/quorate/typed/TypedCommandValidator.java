@@ -56,10 +56,15 @@ final class TypedCommandValidator implements CommandValidator {
     private ResponseFormat.Check check(final RequestFormat request) {
         final int format = isUpgraded() ? 2 : 1;
         try {
-            return new ResponseFormat.Check(null, format,
-                    request.isProbe() ? "" : commands.check(request).getName());
+            if (request.isProbe()) {
+                return new ResponseFormat.Check(null, format, "", "");
+            }
+            final Class<?> handled = commands.check(request);
+            return new ResponseFormat.Check(null, format, handled.getName(),
+                    TypeDigest.of(handled));
         } catch (final CodecException e) {
-            return new ResponseFormat.Check("nothing was executed: " + e.getMessage(), format, "");
+            return new ResponseFormat.Check("nothing was executed: " + e.getMessage(), format, "",
+                    "");
         }
     }
 }

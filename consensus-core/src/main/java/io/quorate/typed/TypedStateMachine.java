@@ -182,8 +182,12 @@ public abstract class TypedStateMachine implements StateMachine {
             return put(ResponseFormat.error(ResponseFormat.NOT_TYPED), reply);
         }
         try {
-            return put(request.isCheck() ? validator.answer(request).bytes(reply.capacity())
-                    : queries.handle(request), reply);
+            if (request.isCheck()) {
+                return put(validator.answer(request).bytes(reply.capacity()), reply);
+            } else if (!request.isComplete()) {
+                queries.check(request);
+            }
+            return put(queries.handle(request), reply);
         } catch (final CodecException e) {
             return put(ResponseFormat.error("nothing was executed: " + e.getMessage()), reply);
         }

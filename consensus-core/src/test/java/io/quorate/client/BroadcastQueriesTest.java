@@ -54,6 +54,20 @@ class BroadcastQueriesTest {
     }
 
     @Test
+    void itWaitsUntilTheClientKnowsAllMembers() {
+        channel.knowsMembers = false;
+        final Call call = begin(0);
+        answer(0, 1);
+        answer(1, 2);
+        assertFalse(call.isDone);
+
+        channel.knowsMembers = true;
+        work(3);
+
+        assertTrue(call.isDone);
+    }
+
+    @Test
     void aMemberWhoseProcessHasEndedDelaysNothing() {
         channel.gone.add(2);
         final Call call = begin(0);

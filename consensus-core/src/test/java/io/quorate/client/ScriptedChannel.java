@@ -22,6 +22,12 @@ final class ScriptedChannel implements Channel {
     final Set<Integer> answeringAnew = new HashSet<>();
     long refusedFrom = Long.MAX_VALUE;       // no room for commands of this number and above
     int runCapacity;
+    boolean knowsMembers = true;
+
+    @Override
+    public boolean learnMembers(final int from) {
+        return knowsMembers;
+    }
 
     @Override
     public int runCapacity() {

@@ -64,6 +64,10 @@ final class TypedLedger extends TypedStateMachine {
                 Command<Integer> {
     }
 
+    /** Its handler encodes a null list itself, as for a row of a database. */
+    record Save() implements Command<Integer> {
+    }
+
     record Print() implements Query<String> {
     }
 
@@ -79,6 +83,9 @@ final class TypedLedger extends TypedStateMachine {
         onCommand(Texts.class, this::add);
         onCommand(Nested.class, this::add);
         onCommand(Changed.class, this::add);
+        onCommand(Save.class, save -> add((Entry) Codec.records().decode(Codec.records()
+                .encode(new Nested(null, null, null, Optional.empty()), Entry.class),
+                Entry.class)));
         onQuery(Print.class, print -> "draft=" + state.draft + "\n"
                 + state.entries.stream().map(entry -> entry + "\n").collect(Collectors.joining()));
         onSnapshot(State.class, () -> state, saved -> state = saved);
@@ -113,7 +120,7 @@ final class TypedLedger extends TypedStateMachine {
     @SuppressWarnings("NullOptional")
     private static void fill(final TypedClient client) {
         final Numbers zeros = new Numbers(false, (byte) 0, '\0', 0, 0, 0, 0L, null);
-        List.of(zeros,
+        List.of(zeros, new Save(),
                 new Numbers(true, (byte) -1, 'è', -1, Long.MIN_VALUE, -0f, null, Colour.NAVY),
                 new Texts("", null, null, new BigDecimal("1.5E+9"), null, null, null),
                 new Texts("caffè 😀", new UUID(1, 2), BigInteger.TEN.pow(30),

@@ -1,21 +1,29 @@
 package io.quorate.typed;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Array;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -68,14 +76,12 @@ class CodecPropertiesTest {
                 convert(value, encoding, value.getClass())));
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"OLD_CALL", "OLD_SNAPSHOT"})
-    void beforeTheUpgradeAValueComesBackExactlyOrIsRefused(final Encoding encoding)
-            throws ReflectiveOperationException {
+    @Test
+    void beforeTheUpgradeACallComesBackExactlyOrIsRefused() throws ReflectiveOperationException {
         final AtomicInteger exact = new AtomicInteger();
         forAll((value, newer) -> {
             try {
-                assertMeansTheSame(value, convert(value, encoding, value.getClass()));
+                assertMeansTheSame(value, convert(value, Encoding.OLD_CALL, value.getClass()));
                 exact.incrementAndGet();
             } catch (final CodecException e) {
                 assertTrue(e.getMessage().contains("upgrade"), e::getMessage);
@@ -114,6 +120,52 @@ class CodecPropertiesTest {
         });
 
         assertTrue(understood.get() > 5 * VALUES, understood + " were understood");
+    }
+
+    @Test
+    void ifAnOlderMemberRefusesAValueItUsesSomethingNewAndTheDigestsDiffer() throws Exception {
+        final RandomValues values = new RandomValues(SEED);
+        final Map<Class<?>, Set<CborTreeBuilder.Feature>> accepted = new HashMap<>();
+        forAll((value, newer) -> {
+            final Set<CborTreeBuilder.Feature> known =
+                    accepted.computeIfAbsent(newer, absent -> new HashSet<>());
+            final Set<CborTreeBuilder.Feature> used = new HashSet<>();
+            final byte[] sent =
+                    new CborTreeBuilder(Encoding.COMPLETE, used).encode(values.of(newer), newer);
+            try {
+                CODEC.decode(sent, value.getClass());
+                known.addAll(used);
+            } catch (final CodecException refused) {
+                assertFalse(known.containsAll(used), refused::getMessage);
+                assertNotEquals(TypeDigest.of(newer), TypeDigest.of(value.getClass()));
+            }
+        });
+    }
+
+    /** It is compiled with an annotation for fields alone, which is where Kotlin puts it. */
+    @Test
+    void aFieldThatKotlinHasRenamedIsReadUnderBothNames(@TempDir final Path folder)
+            throws Exception {
+        record Before(int r) {
+        }
+        record Ignored(int radius) {
+        }
+        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, "-proc:none",
+                "-d", folder.toString(), Files.writeString(folder.resolve("Circle.java"), """
+                        package io.quorate.typed;
+                        import java.lang.annotation.*;
+                        @Retention(RetentionPolicy.RUNTIME) @Target(ElementType.FIELD)
+                        @interface StoredAs { String value(); }
+                        record Circle(@StoredAs("r") int radius) {}""").toString()));
+        final Class<?> circle = MethodHandles.lookup()
+                .defineClass(Files.readAllBytes(folder.resolve("io/quorate/typed/Circle.class")));
+
+        final Object read = convert(new Before(7), Encoding.COMPLETE, circle);
+
+        assertEquals("Circle[radius=7]", read.toString());
+        assertEquals(read, convert(new Before(7), Encoding.OLD_CALL, circle));
+        assertEquals(read, convert(new Ignored(7), Encoding.OLD_CALL, circle));
+        assertEquals(new Ignored(7), convert(read, Encoding.OLD_CALL, Ignored.class));
     }
 
     /** Compares a value with one of the same or of the newer version, the order included. */

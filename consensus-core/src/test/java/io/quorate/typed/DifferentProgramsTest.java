@@ -179,8 +179,8 @@ class DifferentProgramsTest {
         }
         client.submit(new NewerDeposit(0, null)).join();         // it finds the leader
 
-        failure(CodecException.class, "does not fit",
-                client.submit(new NewerDeposit(1L << 31, null)));
+        LongStream.range(0, 20).mapToObj(i -> client.submit(new NewerDeposit(i + (1L << 31), null)))
+                .toList().forEach(call -> failure(CodecException.class, "does not fit", call));
         failure(CodecException.class, "no field fee", client.submit(new NewerDeposit(1, 0L)));
         assertEquals(3, client.submit(new NewerDeposit(2, null)).join());
     }

@@ -121,6 +121,7 @@ final class GeneratedRecords implements AutoCloseable {
             case 4 -> same(any(COMPARABLES)).within(any(SORTED));
             case 5 -> same(any(PRIMITIVES) + "[]");
             case 6 -> same("R" + random.nextInt(shape + 1));
+            case 9 -> new Declared("Map<Integer, Long>", "Map<Long, Long>");
             case 7, 8 -> same(any(List.of("Colour", "Figure", "Period", "kotlin.Unit")));
             default -> same(any(COMPARABLES));
         };

@@ -202,6 +202,8 @@ class RecordCodecTest {
                 "0.1 does not fit", new Loose(0, List.of(), 0.1))
                 .forEach((words, value) -> assertFails(words,
                         () -> CODEC.decode(encode(Encoding.COMPLETE, value), Strict.class)));
+        assertFails("0.1 does not fit", () -> RecordCodec.decodeNew(() -> CODEC
+                .decode(encode(Encoding.OLD_CALL, new Loose(0, List.of(), 0.1)), Strict.class)));
     }
 
     @Test
@@ -218,12 +220,14 @@ class RecordCodecTest {
     void anOlderBuildIsGivenNothingThatItCannotRead() {
         final Nested nullOptional = new Nested(List.of(), Set.of(), Map.of(), null);
         for (final Encoding encoding : List.of(Encoding.OLD_CALL, Encoding.OLD_SNAPSHOT)) {
-            assertFails("upgrade", () -> encode(encoding, nullOptional));
             assertFails("upgrade", () -> encode(encoding, new Sorted(null)));
             assertFails("upgrade", () -> encode(encoding, new Sorted(new TreeSet<>())));
             assertFails("upgrade", () -> encode(encoding, new int[0]));
             assertFails("upgrade", () -> encode(encoding, LocalDateTime.MIN));
         }
+        assertFails("upgrade", () -> encode(Encoding.OLD_CALL, nullOptional));
+        assertArrayEquals(encode(Encoding.OLD_REPLY, nullOptional),
+                encode(Encoding.OLD_SNAPSHOT, nullOptional));
         assertEquals("a1646e657874f6",
                 HexFormat.of().formatHex(encode(Encoding.OLD_REPLY, nullOptional)));
     }
