@@ -31,6 +31,7 @@ public final class KeyedRecords {
                 set.write(target);
                 checksum += set.checksum();
             }
+            owners.forEach(RecordOwner::onRecordsWritten);
             return checksum;
         } catch (final Throwable e) {
             forget();                                    // the store has an unknown part of them

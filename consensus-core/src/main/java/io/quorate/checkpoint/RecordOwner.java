@@ -14,6 +14,10 @@ public interface RecordOwner {
     default void beforeRecordsWritten() {
     }
 
+    /** Called after records were written. From now on it must report each change. */
+    default void onRecordsWritten() {
+    }
+
     /** Called once all records are restored. */
     default void onRecordsRestored() {
     }

@@ -6,6 +6,7 @@ import io.quorate.checkpoint.KeyedRecords;
 import io.quorate.checkpoint.RecordDatabase;
 import io.quorate.checkpoint.RecordOwner;
 import io.quorate.kv.KeyValue;
+import io.quorate.kv.KeyValueStore;
 import io.quorate.locks.protocol.CoordinatorRequest;
 import io.quorate.locks.protocol.Opcode;
 import java.util.List;
@@ -110,6 +111,21 @@ class CoordinatorRecordsTest {
                 }
             }
         }
+    }
+
+    @Test
+    void aPlainPutRightAfterTheFirstCheckpointIsKept() {
+        member = new Member(new KeyValueStore());
+        records = recordsOf(member);
+        records.write(database);
+        database.commit();
+        final int before = database.records.size();
+
+        member.apply(KeyValue.put("a", "1"));
+        records.write(database);
+        database.commit();
+
+        assertEquals(before + 1, database.records.size());
     }
 
     @Test

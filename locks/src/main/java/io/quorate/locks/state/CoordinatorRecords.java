@@ -42,6 +42,11 @@ public final class CoordinatorRecords implements RecordOwner {
     }
 
     @Override
+    public void onRecordsWritten() {
+        tables.listenIfNeeded();
+    }
+
+    @Override
     public void onRecordsRestored() {
         tables.listenIfNeeded();
     }
