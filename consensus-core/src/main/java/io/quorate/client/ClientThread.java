@@ -49,7 +49,7 @@ public final class ClientThread {
         return switch (kind) {
             case STATUS, MEMBERS, SNAPSHOT -> forAnyMember;
             case READ -> ReadLevel.ofCode(level).needsLeader() ? forLeader : forAnyMember;
-            default -> forLeader;        // also a CHECK, as its command's future derives from it
+            default -> forLeader;
         };
     }
 }

@@ -277,7 +277,7 @@ public final class QuorateClient implements AutoCloseable {
         return agent.future(CallKind.CHECK, level.code(), query);
     }
 
-    /** Runs that read at every member, keeps the array, and returns the replies sent in time. */
+    /** Runs that read at every member, keeps the array, and returns each member's reply. */
     @Internal
     public CompletableFuture<Map<Integer, Reply>> checkCommandEverywhere(final byte[] query) {
         return agent.broadcast(CallKind.CHECK, ReadLevel.LOCAL.code(), query);

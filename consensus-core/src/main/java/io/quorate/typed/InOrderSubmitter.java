@@ -3,6 +3,7 @@ package io.quorate.typed;
 import io.quorate.client.ClientException;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.Reply;
+import io.quorate.waits.GuardedFuture;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -57,8 +58,7 @@ final class InOrderSubmitter {
             if (isKnown && waiting.isEmpty()) {
                 return client.submitUncopied(command.complete.sent().array());
             }
-            // A future of the client's own kind refuses a wait that could never end.
-            sent = (isKnown ? waiting.element().sent : check).newIncompleteFuture();
+            sent = new GuardedFuture<>(client.thread().guard());
             waiting.add(new Waiting(command, check, sent));
         }
         if (!isKnown) {

@@ -1,15 +1,24 @@
 package io.quorate.waits;
 
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
-/** A future that asks a {@link WaitGuard} before it blocks, as do the futures derived from it. */
+/**
+ * The future of a call, which asks a {@link WaitGuard} before it blocks. So do the futures derived
+ * from it, until the call has ended; what is left then is the application's own work.
+ */
 public final class GuardedFuture<T> extends CompletableFuture<T> {
     private final WaitGuard guard;
+    private volatile BooleanSupplier hasCallEnded = this::isDone;
 
     public GuardedFuture(final WaitGuard guard) {
         this.guard = guard;
@@ -42,18 +51,36 @@ public final class GuardedFuture<T> extends CompletableFuture<T> {
 
     @Override
     public <U> CompletableFuture<U> newIncompleteFuture() {
-        return new GuardedFuture<>(guard);
+        final GuardedFuture<U> derived = new GuardedFuture<>(guard);
+        derived.hasCallEnded = hasCallEnded;
+        return derived;
+    }
+
+    /** Stays guarded if {@code next} returns the future of another call. */
+    @Override
+    public <U> CompletableFuture<U> thenCompose(
+            final Function<? super T, ? extends CompletionStage<U>> next) {
+        Objects.requireNonNull(next);
+        final AtomicBoolean isOwnWork = new AtomicBoolean();
+        final GuardedFuture<U> composed = (GuardedFuture<U>) super.<U>thenCompose(value -> {
+            final CompletionStage<U> stage = next.apply(value);
+            isOwnWork.set(!(stage instanceof GuardedFuture<?> call)
+                    || call.hasCallEnded.getAsBoolean());
+            return stage;
+        });
+        composed.hasCallEnded = () -> isOwnWork.get() || composed.isDone();
+        return composed;
     }
 
     @Override
     public T join() {
-        guard.check(this::isDone);
+        guard.check(this::needsNoCall);
         return super.join();
     }
 
     @Override
     public T get() throws InterruptedException, ExecutionException {
-        guard.check(this::isDoneOrInterrupted);
+        guard.check(this::mayBlock);
         return super.get();
     }
 
@@ -61,11 +88,15 @@ public final class GuardedFuture<T> extends CompletableFuture<T> {
     public T get(final long timeout, final TimeUnit unit)
             throws InterruptedException, ExecutionException, TimeoutException {
         final long deadlineNs = System.nanoTime() + Math.max(0, unit.toNanos(timeout));
-        guard.check(() -> isDoneOrInterrupted() || deadlineNs - System.nanoTime() <= 0);
+        guard.check(() -> mayBlock() || deadlineNs - System.nanoTime() <= 0);
         return super.get(deadlineNs - System.nanoTime(), TimeUnit.NANOSECONDS);
     }
 
-    private boolean isDoneOrInterrupted() {
-        return isDone() || Thread.currentThread().isInterrupted();
+    private boolean mayBlock() {
+        return needsNoCall() || Thread.currentThread().isInterrupted();
+    }
+
+    private boolean needsNoCall() {
+        return isDone() || hasCallEnded.getAsBoolean();
     }
 }

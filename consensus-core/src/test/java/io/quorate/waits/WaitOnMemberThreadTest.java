@@ -2,8 +2,10 @@ package io.quorate.waits;
 
 import static io.quorate.waits.TaskMachine.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
+import io.quorate.LogLines;
 import io.quorate.backup.Backup;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.ClusterConfig;
@@ -24,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -117,9 +120,14 @@ class WaitOnMemberThreadTest {
         final QuorateClient client = opened(QuorateClient.of(cluster));
         client.submit(BYTE).join();
 
-        runOn(Role.FOLLOWER, cluster, id -> client.submit(BYTE).join());
+        try (LogLines log = LogLines.of("io.quorate.node")) {
+            runOn(Role.FOLLOWER, cluster, id -> client.submit(BYTE).join());
+            assertTrue(log.lines().toString().contains("waits for its own cluster"));
+        }
         runOn(Role.LEADER, cluster, id -> {
             assertRefused("runs member " + id, () -> client.submit(BYTE).join());
+            assertRefused("runs member " + id,
+                    () -> client.members().thenCompose(members -> client.submit(BYTE)).join());
             assertRefused("runs member " + id, () -> cluster.call(BYTE, Await.TIMEOUT));
         });
     }
@@ -141,12 +149,16 @@ class WaitOnMemberThreadTest {
         final QuorateClient other =
                 opened(QuorateClient.of(opened(LocalCluster.launch(1, id -> new TaskMachine()))));
         final LocalCluster cluster = launch(1);
-        final CompletableFuture<Reply> ended = opened(QuorateClient.of(cluster)).submit(BYTE);
+        final QuorateClient own = opened(QuorateClient.of(cluster));
+        final CompletableFuture<Reply> ended = own.submit(BYTE);
+        final Executor later = CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS);
         ended.join();
 
         runOn(Role.LEADER, cluster, id -> {
             other.submit(BYTE).join();
-            ended.thenApply(Reply::text).join();
+            ended.thenApplyAsync(Reply::text, later).join();
+            ended.thenCompose(reply -> CompletableFuture.supplyAsync(reply::text, later)).join();
+            assertRefused("runs member", () -> ended.thenCompose(reply -> own.submit(BYTE)).join());
         });
     }
 

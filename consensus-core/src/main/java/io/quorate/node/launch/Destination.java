@@ -40,10 +40,16 @@ public record Destination(long clusterId, long identity, Map<Integer, String> ad
     private String conflict(final List<MemberThread> ofThread, final boolean needsLeader) {
         final List<MemberThread> blocked = ofThread.stream().filter(this::isClusterOf).toList();
         final List<Integer> ids = blocked.stream().map(MemberThread::id).toList();
-        return blocked.stream()
-                .filter(member -> ids.containsAll(addresses.keySet())
-                        || (needsLeader && (member.isLeader() || member.lacksQuorumWithout(ids))))
-                .findFirst().map(MemberThread::misuse).orElse(null);
+        for (final MemberThread member : blocked) {
+            // A client prefers the leader, also for calls that any member could answer.
+            if (ids.containsAll(addresses.keySet())
+                    || (member.isLeader() && (needsLeader || addresses.containsKey(member.id())))
+                    || (needsLeader && member.lacksQuorumWithout(ids))) {
+                return member.misuse();
+            }
+        }
+        blocked.forEach(MemberThread::onAllowedWait);
+        return null;
     }
 
     /** Unrelated clusters may share an id, so the identity or an address must match too. */

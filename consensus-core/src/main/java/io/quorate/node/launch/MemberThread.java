@@ -22,6 +22,7 @@ public final class MemberThread implements WaitGuard {
     private final NodeConfig config;
     private final String group;
     private final NodeAgent agent;
+    private boolean hasWarned;
 
     MemberThread(final NodeConfig config, final String group, final NodeAgent agent) {
         this.config = config;
@@ -82,6 +83,17 @@ public final class MemberThread implements WaitGuard {
                         ? "in a state machine or a callback of the node, continue with thenAccept"
                         : "call doWork() until the call has ended")
                 + ", or wait on another thread";
+    }
+
+    /** Warns once. A follower cannot know whether the others are up, and not waiting too. */
+    void onAllowedWait() {
+        if (isCurrent() && !hasWarned) {
+            hasWarned = true;
+            System.getLogger("io.quorate.node").log(System.Logger.Level.WARNING, "member " + id()
+                    + " of " + group + " waits for its own cluster in a state machine or a"
+                    + " callback, and answers nobody meanwhile. If the majority needs it, the"
+                    + " cluster stands still until the call times out; continue with thenAccept");
+        }
     }
 
     /**
