@@ -11,6 +11,7 @@ import io.quorate.LogLines;
 import io.quorate.client.NotAllowedException;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.LocalCluster;
+import io.quorate.port.CommandValidator;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.StateMachine;
 import java.lang.reflect.Type;
@@ -94,7 +95,16 @@ class DifferentProgramsTest {
     };
 
     /** Like b527f619, it validates nothing, tells no format, and must not get format 2. */
-    private record OlderBuild(StateMachine machine) implements StateMachine {
+    private static final class OlderBuild extends ForwardingStateMachine {
+        OlderBuild(final StateMachine machine) {
+            super(machine);
+        }
+
+        @Override
+        public <T> T ability(final Class<T> type) {
+            return type == CommandValidator.class ? null : super.ability(type);
+        }
+
         @Override
         public int apply(final long index, final DirectBuffer command, final int offset,
                 final int length, final MutableDirectBuffer reply) {
