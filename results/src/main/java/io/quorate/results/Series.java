@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * One metric of one benchmark with one set of parameters, as a run observed it.
@@ -74,12 +75,14 @@ public record Series(
 
     /**
      * Whether this series is an open loop's throughput, and fell below 99 % of the offered rate in
-     * any fork. That fork's backlog is in the latencies, however well the others did.
+     * the mean of any fork. That fork's backlog is in the latencies, however well the others did.
      */
     public boolean missedItsRate() {
         final String rate = params.getOrDefault("rate", "");
         return metric.unit() == BenchmarkMetric.Unit.OPS_PER_SECOND && rate.matches("\\d+")
-                && Arrays.stream(ForkGroups.quantiles(observations, 0.5))
+                && observations instanceof SingleValueObservations rates
+                && IntStream.range(0, rates.forks())
+                        .mapToDouble(fork -> Arrays.stream(rates.ofFork(fork)).average().orElse(0))
                         .anyMatch(achieved -> achieved < RATE_MET * Double.parseDouble(rate));
     }
 

@@ -34,7 +34,7 @@ class SeriesTest {
     @Test
     void oneForkThatMissesTheRateIsEnough() {
         assertTrue(new Series("a.B.c", new TreeMap<>(Map.of("rate", "100")),
-                BenchmarkMetric.throughput(), trials(new double[] {100}, new double[] {95},
+                BenchmarkMetric.throughput(), trials(new double[] {100}, new double[] {100, 85, 100},
                         new double[] {100}).observations()).missedItsRate());
     }
 

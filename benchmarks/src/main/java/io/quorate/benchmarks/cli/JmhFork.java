@@ -6,6 +6,7 @@ import io.quorate.benchmarks.profile.ProfileFiles;
 import io.quorate.results.RunFolder;
 import io.quorate.results.RunPlan;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
@@ -70,6 +71,17 @@ final class JmhFork implements ForkStarter {
                 .distinct().toList();
         return seeds.size() == 1 && seeds.get(0).matches("-?\\d{1,18}")
                 ? Long.parseLong(seeds.get(0)) : 0;
+    }
+
+    /** Adds the program that {@code -jvm} names, and the file with its JDK's version. */
+    @Override
+    public List<Path> code() {
+        final List<Path> code = new ArrayList<>(ForkStarter.super.code());
+        if (typed.getJvm().hasValue()) {
+            final Path java = Path.of(typed.getJvm().get());
+            code.addAll(List.of(java, java.resolveSibling("../release")));
+        }
+        return code;
     }
 
     @Override

@@ -107,6 +107,22 @@ final class ParameterEffects {
                 .anyMatch(each -> each.getKlass().equals(ElectionPhasesProfiler.class.getName()))) {
             notes.add("-prof phases has no effect where no election or failover is timed");
         }
+        if (concernsTheJvm(typed) && cases.stream().anyMatch(each -> each.benchmark().getUsername()
+                .matches(".*\\.(deployed|remote|ShardsFailoverBenchmark)\\..*"))) {
+            notes.add("JVM flags and profilers reach only the client's JVM, which is the one that"
+                    + " the run records; members in processes of their own keep their flags");
+        }
+        if (typed.getOperationsPerInvocation().hasValue()) {
+            notes.add("-opi replaces the benchmark's own count of operations, so rates and average"
+                    + " times are not those of a command");
+        }
         return notes;
+    }
+
+    private static boolean concernsTheJvm(final Options typed) {
+        return typed.getJvmArgs().hasValue() || typed.getJvmArgsAppend().hasValue()
+                || typed.getJvmArgsPrepend().hasValue() || typed.getProfilers().stream()
+                        .anyMatch(each -> !each.getKlass()
+                                .equals(ElectionPhasesProfiler.class.getName()));
     }
 }

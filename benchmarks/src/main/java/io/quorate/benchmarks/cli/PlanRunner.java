@@ -110,8 +110,9 @@ public final class PlanRunner implements AutoCloseable {
 
     private static void requireSameCode(final ForkStarter starter, final Path run) {
         if (!hasSameCode(starter, run)) {
-            throw new BadInputException(run + " began with other code or another JDK, and one"
-                    + " figure must not mix the two; undo the change, or begin a new run");
+            throw new BadInputException(run + " began with other code, another JDK or other JVM"
+                    + " flags in the environment, and one figure must not mix the two; undo the"
+                    + " change, or begin a new run");
         }
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,6 +26,20 @@ class CodeChecksumTest {
             out.write(manifest);
         }
         return CodeChecksum.of(List.of(jar));
+    }
+
+    @Test
+    void aJarThatAManifestNamesCountsToo() throws IOException {
+        final Path thin = folder.resolve("thin.jar");
+        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(thin))) {
+            out.putNextEntry(new ZipEntry("META-INF/MANIFEST.MF"));
+            out.write("Class-Path: thin.jar 1-1.jar\n".getBytes(StandardCharsets.UTF_8));
+        }
+        final String without = CodeChecksum.of(List.of(thin));
+
+        ofJar(1, 1);
+
+        assertNotEquals(without, CodeChecksum.of(List.of(thin)));
     }
 
     @Test

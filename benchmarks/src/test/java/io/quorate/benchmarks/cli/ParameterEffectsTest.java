@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.cli;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.Map;
@@ -8,6 +9,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.openjdk.jmh.runner.options.Options;
 
 class ParameterEffectsTest {
     @ParameterizedTest
@@ -89,5 +91,16 @@ class ParameterEffectsTest {
                 "FailoverTime.failover 0"), cases.stream().map(each -> each.title() + " "
                         + String.join(",", each.ofOneFork().getParameter("roundTripMs").get()))
                         .toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"DeployedCommits -jvmArgsAppend -Xint, only the client", "Crc -opi 2, -opi",
+        "DeployedCommits -prof gc, only the client", "DeployedCommits, []", "Crc -prof gc, []"})
+    void anOptionOfJmhThatMissesTheMembersOrRescalesARateIsNamed(final String words,
+            final String note) {
+        final Options typed = JmhLauncher.parse(words.split(" ", -1));
+
+        assertTrue(ParameterEffects.notesOnOptions(BenchmarkCase.of(typed), typed).toString()
+                .contains(note));
     }
 }
