@@ -61,7 +61,8 @@ final class BroadcastQueries {
         final Call call = calls.element();
         beganNs = hasBegun ? beganNs : nowNs;
         hasBegun = true;
-        final boolean isOverdue = nowNs - beganNs > WAIT * responseNs;
+        final boolean isOverdue = nowNs - beganNs > Math.min(WAIT * responseNs,
+                (call.deadlineNs - beganNs) / 4);        // commands need the rest of their time
         boolean isWaiting = !isOverdue && !channel.learnMembers(target);
         for (final int member : members) {
             // The channel reports an end only once, and that of the target is for other calls.
@@ -74,7 +75,7 @@ final class BroadcastQueries {
             }
             isWaiting |= nowNs - skippedUntilNs.getOrDefault(member, nowNs) >= 0;
         }
-        if (isWaiting && nowNs - call.deadlineNs < 0) {
+        if (isWaiting) {
             return 0;
         }
         members.forEach(member -> call.answers.putIfAbsent(member, SILENCE));

@@ -41,7 +41,7 @@ final class ClientAgent implements Agent {
     private final long pauseNs;                  // between two cycles: replies may have been lost
     private final NanoClock clock;
     private final WaitingIdleStrategy idle;
-    private final Executor callbacks;
+    final Executor callbacks;
     final ClientThread thread;
     private long workedNs;
     private boolean isInCycle;                   // of an inline client

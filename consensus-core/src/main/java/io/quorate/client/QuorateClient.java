@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.agrona.DirectBuffer;
@@ -290,6 +291,12 @@ public final class QuorateClient implements AutoCloseable {
     @Internal
     public Runnable startTimeout() {
         return agent.startTimeout();
+    }
+
+    /** Returns the executor that completes this client's futures. */
+    @Internal
+    public Executor callbacks() {
+        return agent.callbacks;
     }
 
     /** Sends one request on behalf of {@code io.quorate.backup.Backup}, and keeps the array. */

@@ -25,6 +25,7 @@ import org.agrona.BitUtil;
  *   an Optional          its content, so that a field can be wrapped in one. It is null if it is
  *                        empty, simple value n if it is empty inside n others, undefined if null
  * </pre>
+ * Format 1 has no simple values. There, null in a field always means null.
  */
 final class CborTreeBuilder {
     /**
@@ -122,9 +123,9 @@ final class CborTreeBuilder {
 
     private Object special(final Cbor.Simple tree, final String what) {
         return switch (encoding) {
-            case COMPLETE, DIRECT -> tree;
+            case COMPLETE -> tree;
             case OLD_CALL -> throw Encoding.needsUpgrade(what);
-            case OLD_SNAPSHOT, OLD_REPLY, REPLAYED -> {
+            case OLD_SNAPSHOT, DIRECT, REPLAYED -> {
                 Warnings.once((field == null ? "a value" : field) + " becomes an empty Optional: "
                         + Encoding.needsUpgrade(what).getMessage());
                 yield null;
@@ -214,9 +215,14 @@ final class CborTreeBuilder {
                     throw Encoding.needsUpgrade("null in place of a " + each.type());
                 }
                 note(isDefault);
-                final Object tree = treeAt(1, value, each.type());
-                (isDefault || tree == null && encoding == Encoding.REPLAYED ? defaults : map)
-                        .put(encoding == Encoding.COMPLETE ? each.name() : each.oldName(), tree);
+                final boolean isComplete = encoding == Encoding.COMPLETE;
+                final Object tree = value == null && !isComplete
+                        && each.type().kind() == StoredType.Kind.OPTIONAL ? null
+                                : treeAt(1, value, each.type());
+                final boolean isLost =
+                        tree == null && (value != null || encoding == Encoding.REPLAYED);
+                (isDefault || isLost ? defaults : map)
+                        .put(isComplete ? each.name() : each.oldName(), tree);
             } catch (final CodecException e) {
                 throw new CodecException(each.toString(), e);
             }

@@ -1,5 +1,6 @@
 package io.quorate.typed;
 
+import io.quorate.node.apply.AppliedVersion;
 import java.lang.reflect.Array;
 import java.util.Collection;
 import java.util.List;
@@ -157,14 +158,22 @@ record CborTreeReader(boolean refusesUnknownFields, boolean isComplete, boolean 
             final String name = isComplete ? field.name() : shape.nameInFormat1(field, stored);
             final Map<?, ?> source = stored.containsKey(name) ? stored : defaults;
             try {
-                values[place++] = source.containsKey(name)
-                        ? value(source.get(name), field.type())
+                values[place++] = source.containsKey(name) ? field(source.get(name), field.type())
                         : field.type().defaultValue();
             } catch (final CodecException e) {
                 throw new CodecException(field.toString(), e);
             }
         }
         return shape.create(values);
+    }
+
+    /** While an old entry is applied, null is read as the older build on another member does. */
+    private Object field(final Object tree, final StoredType type) {
+        if (tree != null || isComplete) {
+            return value(tree, type);
+        }
+        return type.isPrimitive() || AppliedVersion.current() < Encoding.COMPLETE_SINCE
+                ? type.defaultValue() : null;
     }
 
     private Object variant(final Map<?, ?> stored, final StoredType sealed) {

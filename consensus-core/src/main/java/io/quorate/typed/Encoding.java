@@ -6,7 +6,7 @@ package io.quorate.typed;
  * <p>Format 1 leaves out each field that has its type's default. A reader cannot tell such a field
  * from one that the writer did not have, so format 2 stores all fields. Members write and receive
  * format 2 from the cluster's upgrade on. Until then a reader may be an older build, which reads a
- * null collection as an empty one, and knows neither a null {@code Optional} nor the newer types.
+ * null collection or {@code Optional} as an empty one, and does not know the newer types.
  */
 enum Encoding {
     /** Format 2. */
@@ -15,16 +15,14 @@ enum Encoding {
     OLD_CALL,
     /** Format 1 for a snapshot. It refuses the newer types, which an older build lacks. */
     OLD_SNAPSHOT,
-    /** Format 1 for a reply. It refuses nothing. */
-    OLD_REPLY,
     /**
-     * For a program that calls {@link Codec#encode} itself, and may compare the bytes with stored
-     * ones. It is format 1, with additions only where that would change the value.
+     * Format 1 for a reply, and for a program that calls {@link Codec#encode} itself. It refuses
+     * nothing. An older build reads all values of the types that it knows.
      */
     DIRECT,
     /**
-     * The same while an entry from before the upgrade is applied: exactly what an older build
-     * writes, because the bytes may become part of the state.
+     * For such a program while an entry from before the upgrade is applied: exactly what an older
+     * build writes, because the bytes may become part of the state.
      */
     REPLAYED;
 

@@ -20,16 +20,14 @@ final class InOrderSubmitter {
     /** A command that waits for its checks, or behind one that does. */
     private final class Waiting {
         final EncodedCall command;
-        final CompletableFuture<Sent> sent;
+        final GuardedFuture<Sent> sent = new GuardedFuture<>(client.thread().guard());
         final Runnable timeout = client.startTimeout();
         CompletableFuture<EncodedCall.Form> check;
         boolean areAllAsked;
 
-        Waiting(final EncodedCall command, final CompletableFuture<EncodedCall.Form> check,
-                final CompletableFuture<Sent> sent) {
+        Waiting(final EncodedCall command, final CompletableFuture<EncodedCall.Form> check) {
             this.command = command;
             this.check = check;
-            this.sent = sent;
         }
     }
 
@@ -53,18 +51,18 @@ final class InOrderSubmitter {
                 isValidatedByLeader && checks.isUpgraded() && checks.isAccepted(command);
         final CompletableFuture<EncodedCall.Form> check = isKnown
                 ? CompletableFuture.completedFuture(command.complete) : checks.askOne(command);
-        final CompletableFuture<Sent> sent;
+        final Waiting queued;
         synchronized (this) {
             if (isKnown && waiting.isEmpty()) {
                 return client.submitUncopied(command.complete.sent().array());
             }
-            sent = new GuardedFuture<>(client.thread().guard());
-            waiting.add(new Waiting(command, check, sent));
+            queued = new Waiting(command, check);
+            waiting.add(queued);
         }
         if (!isKnown) {
             releaseAfter(check);
         }
-        return sent.thenCompose(Sent::reply);
+        return queued.sent.thenCompose(Sent::reply);
     }
 
     private void releaseAfter(final CompletableFuture<?> check) {
@@ -74,7 +72,8 @@ final class InOrderSubmitter {
     /**
      * Submits the queued commands whose checks have passed, in order, and fails those whose checks
      * have failed. All members are asked only about the first in the queue, because their answer
-     * usually covers those behind it. Callbacks run outside the lock.
+     * usually covers those behind it. Callbacks run outside the lock, and each as a task of
+     * the client's executor, because it may wait there for a later command.
      */
     private void release() {
         final List<Runnable> callbacks = new ArrayList<>();
@@ -98,7 +97,7 @@ final class InOrderSubmitter {
             }
         } catch (final CompletionException | ClientException failure) {
             waiting.remove();
-            callbacks.add(() -> first.sent.completeExceptionally(failure));
+            callbacks.add(() -> first.sent.completeOn(client.callbacks(), null, failure));
             if (first.areAllAsked && failure.getCause() instanceof CodecException refusal) {
                 refuseAll(checks.like(first.command), refusal);
             }
@@ -111,13 +110,13 @@ final class InOrderSubmitter {
             return;
         }
         waiting.remove();
-        final Sent sent = new Sent(client.submitUncopied(form.sent().array()));
-        callbacks.add(() -> first.sent.complete(sent));
+        final CompletableFuture<Reply> reply = client.submitUncopied(form.sent().array());
         inPortion = inPortion % PORTION + 1;
-        if (inPortion == 1) {
-            firstOfPortion = sent.reply;
-            callbacks.add(() -> releaseAfter(sent.reply));
-        }
+        final boolean beginsPortion = inPortion == 1;
+        firstOfPortion = beginsPortion ? reply : firstOfPortion;
+        callbacks.add(() -> first.sent.completeOn(client.callbacks(),
+                new Sent(beginsPortion ? reply.whenComplete((ok, failure) -> release()) : reply),
+                null));
     }
 
     /** Fails queued commands without asking, as each round trip would hold up the valid ones. */

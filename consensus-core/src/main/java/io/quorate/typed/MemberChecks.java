@@ -1,5 +1,6 @@
 package io.quorate.typed;
 
+import io.quorate.client.QueryFailedException;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
@@ -8,6 +9,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 
@@ -53,9 +55,15 @@ final class MemberChecks {
 
     /** Finds the format for a query. It is not stored, so any new build may get format 2. */
     CompletableFuture<EncodedCall.Form> formOf(final EncodedCall query, final ReadLevel level) {
-        return client.read(level, RequestFormat.probe()).thenApply(this::read)
-                .thenApply(answer -> isUpgraded || answer.format() > 0 && !query.hasOld()
-                        ? query.complete : query.old());
+        return client.read(level, RequestFormat.probe()).handle((reply, failure) -> {
+            if (failure instanceof QueryFailedException) {
+                return query.old();              // an older build's answer may exceed max-reply
+            } else if (failure != null) {
+                throw new CompletionException(failure);
+            }
+            final boolean isNewBuild = read(reply).format() > 0;
+            return isUpgraded || isNewBuild && !query.hasOld() ? query.complete : query.old();
+        });
     }
 
     /** Finds the format for a command, and fails if the member that is asked cannot read it. */

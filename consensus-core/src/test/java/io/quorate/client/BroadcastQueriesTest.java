@@ -68,6 +68,16 @@ class BroadcastQueriesTest {
     }
 
     @Test
+    void aSilentMemberTakesAQuarterOfAShortCallTimeout() {
+        final Call call = begin(0);
+        call.deadlineNs = RESPONSE_NS;
+
+        answer(0, RESPONSE_NS / 4 + 1);
+
+        assertTrue(call.isDone);
+    }
+
+    @Test
     void aMemberWhoseProcessHasEndedDelaysNothing() {
         channel.gone.add(2);
         final Call call = begin(0);

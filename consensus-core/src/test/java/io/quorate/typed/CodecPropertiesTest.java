@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.LogLines;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.reflect.Array;
@@ -28,8 +29,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /** Random values of generated record shapes; {@code -Dcodec.seed=N} draws others. */
 class CodecPropertiesTest {
@@ -69,11 +68,36 @@ class CodecPropertiesTest {
                 to);
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"COMPLETE", "DIRECT"})
-    void everyValueComesBackExactly(final Encoding encoding) throws ReflectiveOperationException {
+    @Test
+    void everyValueComesBackExactly() throws ReflectiveOperationException {
         forAll((value, newer) -> assertMeansTheSame(value,
-                convert(value, encoding, value.getClass())));
+                convert(value, Encoding.COMPLETE, value.getClass())));
+    }
+
+    @Test
+    void aValueThatAProgramEncodesItselfComesBackExactlyOrWithAWarning() throws Exception {
+        try (LogLines log = LogLines.of("io.quorate.typed")) {
+            forAll((value, newer) -> {
+                try {
+                    assertMeansTheSame(value, convert(value, Encoding.DIRECT, value.getClass()));
+                } catch (final AssertionError | CodecException changed) {
+                    assertTrue(log.lines().stream().anyMatch(line -> reaches(value.getClass(),
+                            line.substring(0, line.indexOf('.')))), changed::toString);
+                }
+            });
+        }
+    }
+
+    /** Whether a generated record is the named one, or has it somewhere within. */
+    private static boolean reaches(final Class<?> record, final String name) {
+        return record.getSimpleName().equals(name) || RecordShape.of(record).fields().stream()
+                .flatMap(field -> classesIn(field.type()))
+                .anyMatch(inner -> inner.isRecord() && inner != record && reaches(inner, name));
+    }
+
+    private static Stream<Class<?>> classesIn(final StoredType type) {
+        return Stream.concat(Stream.of(type.raw()),
+                type.arguments().stream().flatMap(CodecPropertiesTest::classesIn));
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.Await;
 import io.quorate.LogLines;
 import io.quorate.client.NotAllowedException;
 import io.quorate.client.QuorateClient;
@@ -20,6 +21,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
@@ -219,6 +221,25 @@ class DifferentProgramsTest {
 
         failure(CodecException.class, "positive",
                 client.submit(new NewerDeposit(-1, null), prefix));
+    }
+
+    @Test
+    void aCallbackOnAnExecutorMayWaitForALaterCommand() {
+        launchOne();
+        for (int round = 0; round < 20; round++) {
+            try (TypedClient pooled = TypedClient.of(QuorateClient.builder(1)
+                    .callbacks(task -> new Thread(task).start())
+                    .connect(Map.of(1, cluster.node(1))), Codec.records())) {
+                final CompletableFuture<?> all = CompletableFuture.allOf(
+                        pooled.submit(new Tag(null)),
+                        pooled.submit(new NewerDeposit(-1, null))
+                                .handle((sum, refusal) -> pooled.submit(new Tag(null)).join()),
+                        pooled.submit(new Users.Delete(1)));
+
+                Await.until("all calls", all::isDone);
+                all.join();
+            }
+        }
     }
 
     @Test
