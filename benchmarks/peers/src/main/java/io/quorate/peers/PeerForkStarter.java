@@ -16,6 +16,7 @@ import io.quorate.results.NetworkSetup;
 import io.quorate.results.RunFolder;
 import io.quorate.results.RunPlan;
 import io.quorate.server.BadInputException;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -70,7 +71,11 @@ record PeerForkStarter(PeerComparisonPlan peers, UserSuppliedPeers external)
 
     @Override
     public List<Path> code() {
-        return Stream.concat(ForkStarter.super.code().stream(), external.code()).toList();
+        final QuorateVariant variant = peers.able().contains(PeerKind.of(QuorateVariant.RELEASED))
+                ? QuorateVariant.RELEASED : QuorateVariant.DEFAULT;
+        return Stream.concat(external.programFiles(),
+                Stream.of(variant.classPath(external.classPath()).split(File.pathSeparator, -1))
+                        .map(Path::of)).toList();
     }
 
     /** Forks are known by their numbers, so none may have been added, as by installing etcd. */

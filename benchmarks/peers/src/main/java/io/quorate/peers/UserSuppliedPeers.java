@@ -110,12 +110,18 @@ final class UserSuppliedPeers {
         return kinds;
     }
 
-    /** The jars, and the arguments of the programs that name a script or an executable file. */
-    Stream<Path> code() {
-        return Stream.concat(jars.stream(), programs.stream()
-                .flatMap(each -> Stream.of(each.substring(each.indexOf('=') + 1).split("\\s+", -1)))
-                .map(Path::of).filter(file -> Files.isExecutable(file)
-                        || file.toString().matches(".*\\.(jar|java|js|py|rb|sh)")));
+    /**
+     * The file of each program: its first argument that names one, and the next too if that may be
+     * an interpreter's script. Other arguments may name files that the program writes.
+     */
+    Stream<Path> programFiles() {
+        return programs.stream().flatMap(program -> {
+            final List<Path> files = Stream
+                    .of(program.substring(program.indexOf('=') + 1).split("\\s+", -1))
+                    .map(Path::of).filter(Files::isRegularFile).toList();
+            return files.stream().limit(!files.isEmpty() && files.get(0).getFileName().toString()
+                    .matches("(env|java|node|perl|python|ruby|[a-z]*sh)[0-9.]*") ? 2 : 1);
+        });
     }
 
     /** The class path of a fork. */

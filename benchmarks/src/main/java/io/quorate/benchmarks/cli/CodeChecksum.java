@@ -24,16 +24,22 @@ final class CodeChecksum {
 
     /**
      * Returns a checksum of this JVM's version, of the flags that every JVM takes from the
-     * environment, and of these files with the jars that their manifests name. Folders are skipped.
+     * environment, and of these files with the jars that their manifests name. As in a class
+     * path, a name of * stands for the jars of its folder. Folders of classes are skipped.
      */
     static String of(final List<Path> code) {
         long sum = Runtime.version().toString().hashCode() + flagsOfEnvironment().hashCode() * 31L;
         final Set<Path> seen = new HashSet<>();
         final Deque<Path> files = new ArrayDeque<>(code);
         while (!files.isEmpty()) {
-            final Path file = files.remove().normalize();
+            final Path file = files.remove().toAbsolutePath().normalize();
             try {
-                if (Files.isRegularFile(file) && seen.add(file)) {
+                if (file.endsWith("*") && Files.isDirectory(file.getParent())) {
+                    try (Stream<Path> all = Files.list(file.getParent())) {
+                        all.filter(each -> each.toString().matches(".*\\.(jar|flags)")).sorted()
+                                .forEach(files::add);
+                    }
+                } else if (Files.isRegularFile(file) && seen.add(file)) {
                     sum = 31 * sum + (file.toString().endsWith(".jar") ? ofJar(file, files)
                             : Arrays.hashCode(Files.readAllBytes(file)));
                 }
@@ -42,6 +48,12 @@ final class CodeChecksum {
             }
         }
         return Long.toHexString(sum);
+    }
+
+    /** The files of the server that some benchmarks start from that checkout. */
+    static Stream<Path> serverOf(final Path home) {
+        return Stream.of("bin/quorate", "lib/*")
+                .map(home.resolve("server/target/quorate")::resolve);
     }
 
     private static List<String> flagsOfEnvironment() {

@@ -26,7 +26,8 @@ final class CompareForkOptions {
     @Option(names = "-w", paramLabel = "TIME", description = "The length of a warm-up iteration.")
     private String warmupTime;
 
-    @Option(names = "-r", paramLabel = "TIME", description = "The length of a measured iteration.")
+    @Option(names = "-r", paramLabel = "TIME", description = "The length of a measured iteration."
+            + " Like -w, it is rounded up to milliseconds.")
     private String time;
 
     @Option(names = "--trials", paramLabel = "N",
@@ -72,7 +73,7 @@ final class CompareForkOptions {
 
     /** Parses a duration in JMH's syntax into seconds; null for null. */
     private static Double seconds(final String typed) {
-        return typed == null ? null : JmhLauncher.parse("-r", typed).getMeasurementTime().get()
-                .convertTo(TimeUnit.MILLISECONDS) / 1e3;
+        return typed == null ? null : Math.ceil(JmhLauncher.parse("-r", typed).getMeasurementTime()
+                .get().convertTo(TimeUnit.NANOSECONDS) / 1e6) / 1e3;
     }
 }

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.openjdk.jmh.results.RunResult;
@@ -181,7 +182,8 @@ record ComparedBuild(String name, Path home, Path jar, Git git) implements ForkS
 
     @Override
     public List<Path> code() {
-        return List.of(jar);
+        return !jar.endsWith(JAR) ? List.of(jar) : Stream.concat(Stream.of(jar),
+                CodeChecksum.serverOf(jar.getParent().getParent().getParent())).toList();
     }
 
     /** Runs one fork by the jar's own command line. */

@@ -93,11 +93,24 @@ record ComparisonRoundPlan(String benchmark, Map<String, List<String>> typed,
         final Map<String, List<String>> params = effective(side);
         params.putIfAbsent("seed",                       // the parameter is an int
                 List.of(Long.toString(seed == (int) seed ? seed : Long.hashCode(seed))));
-        return benchmark == null
-                ? failoverAndCommits(side.name(), params, forks,
-                        all.stream().map(this::effective).anyMatch(ComparisonRoundPlan::hasChecks))
-                : chosen.stream().flatMap(each -> chosen(each, side.name(), params, forks))
-                        .toList();
+        final boolean hasAnyChecks =
+                all.stream().map(this::effective).anyMatch(ComparisonRoundPlan::hasChecks);
+        if (benchmark == null) {
+            return failoverAndCommits(side.name(), params, forks, hasAnyChecks);
+        }
+        return chosen.stream().flatMap(each -> chosen(each, side.name(),
+                hasAnyChecks && Pattern.compile(CHECKED_COMMITS).matcher(each.getUsername()).find()
+                        ? forCheckedCommits(params) : params, forks)).toList();
+    }
+
+    /** Returns a copy for the benchmark that has checks by default, though this side may not. */
+    private static Map<String, List<String>> forCheckedCommits(
+            final Map<String, List<String>> params) {
+        final Map<String, List<String>> copy = new TreeMap<>(params);
+        if (!hasChecks(params)) {
+            copy.put(ParameterEffects.CHECK_INTERVAL, List.of("0"));
+        }
+        return copy;
     }
 
     private Map<String, List<String>> given(final ParameterPreset side) {
@@ -169,11 +182,8 @@ record ComparisonRoundPlan(String benchmark, Map<String, List<String>> typed,
     private List<JmhStage> failoverAndCommits(final String side,
             final Map<String, List<String>> params, final int forks, final boolean hasAnyChecks) {
         final String commits = hasAnyChecks ? CHECKED_COMMITS : COMMITS;
-        final Map<String, List<String>> commit = new TreeMap<>(params);
+        final Map<String, List<String>> commit = forCheckedCommits(params);
         commit.putIfAbsent("window", List.of("64"));
-        if (!hasChecks(params)) {
-            commit.put(ParameterEffects.CHECK_INTERVAL, List.of("0"));
-        }
         // a leader that a neighbour's burst deposes measures no throughput
         raise(commit, "electionTimeoutMinMs", COMMIT_TIMEOUT_MS);
         raise(commit, "electionTimeoutMaxMs", 2 * COMMIT_TIMEOUT_MS);

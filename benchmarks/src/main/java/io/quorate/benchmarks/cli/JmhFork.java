@@ -73,10 +73,11 @@ final class JmhFork implements ForkStarter {
                 ? Long.parseLong(seeds.get(0)) : 0;
     }
 
-    /** Adds the program that {@code -jvm} names, and the file with its JDK's version. */
+    /** Adds the server, the program that {@code -jvm} names, and that JDK's version. */
     @Override
     public List<Path> code() {
         final List<Path> code = new ArrayList<>(ForkStarter.super.code());
+        CodeChecksum.serverOf(Path.of(System.getProperty("quorate.home", ""))).forEach(code::add);
         if (typed.getJvm().hasValue()) {
             final Path java = Path.of(typed.getJvm().get());
             code.addAll(List.of(java, java.resolveSibling("../release")));

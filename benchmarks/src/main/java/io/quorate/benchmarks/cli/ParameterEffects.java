@@ -19,6 +19,8 @@ import org.openjdk.jmh.runner.options.Options;
 final class ParameterEffects {
     static final String DETECTOR = "detector";
     static final String CHECK_INTERVAL = "checkIntervalMs";
+    static final String ONLY_THE_CLIENT = "JVM flags and profilers reach only the client's JVM,"
+            + " which the run records; members in processes of their own keep their flags";
     static final String TIMES_OF_TRIALS =
             "-r and -w have no effect where an iteration is one trial";
 
@@ -107,16 +109,22 @@ final class ParameterEffects {
                 .anyMatch(each -> each.getKlass().equals(ElectionPhasesProfiler.class.getName()))) {
             notes.add("-prof phases has no effect where no election or failover is timed");
         }
-        if (concernsTheJvm(typed) && cases.stream().anyMatch(each -> each.benchmark().getUsername()
-                .matches(".*\\.(deployed|remote|ShardsFailoverBenchmark)\\..*"))) {
-            notes.add("JVM flags and profilers reach only the client's JVM, which is the one that"
-                    + " the run records; members in processes of their own keep their flags");
+        if (concernsTheJvm(typed) && hasMemberProcesses(cases)) {
+            notes.add(ONLY_THE_CLIENT);
+        }
+        if (typed.getMeasurementBatchSize().orElse(1) != 1) {
+            notes.add("with -bs, JMH's rates and times are those of a whole batch");
         }
         if (typed.getOperationsPerInvocation().hasValue()) {
             notes.add("-opi replaces the benchmark's own count of operations, so rates and average"
                     + " times are not those of a command");
         }
         return notes;
+    }
+
+    static boolean hasMemberProcesses(final List<BenchmarkCase> cases) {
+        return cases.stream().anyMatch(each -> each.benchmark().getUsername()
+                .matches(".*\\.(deployed|remote|ShardsFailoverBenchmark)\\..*"));
     }
 
     private static boolean concernsTheJvm(final Options typed) {

@@ -136,6 +136,9 @@ final class RunCommand extends Verb {
         ParameterEffects.notes(cases, given).forEach(this::note);
         ParameterEffects.notesOnOptions(cases, typed).forEach(this::note);
         noteIdle(typed);
+        if (isFlame && ParameterEffects.hasMemberProcesses(cases)) {
+            note(ParameterEffects.ONLY_THE_CLIENT);
+        }
         if (isFlame) {
             flameGraphs();                           // throws before anything is recorded
         }

@@ -70,6 +70,18 @@ class ParameterEffectsTest {
     }
 
     @Test
+    void aSideWithoutChecksHasNoneWhenTheirCostIsAskedForByName() {
+        final List<ParameterPreset> sides =
+                List.of(ParameterPreset.of("raft-default"), ParameterPreset.of("es-default"));
+        final ComparisonRoundPlan round = new ComparisonRoundPlan("LeaderCheckCost", Map.of(),
+                new ComparisonRoundPlan.Iterations(null, null, null, null, null));
+
+        assertEquals(List.of("0", "1000"), sides.stream().map(side -> JmhStage
+                .cases(round.of(side, sides, 2, 7)).get(0).params().get("checkIntervalMs"))
+                .toList());
+    }
+
+    @Test
     void everyKeyOfEveryPresetOfAClusterReachesAFailover() {
         for (final String name : ParameterPreset.NAMES) {
             final Map<String, List<String>> params = ParameterPreset.of(name).params();
