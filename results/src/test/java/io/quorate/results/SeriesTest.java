@@ -34,7 +34,8 @@ class SeriesTest {
     @Test
     void oneForkThatMissesTheRateIsEnough() {
         assertTrue(new Series("a.B.c", new TreeMap<>(Map.of("rate", "100")),
-                BenchmarkMetric.throughput(), trials(new double[] {100}, new double[] {100, 85, 100},
+                BenchmarkMetric.throughput(),
+                trials(new double[] {100}, new double[] {100, 85, 100},
                         new double[] {100}).observations()).missedItsRate());
     }
 
