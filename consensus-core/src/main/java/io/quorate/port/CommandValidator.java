@@ -26,4 +26,10 @@ public interface CommandValidator {
      * not depend on the state, which may be behind the log or half restored.
      */
     String refusalOf(DirectBuffer command, int offset, int length);
+
+    /**
+     * Returns a command that changes nothing, and whose reply is that refusal. It takes a refused
+     * command's place in its session, because a gap would have all later commands sent again.
+     */
+    byte[] standInFor(DirectBuffer command, int offset, int length, String refusal);
 }

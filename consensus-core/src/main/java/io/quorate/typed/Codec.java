@@ -35,8 +35,8 @@ public interface Codec {
      * encoded. docs/EMBEDDING.md lists the changes that are safe.
      *
      * <p>If you call {@link #encode} yourself, it leaves out each field that has its default. Such
-     * a field must not be boxed or wrapped in an {@code Optional} later. An {@code Optional} that is
-     * null without being a field, or that holds an empty one, becomes empty, with a warning.
+     * a field must not be boxed or wrapped in an {@code Optional} later. An {@code Optional} that
+     * is null without being a field, or that holds an empty one, becomes empty, with a warning.
      */
     static Codec records() {
         return RecordCodec.INSTANCE;

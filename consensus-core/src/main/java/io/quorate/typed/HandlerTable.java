@@ -56,6 +56,11 @@ final class HandlerTable {
         return route;
     }
 
+    /** Returns the name of the class that is handled under a stored name; empty if none is. */
+    String classNamed(final String name) {
+        return routes.containsKey(name) ? routes.get(name).type.getName() : "";
+    }
+
     /** Decodes a call, or throws a {@link CodecException}. */
     Object decode(final RequestFormat request) {
         return decode(route(request), request);
@@ -64,7 +69,7 @@ final class HandlerTable {
     private <C> C decode(final Route<C> route, final RequestFormat request) {
         try {
             return route.type.cast(codec.decode(request.payload().array(), route.type));
-        } catch (final Exception | StackOverflowError | LinkageError | AssertionError e) {
+        } catch (final Exception | Error e) {            // such as no memory for a misread length
             throw new CodecException("this member cannot decode " + request.name(), e);
         }
     }

@@ -47,8 +47,7 @@ final class InOrderSubmitter {
 
     /** Submits a command after all earlier ones, unless a check fails. */
     CompletableFuture<Reply> submit(final EncodedCall command, final boolean isValidatedByLeader) {
-        final boolean isKnown =
-                isValidatedByLeader && checks.isUpgraded() && checks.isAccepted(command);
+        final boolean isKnown = isValidatedByLeader && checks.isKnownCommand(command);
         final CompletableFuture<EncodedCall.Form> check = isKnown
                 ? CompletableFuture.completedFuture(command.complete) : checks.askOne(command);
         final Waiting queued;

@@ -22,8 +22,11 @@ import java.util.function.Predicate;
  * leader may be an older build, which refuses nothing, so one member is asked about each command.
  */
 final class MemberChecks {
+    private static final ResponseFormat.Check NO_ANSWER = new ResponseFormat.Check(null, 0, "", "");
+
     private final QuorateClient client;
     private final NameClaims names = new NameClaims();
+    private final NameClaims queryNames = new NameClaims();
     /** What all members that answered have read, for each class of commands. */
     private final Map<Class<?>, Set<CborTreeBuilder.Feature>> accepted = new ConcurrentHashMap<>();
     private final Set<Class<?>> sameEverywhere = ConcurrentHashMap.newKeySet();
@@ -45,6 +48,16 @@ final class MemberChecks {
                 || features != null && features.containsAll(command.features);
     }
 
+    /** Whether a command can go to a leader that validates it without asking anyone. */
+    boolean isKnownCommand(final EncodedCall command) {
+        return isUpgraded && isAccepted(command) && names.isOwner(command.type);
+    }
+
+    /** Whether a query can be sent in format 2 without {@link #formOf}. */
+    boolean isKnownQuery(final EncodedCall query) {
+        return isUpgraded && queryNames.isOwner(query.type);
+    }
+
     /** Returns a test for the commands that use all that was new in a refused one. */
     Predicate<EncodedCall> like(final EncodedCall refused) {
         final Set<CborTreeBuilder.Feature> fresh = new HashSet<>(refused.features);
@@ -55,14 +68,18 @@ final class MemberChecks {
 
     /** Finds the format for a query. It is not stored, so any new build may get format 2. */
     CompletableFuture<EncodedCall.Form> formOf(final EncodedCall query, final ReadLevel level) {
-        return client.read(level, RequestFormat.probe()).handle((reply, failure) -> {
-            if (failure instanceof QueryFailedException) {
-                return query.old();              // an older build's answer may exceed max-reply
-            } else if (failure != null) {
+        final byte[] probe = RequestFormat.probe(query.complete.request().name());
+        return client.readUncopied(level, probe).handle((reply, failure) -> {
+            // An older build answers with an error, which may exceed max-reply.
+            if (failure != null && !(failure instanceof QueryFailedException)) {
                 throw new CompletionException(failure);
             }
-            final boolean isNewBuild = read(reply).format() > 0;
-            return isUpgraded || isNewBuild && !query.hasOld() ? query.complete : query.old();
+            final ResponseFormat.Check answer = failure == null ? read(reply) : NO_ANSWER;
+            if (!queryNames.isOwner(query.type)) {
+                queryNames.claim(query.type, answer.handledClass());
+            }
+            return isUpgraded || answer.format() > 0 && !query.hasOld() ? query.complete
+                    : query.old();
         });
     }
 
@@ -73,7 +90,7 @@ final class MemberChecks {
                     .thenApply(answer -> require(command, command.complete, read(answer)));
         }
         return client.checkCommand(ReadLevel.LINEARIZABLE,
-                command.hasOld() ? command.old().request().check() : RequestFormat.probe())
+                command.hasOld() ? command.old().request().check() : RequestFormat.probe(""))
                 .thenApply(this::read)
                 .thenCompose(answer -> isUpgraded ? askOne(command) : CompletableFuture
                         .completedFuture(require(command, command.old(), answer)));
@@ -92,7 +109,7 @@ final class MemberChecks {
             final ResponseFormat.Check answer) {
         if (answer.error() != null) {
             throw new CodecException(answer.error());
-        } else if (!isAccepted(command)) {
+        } else if (!names.isOwner(command.type)) {
             names.claim(command.type, answer.handledClass());
         }
         return form;
@@ -120,7 +137,12 @@ final class MemberChecks {
     }
 
     private static ResponseFormat.Check answerIn(final Reply reply) {
-        return reply.outcome() == Outcome.ANSWERED ? ResponseFormat.Check.read(reply.bytes())
-                : new ResponseFormat.Check(null, 0, "", "");
+        if (reply.outcome() == Outcome.ANSWERED) {
+            return ResponseFormat.Check.read(reply.bytes());
+        }
+        // A refusal with an index names a missing right, which tells nothing of the command.
+        return reply.outcome() != Outcome.REFUSED || reply.index() != 0 ? NO_ANSWER
+                : new ResponseFormat.Check("nothing was executed, as its check failed: "
+                        + reply.text(), 0, "", "");
     }
 }

@@ -39,6 +39,11 @@ final class NameClaims {
         }
     }
 
+    /** Whether a class may be sent without a {@link #claim}. */
+    boolean isOwner(final Class<?> type) {
+        return isNamed(type) || owners.get(StoredNames.of(type)) == type;
+    }
+
     private static boolean isNamed(final Class<?> type) {
         return type.isAnnotationPresent(StoredAs.class);
     }
@@ -74,8 +79,8 @@ final class NameClaims {
     }
 
     private static CodecException conflict(final Class<?> type, final Class<?> other) {
-        return new CodecException(type.getName() + " was not sent, because it would reach the"
-                + " handler of " + other.getName() + ", which has the same name; " + remedy(type));
+        return new CodecException(type.getName() + " was not sent, because members cannot tell it"
+                + " from " + other.getName() + ", which has the same name; " + remedy(type));
     }
 
     private static String remedy(final Class<?> type) {

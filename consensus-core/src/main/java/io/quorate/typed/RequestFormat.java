@@ -50,9 +50,18 @@ record RequestFormat(boolean isCheck, boolean isComplete, String name, ByteBuffe
         return name;
     }
 
-    /** Returns a check without a command, whose answer only tells the cluster's format. */
-    static byte[] probe() {
-        return new RequestFormat(true, false, "", ByteBuffer.allocate(0)).bytes();
+    /**
+     * Returns a check without a name, which every build answers without executing anything. As a
+     * query it asks for the cluster's format, and for the class of the queries named {@code text}.
+     * In the log it stands for a command that the leader has refused with that text.
+     */
+    static byte[] probe(final String text) {
+        return new RequestFormat(true, false, "", ByteBuffer.wrap(text.getBytes(UTF_8))).bytes();
+    }
+
+    /** The text of a {@link #probe}. */
+    String text() {
+        return UTF_8.decode(payload.duplicate()).toString();
     }
 
     boolean isProbe() {

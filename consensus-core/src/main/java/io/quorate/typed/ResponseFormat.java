@@ -51,11 +51,8 @@ final class ResponseFormat {
 
         /** Encodes it, and shortens the texts if it would exceed {@code limit} bytes. */
         byte[] bytes(final int limit) {
-            final byte[] head = error == null ? value(new byte[0]) : ResponseFormat.error(error);
-            if (head.length >= limit && error != null && !error.isEmpty()) {
-                return new Check(error.substring(0, error.length() * 3 / 4), format, "", "")
-                        .bytes(limit);
-            }
+            final byte[] head =
+                    error == null ? value(new byte[0]) : ResponseFormat.error(error, limit - 1);
             final byte[] name = (error == null ? handledClass + ";" + digest : "").getBytes(UTF_8);
             final int told = head.length + 1 + name.length > limit ? 0 : name.length;
             return ByteBuffer.allocate(head.length + 1 + told).put(head).put((byte) format)
@@ -85,6 +82,13 @@ final class ResponseFormat {
     static byte[] error(final String message) {
         final byte[] text = text(message);
         return ByteBuffer.allocate(1 + text.length).put(ERROR).put(text).array();
+    }
+
+    /** Encodes an error, and shortens its message if it would exceed {@code limit} bytes. */
+    static byte[] error(final String message, final int limit) {
+        final byte[] whole = error(message);
+        return whole.length <= limit || message.isEmpty() ? whole
+                : error(message.substring(0, message.length() * 7 / 8), limit);
     }
 
     private static byte[] text(final String text) {

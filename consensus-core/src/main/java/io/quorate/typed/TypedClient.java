@@ -31,7 +31,6 @@ public final class TypedClient implements AutoCloseable {
     private final Codec codec;
     private final MemberChecks checks;
     private final InOrderSubmitter order;
-    private final NameClaims queryNames = new NameClaims();
 
     private TypedClient(final QuorateClient client, final Codec codec) {
         this.client = client;
@@ -76,7 +75,7 @@ public final class TypedClient implements AutoCloseable {
                 .thenApply(answer -> decode(unwrap.apply(answer.bytes()), reply));
     }
 
-    /** Turns the leader's refusal of a command that it cannot decode into a failed check. */
+    /** A leader refuses this way if its reason is too long for the log. */
     private static Reply rethrow(final Throwable failure) {
         final Throwable cause =
                 failure instanceof CompletionException ? failure.getCause() : failure;
@@ -92,18 +91,16 @@ public final class TypedClient implements AutoCloseable {
     /**
      * Runs a query at that level.
      *
-     * @throws CodecException if the query cannot be encoded, or this client has sent another class
-     *                        under its name
+     * @throws CodecException if the query cannot be encoded
      */
     public <R> CompletableFuture<R> read(final ReadLevel level, final Query<R> query) {
         final Class<?> type = StoredNames.classOf(query);
         final Type reply = ReplyTypeResolver.OF_QUERIES.get(type);
         final EncodedCall call =
                 new EncodedCall(query, codec, UnaryOperator.identity(), checks.isUpgraded());
-        queryNames.claim(type, "");
         final Function<EncodedCall.Form, CompletableFuture<Reply>> send =
                 form -> client.readUncopied(level, form.sent().array());
-        return (checks.isUpgraded() ? send.apply(call.complete)
+        return (checks.isKnownQuery(call) ? send.apply(call.complete)
                 : checks.formOf(call, level).thenCompose(send))
                 .thenApply(answer -> decode(answer.bytes(), reply));
     }

@@ -5,11 +5,16 @@ import org.agrona.DirectBuffer;
 
 /** Tells the leader, and clients that ask, whether this member could execute a typed command. */
 final class TypedCommandValidator implements CommandValidator {
+    private static final int REFUSAL_MAX = 1_000;        // characters in the log
+
     private final HandlerTable commands;
+    private final HandlerTable queries;
     private final Class<?> machine;
     private Versions versions;                           // null without a node
 
-    TypedCommandValidator(final HandlerTable commands, final Class<?> machine) {
+    TypedCommandValidator(final HandlerTable commands, final HandlerTable queries,
+            final Class<?> machine) {
+        this.queries = queries;
         this.commands = commands;
         this.machine = machine;
     }
@@ -43,6 +48,12 @@ final class TypedCommandValidator implements CommandValidator {
         return check(request).error();
     }
 
+    @Override
+    public byte[] standInFor(final DirectBuffer command, final int offset, final int length,
+            final String refusal) {
+        return RequestFormat.probe(refusal.substring(0, Math.min(refusal.length(), REFUSAL_MAX)));
+    }
+
     /** Answers a client's check. */
     ResponseFormat.Check answer(final RequestFormat request) {
         if (versions == null) {
@@ -57,7 +68,8 @@ final class TypedCommandValidator implements CommandValidator {
         final int format = isUpgraded() ? 2 : 1;
         try {
             if (request.isProbe()) {
-                return new ResponseFormat.Check(null, format, "", "");
+                return new ResponseFormat.Check(null, format, queries.classNamed(request.text()),
+                        "");
             }
             final Class<?> handled = commands.check(request);
             return new ResponseFormat.Check(null, format, handled.getName(),

@@ -22,8 +22,8 @@ import org.agrona.MutableDirectBuffer;
  *       onSnapshot(Long.class, () -&gt; count, saved -&gt; count = saved);
  *   }
  * </pre>
- * A command that the leader cannot decode fails before it enters the log. A committed command that
- * this member cannot decode stops it, because the other members may have executed that command. So
+ * A command that the leader cannot decode fails, and stays out of the log. A committed command
+ * that this member cannot decode stops it, because the other members may have executed it. So
  * keep the handlers of all commands that were ever sent.
  *
  * <p>Each of the three methods above checks its types, and logs a warning for each field that
@@ -60,7 +60,7 @@ public abstract class TypedStateMachine implements StateMachine {
         final Class<?> type = getClass();
         commands = new HandlerTable(type, codec, "onCommand");
         queries = new HandlerTable(type, codec, "onQuery");
-        validator = new TypedCommandValidator(commands, type);
+        validator = new TypedCommandValidator(commands, queries, type);
         if (overrides(type, "snapshot") && !(overrides(type, "beginRestore")
                 && overrides(type, "restore", DirectBuffer.class, int.class, int.class))) {
             throw new IllegalArgumentException(type.getName() + " could not start from its own"
@@ -138,7 +138,7 @@ public abstract class TypedStateMachine implements StateMachine {
     /**
      * Decodes the bytes that {@link io.quorate.port.GrowingStateMachine} is asked about.
      *
-     * @return empty if they will reach no handler
+     * @return empty if they will reach no handler, as for a refused command; count 0 bytes then
      */
     protected final Optional<Command<?>> typedCommand(final DirectBuffer command, final int offset,
             final int length) {
@@ -170,6 +170,9 @@ public abstract class TypedStateMachine implements StateMachine {
             final int length, final MutableDirectBuffer reply) {
         index = entry;
         final RequestFormat request = RequestFormat.read(command, offset, length);
+        if (request != null && request.isProbe()) {
+            return put(ResponseFormat.error(request.text(), reply.capacity()), reply);
+        }
         return put(request == null || request.isCheck()
                 ? ResponseFormat.error(ResponseFormat.NOT_TYPED) : commands.handle(request), reply);
     }

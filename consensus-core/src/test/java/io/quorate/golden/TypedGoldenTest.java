@@ -57,8 +57,8 @@ class TypedGoldenTest {
 
         final String state = TypedLedger.run(directory, client -> {
             client.submit(ZEROS).join();
-            assertNeedsUpgrade(
-                    client.untyped().submit(SimulatedCalls.encode(ZEROS, Codec.records())));
+            assertTrue(client.untyped().submit(SimulatedCalls.encode(ZEROS, Codec.records())).join()
+                    .text().contains("quorate client FILE upgrade"));
             TypedLedger.takeSnapshot(client);
         });
 

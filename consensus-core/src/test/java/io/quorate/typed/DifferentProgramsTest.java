@@ -3,15 +3,16 @@ package io.quorate.typed;
 import static io.quorate.typed.TypedCommandsTest.failure;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
 import io.quorate.LogLines;
-import io.quorate.client.NotAllowedException;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.LocalCluster;
+import io.quorate.node.Outcome;
+import io.quorate.node.Reply;
 import io.quorate.port.CommandValidator;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.StateMachine;
@@ -23,10 +24,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -177,9 +180,51 @@ class DifferentProgramsTest {
     void theLeaderRefusesWhatAnOlderClientSendsWithoutACheck() {
         launchOne();
 
-        failure(NotAllowedException.class, "does not fit", client.untyped().submit(RequestFormat
+        final byte[] unchecked = RequestFormat
                 .of(new NewerDeposit(1L << 40, null), Codec.records(), Encoding.OLD_CALL, null)
-                .bytes()));
+                .bytes();
+
+        final List<Reply> replies = Stream.generate(() -> client.untyped().submit(unchecked))
+                .limit(100).toList().stream().map(CompletableFuture::join).toList();
+
+        replies.forEach(reply -> assertTrue(reply.text().contains("does not fit"), reply::text));
+        assertTrue(replies.get(99).index() - replies.get(0).index() < 110, "none is sent again");
+        assertEquals(Outcome.REFUSED, cluster.call(unchecked, Await.TIMEOUT).outcome());
+    }
+
+    @Test
+    void anErrorInTheLeadersCodecFailsOneCall() {
+        final AtomicBoolean isBroken = new AtomicBoolean();
+        launch(1, BASE64, id -> new Bank(new Codec() {
+            @Override
+            public byte[] encode(final Object value, final Type type) throws Exception {
+                return BASE64.encode(value, type);
+            }
+
+            @Override
+            public Object decode(final byte[] bytes, final Type type) throws Exception {
+                return isBroken.get() ? new byte[Integer.MAX_VALUE] : BASE64.decode(bytes, type);
+            }
+        }, false));
+        client.submit(new Deposit(1)).join();
+
+        isBroken.set(true);
+
+        failure(CodecException.class, "OutOfMemoryError", client.submit(new Deposit(1)));
+    }
+
+    @Test
+    void aMemberWhoseCheckFailsHasNotAgreed() {
+        launch(3, BASE64, id -> new ForwardingStateMachine(new Bank(BASE64, false)) {
+            @Override
+            public int query(final DirectBuffer query, final int offset, final int length,
+                    final MutableDirectBuffer reply) {
+                assertNotEquals(3, id, "a broken check");
+                return super.query(query, offset, length, reply);
+            }
+        });
+
+        failure(RuntimeException.class, "a broken check", client.submit(new Deposit(1)));
     }
 
     @Test
@@ -278,17 +323,20 @@ class DifferentProgramsTest {
         failure(CodecException.class, "Users$Delete", client.submit(new Invoices.Delete(7)));
         assertEquals("user 1", client.submit(new Users.Delete(1)).join());
         failure(CodecException.class, "Users$Delete", client.submit(new Orders.Delete(7)));
+        failure(CodecException.class, "Users$Delete", client.read(new Invoices.Delete(7)));
         assertEquals("user 1", client.read(new Users.Delete(1)).join());
-        assertThrows(CodecException.class, () -> client.read(new Invoices.Delete(7)));
     }
 
     @Test
-    void aClassThatMayHaveBeenMovedIsSentWithAWarning() {
+    void aClassThatMayHaveBeenMovedIsSentWithAWarningUntilTheHandledOneIsUsed() {
         launchOne();
         try (LogLines log = LogLines.of("io.quorate.typed")) {
             assertEquals("user 7", client.submit(new Orders.Delete(7)).join());
 
             assertTrue(log.lines().toString().contains("Orders$Delete goes to the handler of"));
         }
+
+        client.submit(new Users.Delete(1)).join();
+        failure(CodecException.class, "Users$Delete", client.submit(new Orders.Delete(7)));
     }
 }

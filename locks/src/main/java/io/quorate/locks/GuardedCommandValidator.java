@@ -22,4 +22,15 @@ record GuardedCommandValidator(CommandValidator service) implements CommandValid
         return request == null || request.op() != Opcode.GUARDED ? null
                 : service.refusalOf(new UnsafeBuffer(request.body()), 0, request.body().length);
     }
+
+    @Override
+    public byte[] standInFor(final DirectBuffer command, final int offset, final int length,
+            final String refusal) {
+        if (!CoordinatorRequest.isOne(command, offset, length)) {
+            return service.standInFor(command, offset, length, refusal);
+        }
+        final CoordinatorRequest guarded = CoordinatorRequest.decode(command, offset, length);
+        return guarded.withBody(service.standInFor(new UnsafeBuffer(guarded.body()), 0,
+                guarded.body().length, refusal)).encode();
+    }
 }

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
-import io.quorate.client.NotAllowedException;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValueMachine;
 import io.quorate.node.LocalCluster;
@@ -28,6 +27,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -153,8 +153,10 @@ class SessionTest {
                 Lock lock = session.lock("count")) {
             final byte[] unchecked = SimulatedCalls.encode(new OtherAdd("2"), Codec.records());
 
-            assertInstanceOf(NotAllowedException.class, assertThrows(CompletionException.class,
-                    () -> lock.condition().submit(own, unchecked).join()).getCause());
+            final byte[] reply = lock.condition().submit(own, unchecked).join();
+
+            assertTrue(SimulatedCalls.errorIn(new UnsafeBuffer(reply), reply.length)
+                    .contains("cannot decode Add"));
         }
     }
 

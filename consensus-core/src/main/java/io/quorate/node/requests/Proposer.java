@@ -150,7 +150,7 @@ public final class Proposer {
             return Outcome.OVERLOADED;
         }
         if (isInvalid(request.buffer, request.offset, request.length)) {
-            return Outcome.REFUSED;
+            return type == EntryType.COMMAND ? Outcome.REFUSED : appendStandIn(type, request);
         }
         final long added = addedBytes(request.buffer, request.offset, request.length);
         final Outcome ofRoom =
@@ -166,6 +166,13 @@ public final class Proposer {
         return refusal != null;
     }
 
+    private Outcome appendStandIn(final int type, final IncomingRequest request) {
+        final byte[] standIn =
+                validator.standInFor(request.buffer, request.offset, request.length, refusal);
+        return standIn.length > limits.maxCommandLength() ? Outcome.REFUSED
+                : append(type, request, 0, new UnsafeBuffer(standIn), 0, standIn.length);
+    }
+
     /** Why {@link #propose} has just returned {@link Outcome#REFUSED}. */
     String refusal() {
         return refusal;
@@ -177,13 +184,17 @@ public final class Proposer {
     }
 
     private Outcome append(final int type, final IncomingRequest request, final long growth) {
+        return append(type, request, growth, request.buffer, request.offset,
+                type == EntryType.SESSION_OPEN ? 0 : request.length);
+    }
+
+    private Outcome append(final int type, final IncomingRequest request, final long growth,
+            final DirectBuffer body, final int offset, final int length) {
         final DirectBuffer head = writeHead(type, request);
-        final int length = type == EntryType.SESSION_OPEN ? 0 : request.length;
         if (pending.room() <= 0 || raft.room(head.capacity() + length) == 0) {
             return Outcome.BACK_PRESSURED;
         }
-        final long index =
-                raft.append(type, 1, head, request.buffer, request.offset, length);
+        final long index = raft.append(type, 1, head, body, offset, length);
         onAppended(type, growth);
         pending.add(index, 1, request.requester, request.correlation, request.bytes());
         return Outcome.ACCEPTED;

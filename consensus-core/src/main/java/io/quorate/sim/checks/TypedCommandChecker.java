@@ -44,6 +44,12 @@ public final class TypedCommandChecker {
                 }
                 return null;
             }
+
+            @Override
+            public byte[] standInFor(final DirectBuffer command, final int offset, final int length,
+                    final String refusal) {
+                throw new IllegalStateException("a refusal has ended the run");
+            }
         };
     }
 
