@@ -88,7 +88,18 @@ public record Comparison(
 
     /** Compares two runs; throws a {@link ResultsException} if they cannot be compared. */
     public static Comparison of(final RecordedRun a, final RecordedRun b, final Options options) {
-        final SeriesMatcher matcher = new SeriesMatcher(a.series(), b.series());
+        return of(a, b, new SeriesMatcher(a.series(), b.series()), options);
+    }
+
+    /** Compares a part of the samples of each run. Their series meet as those of the whole do. */
+    Comparison ofParts(final RecordedRun partOfA, final RecordedRun partOfB) {
+        return of(partOfA, partOfB,
+                new SeriesMatcher(partOfA.series(), partOfB.series(), a.series(), b.series()),
+                options);
+    }
+
+    private static Comparison of(final RecordedRun a, final RecordedRun b,
+            final SeriesMatcher matcher, final Options options) {
         if (matcher.pairs().isEmpty()) {
             throw new ResultsException("nothing can be compared: A has " + benchmarks(a)
                     + " and B has " + benchmarks(b) + "; name two runs of the same benchmarks"
@@ -106,11 +117,14 @@ public record Comparison(
         final boolean isInTurns = isInTurns(a, b);
         matcher.pairs().forEach(pair -> compare(pair, isInTurns, rows, notes));
         if (!isInTurns && !a.path().equals(b.path())) {
-            final List<ComparisonRow.Unjudged> byFloor =
-                    new FloorRelativeComparison(matcher.pairs()).rows();
+            // A run that names no links had other ones than today's default.
+            final List<ComparisonRow.Unjudged> byFloor = a.info().settings().containsKey(Links.KEY)
+                    != b.info().settings().containsKey(Links.KEY) ? List.of()
+                            : new FloorRelativeComparison(matcher.pairs()).rows();
             rows.addAll(byFloor);
             caveats.add(notInTurns(a, b) + (byFloor.isEmpty()
-                    ? "; a floor in both runs (quorate run 'Floor|CommitThroughput') would tell"
+                    ? "; a floor in both runs (quorate run 'Floor|CommitThroughput') would tell,"
+                            + " if its parameters are the same"
                     : "; the rows by the floor's leave that out"));
         }
         caveats.addAll(notesOfBoth(RunNotes.of(a), RunNotes.of(b)));

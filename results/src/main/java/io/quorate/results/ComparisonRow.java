@@ -1,10 +1,10 @@
 package io.quorate.results;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import org.apache.commons.statistics.distribution.TDistribution;
 
 /**
@@ -144,11 +144,12 @@ public record ComparisonRow(
 
     /**
      * Whether this row's description contains {@code words}, such as {@code failover p99}, ignoring
-     * case.
+     * case. A number at their end must be whole, so that p99 is not p99.9.
      */
     boolean isCalled(final String words) {
-        return (benchmark + " " + Series.text(key) + " " + metric.name() + " " + statistic())
-                .toLowerCase(Locale.ROOT).contains(words.toLowerCase(Locale.ROOT).strip());
+        return Pattern.compile(Pattern.quote(words.strip()) + "(?!(?<=\\d)\\.?\\d)",
+                Pattern.CASE_INSENSITIVE).matcher(benchmark + " " + Series.text(key) + " "
+                        + metric.name() + " " + statistic()).find();
     }
 
     boolean hasFewForks() {

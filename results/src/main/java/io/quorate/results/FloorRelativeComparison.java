@@ -3,7 +3,6 @@ package io.quorate.results;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * Sets the commits of two runs in relation to their floors: what the same machine did at that time
@@ -11,9 +10,6 @@ import java.util.Set;
  * machine's doing.
  */
 final class FloorRelativeComparison {
-    private static final Set<String> FLOORS = Set.of("Floor.floor", "floor");
-    private static final List<String> SHARED = List.of("transport", "payload", "window");
-
     private final List<SeriesMatcher.Pair> pairs;
 
     FloorRelativeComparison(final List<SeriesMatcher.Pair> pairs) {
@@ -22,15 +18,20 @@ final class FloorRelativeComparison {
 
     /**
      * Returns rows that compare A and B after dividing each by its own run's floor benchmark.
-     * Benchmarks without a floor in both runs get no row.
+     * Benchmarks without the same floor in both runs get no row, because different floors would
+     * divide out the very setting that is compared.
      */
     List<ComparisonRow.Unjudged> rows() {
         final List<ComparisonRow.Unjudged> rows = new ArrayList<>();
         for (final SeriesMatcher.Pair pair : pairs) {
-            if (!isFloor(pair) && pair.a().params().containsKey("window")) {
-                pairs.stream().filter(floor -> isFloor(floor) && isOf(floor.a(), pair.a())
-                        && isOf(floor.b(), pair.b())).findFirst()
-                        .flatMap(floor -> row(pair, floor)).ifPresent(rows::add);
+            final Optional<Series> a =
+                    Floors.of(pair.a(), pairs.stream().map(SeriesMatcher.Pair::a).toList());
+            final Optional<Series> b =
+                    Floors.of(pair.b(), pairs.stream().map(SeriesMatcher.Pair::b).toList());
+            if (!Floors.isFloor(pair.a().title()) && a.isPresent() && b.isPresent()
+                    && Floors.setUp(a.get()).equals(Floors.setUp(b.get()))) {
+                row(pair, new SeriesMatcher.Pair(pair.key(), a.get(), b.get()))
+                        .ifPresent(rows::add);
             }
         }
         return rows;
@@ -41,21 +42,9 @@ final class FloorRelativeComparison {
      * and for a row that {@code all} also has in a floor-relative version.
      */
     static boolean isOfMachine(final ComparisonRow row, final List<ComparisonRow> all) {
-        return FLOORS.contains(row.benchmark()) || all.stream().anyMatch(other ->
+        return Floors.isFloor(row.benchmark()) || all.stream().anyMatch(other ->
                 other.benchmark().equals(row.benchmark()) && other.key().equals(row.key())
                 && other.metric().equals(row.metric().byFloor()));
-    }
-
-    private static boolean isFloor(final SeriesMatcher.Pair pair) {
-        return FLOORS.contains(pair.a().title());
-    }
-
-    private static boolean isOf(final Series floor, final Series series) {
-        return floor.metric().name().equals(series.metric().name())
-                && floor.params().getOrDefault("legs", "2").equals(
-                        "network".equals(series.params().get("client")) ? "4" : "2")
-                && SHARED.stream().allMatch(name -> floor.params().getOrDefault(name, "")
-                        .equals(series.params().getOrDefault(name, "")));
     }
 
     private static Optional<ComparisonRow.Unjudged> row(final SeriesMatcher.Pair pair,

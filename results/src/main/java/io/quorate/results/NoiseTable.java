@@ -29,7 +29,7 @@ public final class NoiseTable {
                         || series.metric().quantiles().size() > 1).toList();
         return "noise: " + sentence + "; they count above. "
                 + (left.isEmpty() ? "Without them nothing is left.\n"
-                        : "Without them:\n\n" + SummaryTable.render(left));
+                        : "Without them:\n\n" + SummaryTable.of(left, run.series()));
     }
 
     /** Formats the noise of two compared runs, and their comparison without disturbed samples. */
@@ -46,13 +46,13 @@ public final class NoiseTable {
             return sentence + "\n";
         }
         return sentence + "; they count above. Without them:\n\n" + rows(quietA.orElse(a),
-                quietB.orElse(b), comparison.options()) + "\n";
+                quietB.orElse(b), comparison) + "\n";
     }
 
     private static String rows(final RecordedRun a, final RecordedRun b,
-            final Comparison.Options options) {
+            final Comparison whole) {
         try {
-            return ComparisonTable.rows(Comparison.of(a, b, options));
+            return ComparisonTable.rows(whole.ofParts(a, b));
         } catch (final ResultsException e) {
             return "nothing is left to compare\n";
         }

@@ -2,6 +2,7 @@ package io.quorate.results;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -107,9 +108,21 @@ public final class RunPlotBuilder {
                 + " there the queue grew. " + INTERVALS, "offered commands/s", panels).split();
     }
 
+    /** A latency log's name leaves out some defaults, so a rate has the fullest name that fits. */
     private static boolean missedItsRate(final RecordedRun run, final Series latency) {
         return run.series().stream().anyMatch(achieved -> achieved.missedItsRate()
-                && achieved.params().entrySet().containsAll(latency.params().entrySet()));
+                && fits(latency, achieved) && run.series().stream().noneMatch(other ->
+                        other.benchmark().equals(latency.benchmark()) && fits(other, achieved)
+                        && other.params().size() > latency.params().size()));
+    }
+
+    /** Such a name has a hash in place of a directory or another long value. */
+    private static boolean fits(final Series latency, final Series achieved) {
+        return latency.params().entrySet().stream().allMatch(named -> {
+            final String value = achieved.params().getOrDefault(named.getKey(), "");
+            return named.getValue().equals(value.replace('/', '-'))
+                    || named.getValue().equals(HexFormat.of().toHexDigits(value.hashCode(), 6));
+        });
     }
 
     private List<Plot> byWindow() {

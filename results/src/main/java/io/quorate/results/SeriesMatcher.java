@@ -36,8 +36,14 @@ final class SeriesMatcher {
     private final List<Series> onlyB = new ArrayList<>();
 
     SeriesMatcher(final List<Series> a, final List<Series> b) {
-        final Map<Place, Series> ofA = placed(a, a, b);
-        final Map<Place, Series> ofB = placed(b, a, b);
+        this(a, b, a, b);
+    }
+
+    /** Matches some series of each run, by the parameters that vary among all of them. */
+    SeriesMatcher(final List<Series> someOfA, final List<Series> someOfB, final List<Series> a,
+            final List<Series> b) {
+        final Map<Place, Series> ofA = placed(someOfA, a, b);
+        final Map<Place, Series> ofB = placed(someOfB, a, b);
         spreadBaselines(ofA, a, ofB);
         spreadBaselines(ofB, b, ofA);
         ofA.forEach((place, series) -> {

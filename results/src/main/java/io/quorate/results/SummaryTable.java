@@ -27,14 +27,19 @@ public final class SummaryTable {
 
     /** Returns a table with a row for each series, in the given order. */
     public static TextTable of(final List<Series> all) {
-        final boolean keyed = all.stream().anyMatch(series -> !key(series, all).isEmpty());
+        return of(all, all);
+    }
+
+    /** Returns a table of some series, named by the parameters that vary among all. */
+    static TextTable of(final List<Series> some, final List<Series> all) {
+        final boolean keyed = some.stream().anyMatch(series -> !key(series, all).isEmpty());
         final TextTable table = new TextTable().left("benchmark");
         if (keyed) {
             table.left("parameters");
         }
         table.left("metric").left("unit").right("p50").right("p90").right("p99").right("max")
                 .right("forks x trials");
-        for (final Series series : all) {
+        for (final Series series : some) {
             final List<String> cells = new ArrayList<>();
             cells.add(series.title());
             if (keyed) {

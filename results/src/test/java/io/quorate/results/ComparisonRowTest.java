@@ -65,6 +65,6 @@ class ComparisonRowTest {
                 new TreeMap<>(Map.of("nodes", "5")), BenchmarkMetric.headline("failover"), 0.99,
                 null, null, new Interval(1, 0.9, 1.1), ComparisonVerdict.INCONCLUSIVE, 0);
         assertTrue(row.isCalled("failover p99") && row.isCalled("nodes=5"));
-        assertFalse(row.isCalled("failover p50"));
+        assertFalse(row.isCalled("failover p50") || row.isCalled("failover p9"));
     }
 }

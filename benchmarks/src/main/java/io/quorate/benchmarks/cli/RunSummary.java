@@ -5,6 +5,7 @@ import io.quorate.results.BenchmarkMetric;
 import io.quorate.results.DisplayUnit;
 import io.quorate.results.ElectionModel;
 import io.quorate.results.FigureFormat;
+import io.quorate.results.Floors;
 import io.quorate.results.Interval;
 import io.quorate.results.Links;
 import io.quorate.results.Measure;
@@ -28,8 +29,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -43,8 +42,6 @@ final class RunSummary {
     private static final double PERCENT = 0.01;
     private static final String BRACKETS = "Brackets hold the 95 % interval of a figure, which is"
             + " the geometric mean of the forks.\n";
-    private static final List<String> FLOORS_KEY = List.of("transport", "payload", "window");
-    private static final String LEGS = "legs";            // of the network, that a command takes
     private static final String CHECKED_COMMIT = "LeaderCheckCost.commit";
     private static final String SCENARIO = "scenario.";
     private static final String PEERS = "peers.txt";      // tables that are made already
@@ -321,23 +318,10 @@ final class RunSummary {
     }
 
     private static String floor(final Series series, final List<Series> all) {
-        final SortedMap<String, String> key = floorsKey(series);
-        return all.stream()
-                .filter(other -> other.title().equals(PerformanceGoals.FLOOR)
-                        && floorsKey(other).equals(key))
-                .findFirst()
+        return Floors.of(series, all)
                 .map(floor -> floor.equals(series) ? "100" : FigureFormat.of(
                         series.relativeTo(floor, 0.5).interval().dividedBy(PERCENT)))
                 .orElse("-");
-    }
-
-    private static SortedMap<String, String> floorsKey(final Series series) {
-        final SortedMap<String, String> key = new TreeMap<>(series.params());
-        key.keySet().retainAll(FLOORS_KEY);
-        key.put(Links.KEY, series.params().getOrDefault(Links.KEY, ""));
-        key.put(LEGS, series.params().getOrDefault(LEGS,
-                "network".equals(series.params().get("client")) ? "4" : "2"));
-        return key;
     }
 
     /** The latencies of a series, by fork. */
