@@ -18,8 +18,27 @@ public interface CommandValidator {
         int appended();
     }
 
-    /** Called once, before any command. */
-    void useVersions(Versions versions);
+    /**
+     * Returns the validator for a node's commands; null if there is none, or if a wrapper may
+     * change the commands on their way to it.
+     */
+    static CommandValidator of(final StateMachine outermost) {
+        StateMachine reached = outermost;
+        while (reached instanceof ForwardingStateMachine wrapper && !wrapper.changesCommands()) {
+            reached = wrapper.machine;
+        }
+        final CommandValidator own = reached.ability(CommandValidator.class);
+        return own != null && own.belongsTo(reached) ? outermost.ability(CommandValidator.class)
+                : null;
+    }
+
+    /** Whether it is that state machine's own, and not passed on from one within it. */
+    default boolean belongsTo(final StateMachine machine) {
+        return false;
+    }
+
+    /** Called once, before any command; {@code isAsked} tells whether a leader will use it. */
+    void onStart(Versions versions, boolean isAsked);
 
     /**
      * Returns why a command must not enter the log; null if it may. Only a leader calls it. It must

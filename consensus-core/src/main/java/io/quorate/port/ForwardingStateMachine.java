@@ -22,6 +22,21 @@ public abstract class ForwardingStateMachine implements StateMachine {
         return machine.apply(index, command, offset, length, reply);
     }
 
+    /**
+     * Whether {@link #apply} may pass on other bytes than it gets, or pass them elsewhere. That is
+     * assumed if a subclass overrides it. The leader cannot check typed commands then, so clients
+     * take one more round trip for each. Return false if you only watch the commands.
+     */
+    protected boolean changesCommands() {
+        try {
+            return getClass().getMethod("apply", long.class, DirectBuffer.class, int.class,
+                    int.class, MutableDirectBuffer.class)
+                    .getDeclaringClass() != ForwardingStateMachine.class;
+        } catch (final NoSuchMethodException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
     @Override
     public int query(final DirectBuffer query, final int offset, final int length,
             final MutableDirectBuffer reply) {

@@ -61,7 +61,7 @@ final class CborTreeBuilder {
     private Object tree(final Object value, final StoredType type) {
         if (!type.isOfFormat1() && (value == null ? !(type.declared() instanceof Class)
                 : type.kind() != StoredType.Kind.UNSUPPORTED)) {
-            requireNewReader(value, type);
+            requireNewReader(type);
         }
         if (value == null && !type.isPrimitive()) {
             note(type.declared());
@@ -114,9 +114,8 @@ final class CborTreeBuilder {
         }
     }
 
-    private void requireNewReader(final Object value, final StoredType type) {
-        if (encoding == Encoding.OLD_CALL || encoding == Encoding.OLD_SNAPSHOT
-                || encoding == Encoding.REPLAYED && value != null) {
+    private void requireNewReader(final StoredType type) {
+        if (encoding == Encoding.OLD_CALL || encoding == Encoding.OLD_SNAPSHOT) {
             throw Encoding.needsUpgrade("a " + type.raw().getTypeName());
         }
     }
@@ -125,12 +124,19 @@ final class CborTreeBuilder {
         return switch (encoding) {
             case COMPLETE -> tree;
             case OLD_CALL -> throw Encoding.needsUpgrade(what);
-            case OLD_SNAPSHOT, DIRECT, REPLAYED -> {
-                Warnings.once((field == null ? "a value" : field) + " becomes an empty Optional: "
-                        + Encoding.needsUpgrade(what).getMessage());
+            case OLD_SNAPSHOT, OLD_REPLY, DIRECT -> {
+                warnOfLoss(what);
                 yield null;
             }
         };
+    }
+
+    private void warnOfLoss(final String what) {
+        Warnings.once((field == null ? "a value" : field) + " is changed: "
+                + (encoding == Encoding.DIRECT
+                        ? "Codec.records().encode cannot store " + what + "; use"
+                                + " Codec.exactRecords() once all readers have this build"
+                        : Encoding.needsUpgrade(what).getMessage()));
     }
 
     private long integer(final long number) {
@@ -188,7 +194,9 @@ final class CborTreeBuilder {
         final Map<Object, Object> map = new LinkedHashMap<>();
         entries.forEach((key, value) -> map.put(treeAt(2 * place, key, type.element()),
                 treeAt(2 * place + 1, value, type.mapValue())));
-        if (map.size() < entries.size() && encoding != Encoding.REPLAYED) {
+        if (map.size() < entries.size() && encoding == Encoding.DIRECT) {
+            warnOfLoss("two keys with the same content");
+        } else if (map.size() < entries.size()) {
             throw new CodecException("two keys of a map have the same content; use keys that are"
                     + " equal if their content is, which arrays are not");
         }
@@ -213,6 +221,8 @@ final class CborTreeBuilder {
                 final boolean isDefault = isDefault(value, each.type());
                 if (value == null && !isDefault && encoding == Encoding.OLD_CALL) {
                     throw Encoding.needsUpgrade("null in place of a " + each.type());
+                } else if (value == null && !isDefault && encoding == Encoding.DIRECT) {
+                    warnOfLoss("null in place of a " + each.type());
                 }
                 note(isDefault);
                 final boolean isComplete = encoding == Encoding.COMPLETE;
@@ -220,7 +230,7 @@ final class CborTreeBuilder {
                         && each.type().kind() == StoredType.Kind.OPTIONAL ? null
                                 : treeAt(1, value, each.type());
                 final boolean isLost =
-                        tree == null && (value != null || encoding == Encoding.REPLAYED);
+                        tree == null && (value != null || encoding == Encoding.DIRECT);
                 (isDefault || isLost ? defaults : map)
                         .put(isComplete ? each.name() : each.oldName(), tree);
             } catch (final CodecException e) {

@@ -1,6 +1,5 @@
 package io.quorate.typed;
 
-import io.quorate.node.apply.AppliedVersion;
 import java.lang.reflect.Array;
 import java.util.Collection;
 import java.util.List;
@@ -167,13 +166,12 @@ record CborTreeReader(boolean refusesUnknownFields, boolean isComplete, boolean 
         return shape.create(values);
     }
 
-    /** While an old entry is applied, null is read as the older build on another member does. */
+    /** In format 1, a field that is stored as null is null even if it is an Optional. */
     private Object field(final Object tree, final StoredType type) {
         if (tree != null || isComplete) {
             return value(tree, type);
         }
-        return type.isPrimitive() || AppliedVersion.current() < Encoding.COMPLETE_SINCE
-                ? type.defaultValue() : null;
+        return type.isPrimitive() ? type.defaultValue() : null;
     }
 
     private Object variant(final Map<?, ?> stored, final StoredType sealed) {

@@ -34,12 +34,20 @@ public interface Codec {
      * {@link StoredAs}. Decoded collections can be changed, and keep the order in which they were
      * encoded. docs/EMBEDDING.md lists the changes that are safe.
      *
-     * <p>If you call {@link #encode} yourself, it leaves out each field that has its default. Such
-     * a field must not be boxed or wrapped in an {@code Optional} later. An {@code Optional} that
-     * is null without being a field, or that holds an empty one, becomes empty, with a warning.
+     * <p>If you call {@link #encode} yourself, it writes the bytes that older builds wrote. It
+     * leaves out fields that have their default, and a null collection or {@code Optional} becomes
+     * an empty one, with a warning. See {@link #exactRecords}.
      */
     static Codec records() {
         return RecordCodec.INSTANCE;
+    }
+
+    /**
+     * Returns {@link #records} for values that you encode yourself, such as the rows of a database.
+     * It keeps each value exactly. Both codecs decode its bytes, but older builds do not.
+     */
+    static Codec exactRecords() {
+        return RecordCodec.EXACT;
     }
 
     /**

@@ -1,7 +1,5 @@
 package io.quorate.typed;
 
-import io.quorate.Internal;
-
 /**
  * Wraps typed commands for a state machine that stands in front of a {@link TypedStateMachine}, as
  * one does that first checks a lock.
@@ -18,10 +16,4 @@ public interface CommandWrapper {
      * fails the call.
      */
     byte[] unwrap(byte[] reply);
-
-    /** Whether the leader can look inside. If not, the client has each command checked first. */
-    @Internal
-    default boolean isValidatedByLeader() {
-        return false;
-    }
 }

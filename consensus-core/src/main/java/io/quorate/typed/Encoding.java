@@ -15,16 +15,14 @@ enum Encoding {
     OLD_CALL,
     /** Format 1 for a snapshot. It refuses the newer types, which an older build lacks. */
     OLD_SNAPSHOT,
+    /** Format 1 for a reply. It refuses nothing. */
+    OLD_REPLY,
     /**
-     * Format 1 for a reply, and for a program that calls {@link Codec#encode} itself. It refuses
-     * nothing. An older build reads all values of the types that it knows.
+     * For a program that calls {@link Codec#encode} itself: byte for byte what an older build
+     * writes. Those bytes may become part of the state, and are decoded at times that nobody knows,
+     * so any difference could make members differ.
      */
-    DIRECT,
-    /**
-     * For such a program while an entry from before the upgrade is applied: exactly what an older
-     * build writes, because the bytes may become part of the state.
-     */
-    REPLAYED;
+    DIRECT;
 
     /** The wire version with which format 2 begins. */
     static final int COMPLETE_SINCE = 6;

@@ -100,7 +100,7 @@ final class HandlerTable {
         } catch (final Exception e) {
             throw new IllegalStateException("the handler of " + request.name() + " threw " + e, e);
         }
-        final Encoding encoding = request.isComplete() ? Encoding.COMPLETE : Encoding.DIRECT;
+        final Encoding encoding = request.isComplete() ? Encoding.COMPLETE : Encoding.OLD_REPLY;
         try {
             if (result instanceof RefusedException refusal) {
                 return ResponseFormat.refusal(refusal.thrownReason(), codec, encoding);

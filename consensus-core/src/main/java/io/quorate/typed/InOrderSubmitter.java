@@ -46,8 +46,8 @@ final class InOrderSubmitter {
     }
 
     /** Submits a command after all earlier ones, unless a check fails. */
-    CompletableFuture<Reply> submit(final EncodedCall command, final boolean isValidatedByLeader) {
-        final boolean isKnown = isValidatedByLeader && checks.isKnownCommand(command);
+    CompletableFuture<Reply> submit(final EncodedCall command) {
+        final boolean isKnown = checks.isKnownCommand(command);
         final CompletableFuture<EncodedCall.Form> check = isKnown
                 ? CompletableFuture.completedFuture(command.complete) : checks.askOne(command);
         final Waiting queued;

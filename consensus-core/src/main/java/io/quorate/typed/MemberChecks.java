@@ -20,6 +20,7 @@ import java.util.function.Predicate;
  * know the programs of the other members. So all members are asked before the first use of each
  * {@link CborTreeBuilder.Feature}, unless all have this client's types. Before the upgrade the
  * leader may be an older build, which refuses nothing, so one member is asked about each command.
+ * The same holds if a wrapper hides the commands from the leader.
  */
 final class MemberChecks {
     private static final ResponseFormat.Check NO_ANSWER = new ResponseFormat.Check(null, 0, "", "");
@@ -31,6 +32,7 @@ final class MemberChecks {
     private final Map<Class<?>, Set<CborTreeBuilder.Feature>> accepted = new ConcurrentHashMap<>();
     private final Set<Class<?>> sameEverywhere = ConcurrentHashMap.newKeySet();
     private volatile boolean isUpgraded;
+    private volatile boolean isUnvalidated;
 
     MemberChecks(final QuorateClient client) {
         this.client = client;
@@ -48,9 +50,9 @@ final class MemberChecks {
                 || features != null && features.containsAll(command.features);
     }
 
-    /** Whether a command can go to a leader that validates it without asking anyone. */
+    /** Whether a command can go to the leader without asking anyone. */
     boolean isKnownCommand(final EncodedCall command) {
-        return isUpgraded && isAccepted(command) && names.isOwner(command.type);
+        return isUpgraded && !isUnvalidated && isAccepted(command) && names.isOwner(command.type);
     }
 
     /** Whether a query can be sent in format 2 without {@link #formOf}. */
@@ -98,6 +100,9 @@ final class MemberChecks {
 
     private ResponseFormat.Check read(final Reply reply) {
         final ResponseFormat.Check answer = ResponseFormat.Check.read(reply.bytes());
+        if (answer.format() == ResponseFormat.Check.UNVALIDATED) {
+            isUnvalidated = true;
+        }
         if (answer.format() > 1 && !isUpgraded) {
             accepted.clear();                            // format 2 tells members more
             isUpgraded = true;
@@ -136,9 +141,9 @@ final class MemberChecks {
         });
     }
 
-    private static ResponseFormat.Check answerIn(final Reply reply) {
+    private ResponseFormat.Check answerIn(final Reply reply) {
         if (reply.outcome() == Outcome.ANSWERED) {
-            return ResponseFormat.Check.read(reply.bytes());
+            return read(reply);
         }
         // A refusal with an index names a missing right, which tells nothing of the command.
         return reply.outcome() != Outcome.REFUSED || reply.index() != 0 ? NO_ANSWER

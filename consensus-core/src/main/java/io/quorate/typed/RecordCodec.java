@@ -1,6 +1,5 @@
 package io.quorate.typed;
 
-import io.quorate.node.apply.AppliedVersion;
 import java.lang.reflect.Type;
 import java.util.function.Supplier;
 
@@ -11,7 +10,8 @@ import java.util.function.Supplier;
  * </pre>
  */
 final class RecordCodec implements Codec {
-    static final RecordCodec INSTANCE = new RecordCodec();
+    static final RecordCodec INSTANCE = new RecordCodec(Encoding.DIRECT);
+    static final RecordCodec EXACT = new RecordCodec(Encoding.COMPLETE);
 
     /**
      * The builder for the value that this thread encodes. {@link Codec#encode} has no parameter for
@@ -21,7 +21,10 @@ final class RecordCodec implements Codec {
     /** Likewise, whether this thread decodes a call that is not in the log. */
     private static final ThreadLocal<Boolean> IS_NEW = ThreadLocal.withInitial(() -> false);
 
-    private RecordCodec() {
+    private final Encoding direct;                       // if a program calls it itself
+
+    private RecordCodec(final Encoding direct) {
+        this.direct = direct;
     }
 
     /** Encodes a value with any codec. As far as that uses this one, it gets {@code encoding}. */
@@ -54,11 +57,7 @@ final class RecordCodec implements Codec {
     @Override
     public byte[] encode(final Object value, final Type type) {
         final CborTreeBuilder builder = BUILDER.get();
-        if (builder != null) {
-            return builder.encode(value, type);
-        }
-        return new CborTreeBuilder(AppliedVersion.current() < Encoding.COMPLETE_SINCE
-                ? Encoding.REPLAYED : Encoding.DIRECT, null).encode(value, type);
+        return (builder == null ? new CborTreeBuilder(direct, null) : builder).encode(value, type);
     }
 
     @Override

@@ -37,6 +37,9 @@ final class ResponseFormat {
      * @param digest       the {@link TypeDigest} of that class; likewise
      */
     record Check(String error, int format, String handledClass, String digest) {
+        /** In place of format 2: as a leader, this member would not validate commands. */
+        static final int UNVALIDATED = 3;
+
         static Check read(final byte[] response) {
             final ByteBuffer source = ByteBuffer.wrap(response);
             final String error = switch (response.length == 0 ? 0 : source.get()) {

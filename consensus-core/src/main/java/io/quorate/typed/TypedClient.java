@@ -55,23 +55,21 @@ public final class TypedClient implements AutoCloseable {
      * @throws CodecException if the command cannot be encoded
      */
     public <R> CompletableFuture<R> submit(final Command<R> command) {
-        return submit(command, UnaryOperator.identity(), UnaryOperator.identity(), true);
+        return submit(command, UnaryOperator.identity(), UnaryOperator.identity());
     }
 
     /**
      * Executes a command once, inside {@code wrapper}, such as the condition that a lock is held.
      */
     public <R> CompletableFuture<R> submit(final Command<R> command, final CommandWrapper wrapper) {
-        return submit(command, bytes -> wrapper.wrap(bytes).clone(), wrapper::unwrap,
-                wrapper.isValidatedByLeader());
+        return submit(command, bytes -> wrapper.wrap(bytes).clone(), wrapper::unwrap);
     }
 
     private <R> CompletableFuture<R> submit(final Command<R> command,
-            final UnaryOperator<byte[]> wrap, final UnaryOperator<byte[]> unwrap,
-            final boolean isValidatedByLeader) {
+            final UnaryOperator<byte[]> wrap, final UnaryOperator<byte[]> unwrap) {
         final Type reply = ReplyTypeResolver.OF_COMMANDS.get(StoredNames.classOf(command));
         final EncodedCall call = new EncodedCall(command, codec, wrap, checks.isUpgraded());
-        return order.submit(call, isValidatedByLeader).exceptionally(TypedClient::rethrow)
+        return order.submit(call).exceptionally(TypedClient::rethrow)
                 .thenApply(answer -> decode(unwrap.apply(answer.bytes()), reply));
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.typed;
 
 import io.quorate.port.CommandValidator;
+import io.quorate.port.StateMachine;
 import org.agrona.DirectBuffer;
 
 /** Tells the leader, and clients that ask, whether this member could execute a typed command. */
@@ -10,6 +11,7 @@ final class TypedCommandValidator implements CommandValidator {
     private final HandlerTable commands;
     private final HandlerTable queries;
     private final Class<?> machine;
+    private boolean isAsked;
     private Versions versions;                           // null without a node
 
     TypedCommandValidator(final HandlerTable commands, final HandlerTable queries,
@@ -20,7 +22,13 @@ final class TypedCommandValidator implements CommandValidator {
     }
 
     @Override
-    public void useVersions(final Versions known) {
+    public boolean belongsTo(final StateMachine other) {
+        return other instanceof TypedStateMachine;
+    }
+
+    @Override
+    public void onStart(final Versions known, final boolean asked) {
+        isAsked = asked;
         versions = known;
     }
 
@@ -29,10 +37,10 @@ final class TypedCommandValidator implements CommandValidator {
         return versions != null && versions.applied() >= Encoding.COMPLETE_SINCE;
     }
 
-    /** The encoding of a snapshot that begins now. Without a node, as in a test, none is old. */
+    /** The encoding of a snapshot that begins now. Without a node, it refuses nothing. */
     Encoding ofSnapshots() {
         if (versions == null) {
-            return Encoding.DIRECT;
+            return Encoding.OLD_REPLY;
         }
         return isUpgraded() ? Encoding.COMPLETE : Encoding.OLD_SNAPSHOT;
     }
@@ -65,7 +73,7 @@ final class TypedCommandValidator implements CommandValidator {
     }
 
     private ResponseFormat.Check check(final RequestFormat request) {
-        final int format = isUpgraded() ? 2 : 1;
+        final int format = !isUpgraded() ? 1 : isAsked ? 2 : ResponseFormat.Check.UNVALIDATED;
         try {
             if (request.isProbe()) {
                 return new ResponseFormat.Check(null, format, queries.classNamed(request.text()),

@@ -30,6 +30,9 @@ import org.agrona.MutableDirectBuffer;
  * {@link Codec#records} cannot store.
  */
 public abstract class TypedStateMachine implements StateMachine {
+    /** Bytes that an error leaves free for what a wrapper adds to the reply. */
+    private static final int TAIL_ROOM = 48;
+
     /**
      * Handles the commands or queries of one class.
      *
@@ -171,7 +174,7 @@ public abstract class TypedStateMachine implements StateMachine {
         index = entry;
         final RequestFormat request = RequestFormat.read(command, offset, length);
         if (request != null && request.isProbe()) {
-            return put(ResponseFormat.error(request.text(), reply.capacity()), reply);
+            return put(ResponseFormat.error(request.text(), reply.capacity() - TAIL_ROOM), reply);
         }
         return put(request == null || request.isCheck()
                 ? ResponseFormat.error(ResponseFormat.NOT_TYPED) : commands.handle(request), reply);

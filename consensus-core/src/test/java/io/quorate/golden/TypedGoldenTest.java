@@ -75,11 +75,10 @@ class TypedGoldenTest {
             client.untyped().upgrade().join();
             client.submit(ZEROS).join();
             client.submit(NULLS).join();
-            client.submit(new TypedLedger.Save()).join();
         });
 
         assertEquals(before + new TypedLedger.Changed(Optional.of(0L), 0, Set.of(), 0, 0) + "\n"
-                + NULLS + "\n" + NULLS + "\n", after);
+                + NULLS + "\n", after);
     }
 
     private static void assertNeedsUpgrade(final CompletableFuture<?> call) {

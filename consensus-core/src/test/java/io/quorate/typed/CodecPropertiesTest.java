@@ -29,6 +29,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Random values of generated record shapes; {@code -Dcodec.seed=N} draws others. */
 class CodecPropertiesTest {
@@ -74,12 +76,14 @@ class CodecPropertiesTest {
                 convert(value, Encoding.COMPLETE, value.getClass())));
     }
 
-    @Test
-    void aValueThatAProgramEncodesItselfComesBackExactlyOrWithAWarning() throws Exception {
+    @ParameterizedTest
+    @EnumSource(names = {"OLD_REPLY", "DIRECT"})
+    void anyOtherValueOfFormat1ComesBackExactlyOrWithAWarning(final Encoding encoding)
+            throws ReflectiveOperationException {
         try (LogLines log = LogLines.of("io.quorate.typed")) {
             forAll((value, newer) -> {
                 try {
-                    assertMeansTheSame(value, convert(value, Encoding.DIRECT, value.getClass()));
+                    assertMeansTheSame(value, convert(value, encoding, value.getClass()));
                 } catch (final AssertionError | CodecException changed) {
                     assertTrue(log.lines().stream().anyMatch(line -> reaches(value.getClass(),
                             line.substring(0, line.indexOf('.')))), changed::toString);

@@ -17,9 +17,9 @@ import io.quorate.port.CommandValidator;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.StateMachine;
 import java.lang.reflect.Type;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -248,13 +248,13 @@ class DifferentProgramsTest {
             @Override
             public int apply(final long index, final DirectBuffer command, final int offset,
                     final int length, final MutableDirectBuffer reply) {
-                return machine.apply(index, command, offset + 1, length - 1, reply);
+                return machine.apply(index, command, offset, length - 1, reply);
             }
         });
-        final CommandWrapper prefix = new CommandWrapper() {
+        final CommandWrapper suffix = new CommandWrapper() {
             @Override
             public byte[] wrap(final byte[] command) {
-                return ByteBuffer.allocate(command.length + 1).put(1, command).array();
+                return Arrays.copyOf(command, command.length + 1);
             }
 
             @Override
@@ -262,10 +262,10 @@ class DifferentProgramsTest {
                 return reply;
             }
         };
-        client.submit(new NewerDeposit(1, null), prefix).join();
+        client.submit(new NewerDeposit(1, null), suffix).join();
 
         failure(CodecException.class, "positive",
-                client.submit(new NewerDeposit(-1, null), prefix));
+                client.submit(new NewerDeposit(-1, null), suffix));
     }
 
     @Test

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.apply.AppliedVersion;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Duration;
@@ -227,26 +226,20 @@ class RecordCodecTest {
             assertFails("upgrade", () -> encode(encoding, LocalDateTime.MIN));
         }
         assertFails("upgrade", () -> encode(Encoding.OLD_CALL, nullOptional));
-        assertArrayEquals(encode(Encoding.DIRECT, nullOptional),
+        assertArrayEquals(encode(Encoding.OLD_REPLY, nullOptional),
                 encode(Encoding.OLD_SNAPSHOT, nullOptional));
         assertEquals("a1646e657874f6",
-                HexFormat.of().formatHex(encode(Encoding.DIRECT, nullOptional)));
+                HexFormat.of().formatHex(encode(Encoding.OLD_REPLY, nullOptional)));
     }
 
     @Test
     @SuppressWarnings("NullOptional")
-    void nullsThatAProgramEncodedItselfStayNullExceptInAnEntryFromBeforeTheUpgrade() {
+    void aProgramThatEncodesNullsItselfGetsTheOldBytesUnlessItAsksForExactOnes() throws Exception {
         final Nested nulls = new Nested(null, null, null, null);
-        final byte[] bytes = CODEC.encode(nulls, Nested.class);
-        assertEquals(nulls, CODEC.decode(bytes, Nested.class));
 
-        AppliedVersion.set(() -> 5);
-        try {
-            assertEquals(new Nested(List.of(), Set.of(), Map.of(), Optional.empty()),
-                    CODEC.decode(bytes, Nested.class));
-        } finally {
-            AppliedVersion.set(null);
-        }
+        assertEquals("a0", HexFormat.of().formatHex(CODEC.encode(nulls, Nested.class)));
+        assertEquals(nulls,
+                CODEC.decode(Codec.exactRecords().encode(nulls, Nested.class), Nested.class));
     }
 
     @Test

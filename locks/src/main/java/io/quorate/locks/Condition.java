@@ -1,6 +1,5 @@
 package io.quorate.locks;
 
-import io.quorate.Internal;
 import io.quorate.client.QuorateClient;
 import io.quorate.locks.protocol.CoordinatorRequest;
 import io.quorate.locks.protocol.CoordinatorResponse;
@@ -48,12 +47,6 @@ public record Condition(String lock, long token) implements CommandWrapper {
     @Override
     public byte[] unwrap(final byte[] reply) {
         return Store.bodyOf(check(CoordinatorConnection.decode(reply)));
-    }
-
-    @Override
-    @Internal
-    public boolean isValidatedByLeader() {
-        return true;
     }
 
     CoordinatorRequest guard(final CoordinatorRequest request) {

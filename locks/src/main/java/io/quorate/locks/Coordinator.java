@@ -121,6 +121,12 @@ public final class Coordinator extends ForwardingStateMachine
                 reply);
     }
 
+    /** Returns false, because the leader can look inside a {@link Condition}. */
+    @Override
+    protected boolean changesCommands() {
+        return false;
+    }
+
     @Override
     public int query(final DirectBuffer query, final int offset, final int length,
             final MutableDirectBuffer reply) {

@@ -9,8 +9,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Lets a service validate its commands also if a {@link Condition} has wrapped them. */
 record GuardedCommandValidator(CommandValidator service) implements CommandValidator {
     @Override
-    public void useVersions(final Versions versions) {
-        service.useVersions(versions);
+    public void onStart(final Versions versions, final boolean isAsked) {
+        service.onStart(versions, isAsked);
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.quorate.node.cycle;
 import io.quorate.node.Clocks;
 import io.quorate.node.IngressConfig;
 import io.quorate.node.SnapshotPolicy;
-import io.quorate.node.apply.AppliedVersion;
 import io.quorate.node.apply.Applier;
 import io.quorate.node.apply.StateMachineCloser;
 import io.quorate.node.events.NodeLoggerFacade;
@@ -22,7 +21,6 @@ import io.quorate.raft.Raft;
 import io.quorate.raft.RaftConfig;
 import io.quorate.wire.Message;
 import io.quorate.wire.UpgradeEntry;
-import java.util.function.IntSupplier;
 
 /**
  * Creates and connects the parts that keep the state machine up to date, and calls them in order.
@@ -47,7 +45,6 @@ public final class ApplyPipeline {
     private final LeadershipNotifier leadership;
     private final StateMachineCloser closer;
     private final UpgradeListener upgrades;              // null if there is none
-    private final IntSupplier appliedVersion;
     private int toldVersion = Message.VERSION;
     private long limit = Long.MAX_VALUE;                 // of the entries that a store may contain
 
@@ -77,10 +74,9 @@ public final class ApplyPipeline {
                 new Applier.Budget(clocks.monotonic(),
                         config.heartbeatNs() / BUDGETS_PER_HEARTBEAT),
                 limits, requests.time, raft.upgrade());
-        final Versions versions = new Versions(raft.upgrade(), applier);
-        appliedVersion = versions::applied;
-        if (requests.validator != null) {
-            requests.validator.useVersions(versions);
+        final CommandValidator validator = stateMachine.ability(CommandValidator.class);
+        if (validator != null) {
+            validator.onStart(new Versions(raft.upgrade(), applier), requests.validator != null);
         }
         committed = new StoredNodeState(config.clusterId(), storage.log(), requests.sessions,
                 requests.time.records(), applier, stateMachine);
@@ -101,7 +97,7 @@ public final class ApplyPipeline {
         if (!snapshots.isRestoring()) {
             tellUpgrade();
             limit = committed.limit(raft.durableIndex());
-            work += applyEntries();
+            work += sampler.apply(lastToApply());
             committed.checkpoint();
             leadership.notifyChanges(applier.leaderTerm(), applier.restoredIndex());
             work += requests.date.checkDate(nowNs, applier.appliedIndex());
@@ -109,18 +105,6 @@ public final class ApplyPipeline {
         }
         requests.room.onApplied(applier.appliedIndex(), snapshots.isRestoring());
         return work;
-    }
-
-    private int applyEntries() {
-        if (raft.upgrade().isInEffectAt(Message.NEWEST_VERSION, applier.appliedIndex())) {
-            return sampler.apply(lastToApply());
-        }
-        AppliedVersion.set(appliedVersion);
-        try {
-            return sampler.apply(lastToApply());
-        } finally {
-            AppliedVersion.set(null);
-        }
     }
 
     private void tellUpgrade() {

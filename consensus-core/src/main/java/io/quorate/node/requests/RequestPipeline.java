@@ -60,7 +60,7 @@ public final class RequestPipeline {
     public final RequestDispatcher requests;
     public final MessageReceiver receiver;
     public final LocalIngress ingress;
-    /** Null if the state machine has none. */
+    /** Null if the leader cannot validate commands. */
     public final CommandValidator validator;
     final Proposer proposer;
     final LeaderAnnouncer announcer;
@@ -96,7 +96,7 @@ public final class RequestPipeline {
                 () -> pending.bytes() + forwarded.bytes() + reads.bytes(),
                 pending::uncommittedBytes, new UnappliedBytes(storage.log()), counters);
         room = new StateSizeLimiter(stateMachine, raft, raft.storedDamage().checkedLog());
-        validator = stateMachine.ability(CommandValidator.class);
+        validator = CommandValidator.of(stateMachine);
         proposer = new Proposer(raft, this, limits, clock, storage.log().maxPayloadLength());
         requests = new RequestDispatcher(raft, config.clusterId(), this, counters, limits);
         receiver = new MessageReceiver(config, raft, requests, forwarded, counters);

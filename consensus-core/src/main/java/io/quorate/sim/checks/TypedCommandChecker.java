@@ -30,8 +30,8 @@ public final class TypedCommandChecker {
     public static CommandValidator watch(final CommandValidator validator, final int prefix) {
         return new CommandValidator() {
             @Override
-            public void useVersions(final Versions versions) {
-                validator.useVersions(NEWEST);
+            public void onStart(final Versions versions, final boolean isAsked) {
+                validator.onStart(NEWEST, isAsked);
             }
 
             @Override

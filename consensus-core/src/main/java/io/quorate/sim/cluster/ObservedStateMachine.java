@@ -98,6 +98,12 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
                 ? type.cast(new WithoutNumbers((GrowingStateMachine) found)) : found;
     }
 
+    /** Returns false, because its validator strips the numbers too. */
+    @Override
+    protected boolean changesCommands() {
+        return false;
+    }
+
     /** Asks a state machine about the size of commands as it will get them. */
     private record WithoutNumbers(GrowingStateMachine machine) implements GrowingStateMachine {
         @Override
