@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.type.TypeReference;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -14,9 +16,10 @@ import java.util.stream.Stream;
  * @param code     a checksum of what the forks run; null if it is not known
  * @param notes    what the command said about settings that it changed or could not apply
  * @param failures the forks that have failed, the oldest first
+ * @param codeOfCases for each case that has a result, a checksum of the code that it alone runs
  */
 public record RunJournal(List<String> cases, String code, List<String> notes,
-        List<FailedFork> failures) {
+        List<FailedFork> failures, Map<String, String> codeOfCases) {
     private static final String FILE = "journal.json";
 
     /**
@@ -34,6 +37,17 @@ public record RunJournal(List<String> cases, String code, List<String> notes,
         }
     }
 
+    /** Accepts the journal of an earlier version. */
+    public RunJournal {
+        codeOfCases = codeOfCases == null ? Map.of() : codeOfCases;
+    }
+
+    /** Creates the journal of a run that has no result yet. */
+    public RunJournal(final List<String> cases, final String code, final List<String> notes,
+            final List<FailedFork> failures) {
+        this(cases, code, notes, failures, Map.of());
+    }
+
     /** Reads the journal in a run's folder; an empty one if there is none. */
     public static RunJournal read(final Path run) {
         final Path file = run.resolve(FILE);
@@ -49,6 +63,13 @@ public record RunJournal(List<String> cases, String code, List<String> notes,
     /** Returns a copy with one more failure. */
     public RunJournal with(final FailedFork failure) {
         return new RunJournal(cases, code, notes,
-                Stream.concat(failures.stream(), Stream.of(failure)).toList());
+                Stream.concat(failures.stream(), Stream.of(failure)).toList(), codeOfCases);
+    }
+
+    /** Returns a copy with the checksum of a case's own code. */
+    public RunJournal withCode(final String of, final String checksum) {
+        final Map<String, String> all = new TreeMap<>(codeOfCases);
+        all.put(of, checksum);
+        return new RunJournal(cases, code, notes, failures, all);
     }
 }

@@ -70,12 +70,12 @@ record PeerForkStarter(PeerComparisonPlan peers, UserSuppliedPeers external)
     }
 
     @Override
-    public List<Path> code() {
-        final QuorateVariant variant = peers.able().contains(PeerKind.of(QuorateVariant.RELEASED))
-                ? QuorateVariant.RELEASED : QuorateVariant.DEFAULT;
-        return Stream.concat(external.programFiles(),
-                Stream.of(variant.classPath(external.classPath()).split(File.pathSeparator, -1))
-                        .map(Path::of)).toList();
+    public List<Path> codeOf(final BenchmarkCase of) {
+        final String peer = of.params().get("peer");
+        return PeerKind.builtIn(peer).map(kind -> Stream
+                .of(kind.variant().classPath("").split(File.pathSeparator, -1))
+                .filter(jars -> !jars.isEmpty()).map(Path::of).toList())
+                .orElseGet(() -> external.codeOf(peer));
     }
 
     /** Forks are known by their numbers, so none may have been added, as by installing etcd. */

@@ -111,17 +111,17 @@ final class UserSuppliedPeers {
     }
 
     /**
-     * The file of each program: its first argument that names one, and the next too if that may be
-     * an interpreter's script. Other arguments may name files that the program writes.
+     * Returns the users' jars or, for a program, its first argument that names a file, and the next
+     * too if that may be an interpreter's script. Others may name files that the program writes.
      */
-    Stream<Path> programFiles() {
-        return programs.stream().flatMap(program -> {
+    List<Path> codeOf(final String peer) {
+        return programs.stream().filter(each -> each.startsWith(peer + "=")).map(program -> {
             final List<Path> files = Stream
                     .of(program.substring(program.indexOf('=') + 1).split("\\s+", -1))
                     .map(Path::of).filter(Files::isRegularFile).toList();
             return files.stream().limit(!files.isEmpty() && files.get(0).getFileName().toString()
-                    .matches("(env|java|node|perl|python|ruby|[a-z]*sh)[0-9.]*") ? 2 : 1);
-        });
+                    .matches("(env|java|node|perl|python|ruby|[a-z]*sh)[0-9.]*") ? 2 : 1).toList();
+        }).findFirst().orElse(jars);
     }
 
     /** The class path of a fork. */

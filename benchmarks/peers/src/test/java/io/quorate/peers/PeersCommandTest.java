@@ -13,6 +13,7 @@ import io.quorate.results.Links;
 import io.quorate.results.NetworkSetup;
 import io.quorate.results.PeerSeries;
 import io.quorate.results.RecordedRun;
+import io.quorate.results.RunJournal;
 import io.quorate.results.Series;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -95,6 +96,9 @@ class PeersCommandTest {
         out.getBuffer().setLength(0);
         assertEquals(0, run(typed + " --resume"), out + "\n" + err);
         assertEquals(measured, row("quorate-in-process"));
+        assertEquals(1, RunJournal
+                .read(RecordedRun.open(home.resolve("results/runs/latest")).path())
+                .codeOfCases().size());
         assertFalse(row("mine").endsWith("ERROR"), out.toString());
         assertEquals(2, run(typed + " --resume"));
         assertTrue(err.toString().contains("was interrupted at this commit"), err.toString());

@@ -55,10 +55,15 @@ public interface ForkStarter {
         // the commit and the command line are the same
     }
 
-    /** The jars and programs that the forks run. */
+    /** The jars and programs that all forks run. */
     default List<Path> code() {
         return Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                 .map(Path::of).toList();
+    }
+
+    /** Those that only some cases run. A user may fix them until such a case has a result. */
+    default List<Path> codeOf(final BenchmarkCase of) {
+        return List.of();
     }
 
     /** The commit that the forks run. */

@@ -89,7 +89,7 @@ public final class PlanRunner implements AutoCloseable {
         for (int side = 0; side < runs.size(); side++) {
             plan.sides().get(side).starter().requireResumable(runs.get(side));
             requireSameCases(plan.sides().get(side), runs.get(side).path());
-            requireSameCode(plan.sides().get(side).starter(), runs.get(side).path());
+            requireSameCode(plan.sides().get(side), runs.get(side).path());
         }
         runs.forEach(run -> new ForkProcesses(run.path()).kill());
         runs.forEach(run -> recorders.add(new RunRecorder(run.resume())));
@@ -104,12 +104,16 @@ public final class PlanRunner implements AutoCloseable {
     }
 
     /** Returns whether new forks would run the code with which that run began. */
-    static boolean hasSameCode(final ForkStarter starter, final Path run) {
-        return CodeChecksum.of(starter.code()).equals(RunJournal.read(run).code());
+    static boolean hasSameCode(final MeasurementPlan.Side side, final Path run) {
+        final RunJournal journal = RunJournal.read(run);
+        return CodeChecksum.of(side.starter().code()).equals(journal.code()) && side.cases()
+                .stream().filter(each -> journal.codeOfCases().containsKey(each.id()))
+                .allMatch(each -> CodeChecksum.of(side.starter().codeOf(each))
+                        .equals(journal.codeOfCases().get(each.id())));
     }
 
-    private static void requireSameCode(final ForkStarter starter, final Path run) {
-        if (!hasSameCode(starter, run)) {
+    private static void requireSameCode(final MeasurementPlan.Side side, final Path run) {
+        if (!hasSameCode(side, run)) {
             throw new BadInputException(run + " began with other code, another JDK or other JVM"
                     + " flags in the environment, and one figure must not mix the two; undo the"
                     + " change, or begin a new run");
@@ -209,7 +213,7 @@ public final class PlanRunner implements AutoCloseable {
     private Optional<ForkStarter.Failure> run(final Turn turn, final OutputFormat output) {
         final ForkStarter starter = plan.sides().get(turn.side()).starter();
         final RunFolder folder = folder(turn);
-        requireSameCode(starter, folder.path());
+        requireSameCode(plan.sides().get(turn.side()), folder.path());
         final long startNs = System.nanoTime();
         final List<String> flags = new ArrayList<>(folder.jvmArgs());
         flags.add("-D" + ForkSeed.PROPERTY + "=" + turn.number());
@@ -224,6 +228,11 @@ public final class PlanRunner implements AutoCloseable {
             final Collection<RunResult> measured =
                     starter.run(turn.of(), flags, resultFile(turn), output);
             requireWhole(resultFile(turn), folder);
+            if (!starter.codeOf(turn.of()).isEmpty()) {
+                RunJournal.read(folder.path())
+                        .withCode(turn.of().id(), CodeChecksum.of(starter.codeOf(turn.of())))
+                        .write(folder.path());
+            }
             pending.keep();
             measured.forEach(result -> results
                     .computeIfAbsent(result.getParams(), params -> new ArrayList<>())

@@ -71,7 +71,7 @@ record SweepPlan(List<SweepPoint> points, ElectionCount count, long seed, Durati
         final MeasurementPlan.Side side = plan.sides().get(0);
         final boolean isResumed = InterruptedRun.newest(RunRecorder.results(), side.name(),
                 commandLine, side.starter().git())
-                .filter(run -> PlanRunner.hasSameCode(side.starter(), run.path())).isPresent();
+                .filter(run -> PlanRunner.hasSameCode(side, run.path())).isPresent();
         final RecordedRun run = RecordedRun.open(PlanRunner.record(plan, isResumed).get(0));
         RunNotes.of(run).forEach(onNote);
         return points.stream().map(point -> times(point, run)).toList();
