@@ -117,15 +117,13 @@ public record Comparison(
         final boolean isInTurns = isInTurns(a, b);
         matcher.pairs().forEach(pair -> compare(pair, isInTurns, rows, notes));
         if (!isInTurns && !a.path().equals(b.path())) {
-            // A run that names no links had other ones than today's default.
-            final List<ComparisonRow.Unjudged> byFloor = a.info().settings().containsKey(Links.KEY)
-                    != b.info().settings().containsKey(Links.KEY) ? List.of()
-                            : new FloorRelativeComparison(matcher.pairs()).rows();
+            final List<ComparisonRow.Unjudged> byFloor = FloorRelativeComparison.fits(a, b)
+                    ? new FloorRelativeComparison(matcher.pairs()).rows() : List.of();
             rows.addAll(byFloor);
             caveats.add(notInTurns(a, b) + (byFloor.isEmpty()
                     ? "; a floor in both runs (quorate run 'Floor|CommitThroughput') would tell,"
-                            + " if its parameters are the same"
-                    : "; the rows by the floor's leave that out"));
+                            + " if it is set up alike and the processors set the pace"
+                    : "; the rows by the floor's leave that out, as far as it slows both alike"));
         }
         caveats.addAll(notesOfBoth(RunNotes.of(a), RunNotes.of(b)));
         matcher.onlyA().forEach(series -> notes.add("only in A: " + describe(series)));
@@ -245,6 +243,11 @@ public record Comparison(
         final SortedMap<String, String> differing = new TreeMap<>(of.info().settings());
         differing.entrySet().removeAll(other.info().settings().entrySet());
         differing.putAll(params);
+        final List<String> flags = of.info().jvmFlags().stream()
+                .filter(flag -> !other.info().jvmFlags().contains(flag)).toList();
+        if (!flags.isEmpty()) {
+            differing.put("jvmFlags", String.join(",", flags));
+        }
         return differing;
     }
 

@@ -3,6 +3,7 @@ package io.quorate.results;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Sets the commits of two runs in relation to their floors: what the same machine did at that time
@@ -14,6 +15,22 @@ final class FloorRelativeComparison {
 
     FloorRelativeComparison(final List<SeriesMatcher.Pair> pairs) {
         this.pairs = pairs;
+    }
+
+    /**
+     * Whether only the machine's state can make the floors of two runs differ. A run that names no
+     * links had other ones than today's default.
+     */
+    static boolean fits(final RecordedRun a, final RecordedRun b) {
+        return Stream.of(a, b).map(run -> List.of(run.info().jvmFlags(),
+                run.environment().fact("jvm", "version"), run.environment().fact("jvm", "gc"),
+                run.info().settings().containsKey(Links.KEY))).distinct().count() == 1;
+    }
+
+    /** Whether a delay or the disk sets the pace, neither of which the floor has. */
+    private static boolean waits(final Series series) {
+        return !series.params().getOrDefault("roundTripMs", "0").equals("0")
+                || "fsync".equals(series.params().get("durability"));
     }
 
     /**
@@ -29,6 +46,7 @@ final class FloorRelativeComparison {
             final Optional<Series> b =
                     Floors.of(pair.b(), pairs.stream().map(SeriesMatcher.Pair::b).toList());
             if (!Floors.isFloor(pair.a().title()) && a.isPresent() && b.isPresent()
+                    && !waits(pair.a()) && !waits(pair.b())
                     && Floors.setUp(a.get()).equals(Floors.setUp(b.get()))) {
                 row(pair, new SeriesMatcher.Pair(pair.key(), a.get(), b.get()))
                         .ifPresent(rows::add);

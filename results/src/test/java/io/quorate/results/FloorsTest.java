@@ -1,14 +1,17 @@
 package io.quorate.results;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class FloorsTest {
     private static Series series(final String title, final String driver, final double rate) {
@@ -35,6 +38,26 @@ class FloorsTest {
                 new FloorRelativeComparison(new SeriesMatcher(own, own).pairs()).rows().size());
         assertEquals(List.of(),
                 new FloorRelativeComparison(new SeriesMatcher(auto, own).pairs()).rows());
+    }
+
+    @Test
+    void commitsThatWaitForARoundTripAreComparedDirectly() {
+        final List<Series> delayed = List.of(auto.get(1), new Series("Commit.commit",
+                new TreeMap<>(Map.of("window", "64", "roundTripMs", "20")),
+                BenchmarkMetric.throughput(), auto.get(0).observations()));
+
+        assertEquals(List.of(),
+                new FloorRelativeComparison(new SeriesMatcher(delayed, delayed).pairs()).rows());
+    }
+
+    @Test
+    void floorsOfDifferentJvmsAreNotUsed(@TempDir final Path results) {
+        final Runs runs = new Runs(results);
+        final RecordedRun a = RecordedRun.open(runs.failoverRun("a", 50, 100));
+
+        assertTrue(FloorRelativeComparison.fits(a, a));
+        assertFalse(FloorRelativeComparison.fits(a,
+                RecordedRun.open(runs.fact("jvm", "version", "99").failoverRun("b", 50, 100))));
     }
 
     @Test

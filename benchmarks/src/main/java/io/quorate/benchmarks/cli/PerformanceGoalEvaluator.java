@@ -69,8 +69,10 @@ final class PerformanceGoalEvaluator {
     }
 
     private Optional<Value> value(final Figure figure) {
-        final Optional<Series> found = series.stream().filter(figure::isOf).findFirst();
-        if (found.isEmpty() || found.get().missedItsRate()) {
+        final List<Series> fitting = series.stream().filter(figure::isOf).toList();
+        final Optional<Series> found = fitting.stream().findFirst();
+        if (fitting.stream().map(Series::params).distinct().count() != 1
+                || found.get().missedItsRate()) {
             return Optional.empty();
         }
         return switch (figure.statistic()) {

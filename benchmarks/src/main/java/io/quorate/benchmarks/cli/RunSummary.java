@@ -290,8 +290,11 @@ final class RunSummary {
     }
 
     private TextTable bars() {
-        return PerformanceTarget.table(new PerformanceGoalEvaluator(run.series(), this::latencies)
-                .held());
+        // These options turn a rate into a time, or change what an operation is.
+        final boolean hasOtherScores = run.info().commandLine().stream()
+                .anyMatch(word -> word.matches("--?(bm|bs|opi)(=.*)?"));
+        return PerformanceTarget.table(hasOtherScores ? List.of()
+                : new PerformanceGoalEvaluator(run.series(), this::latencies).held());
     }
 
     private List<Series> rates() {
