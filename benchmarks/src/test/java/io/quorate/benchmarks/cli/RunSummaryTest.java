@@ -225,6 +225,17 @@ class RunSummaryTest {
     }
 
     @Test
+    void aGoalIsNotJudgedByTheFirstOfTwoResultsThatFitIt() throws IOException {
+        final String at = "'transport': 'aeron-udp', 'payload': '32', 'window': '1024'";
+        Files.writeString(folder.nextJmhFile(), "[" + result("FloorBenchmark.floor", at, "4.0")
+                + "," + result("CommitThroughputBenchmark.commit", at + ", 'seed': '1'", "1.0")
+                + "," + result("CommitThroughputBenchmark.commit", at + ", 'seed': '2'", "3.0")
+                + "]");
+
+        assertTrue(summary().toString().contains("No bar is of these parameters"));
+    }
+
+    @Test
     void theTablesOfPeersStandOnAPageAsTheyWerePrinted() throws IOException {
         Files.writeString(folder.path().resolve("peers.txt"), "\npeer  commits/s\n----\n");
         folder.finish();
