@@ -24,8 +24,8 @@ public abstract class ForwardingStateMachine implements StateMachine {
 
     /**
      * Whether {@link #apply} may pass on other bytes than it gets, or pass them elsewhere. That is
-     * assumed if a subclass overrides it. The leader cannot check typed commands then, so clients
-     * take one more round trip for each. Return false if you only watch the commands.
+     * assumed if a subclass overrides it. The leader cannot check typed commands then.
+     * Return false if you only watch the commands.
      */
     protected boolean changesCommands() {
         try {

@@ -42,6 +42,15 @@ final class EncodedCall {
         return new Form(request, ByteBuffer.wrap(wrap.apply(request.bytes())));
     }
 
+    /** Throws if this program could not decode the call, as after a change to a list within it. */
+    void requireReadable(final RecordCodec codec) {
+        try {
+            codec.decode(complete.request().payload().array(), type);
+        } catch (final CodecException e) {
+            throw new CodecException(type.getName() + " cannot be decoded, and was not sent", e);
+        }
+    }
+
     boolean hasOld() {
         return old != null;
     }

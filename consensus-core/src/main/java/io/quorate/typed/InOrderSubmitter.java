@@ -47,13 +47,14 @@ final class InOrderSubmitter {
 
     /** Submits a command after all earlier ones, unless a check fails. */
     CompletableFuture<Reply> submit(final EncodedCall command) {
-        final boolean isKnown = checks.isKnownCommand(command);
+        final EncodedCall.Form known = checks.uncheckedForm(command);
+        final boolean isKnown = known != null;
         final CompletableFuture<EncodedCall.Form> check = isKnown
-                ? CompletableFuture.completedFuture(command.complete) : checks.askOne(command);
+                ? CompletableFuture.completedFuture(known) : checks.askOne(command);
         final Waiting queued;
         synchronized (this) {
             if (isKnown && waiting.isEmpty()) {
-                return client.submitUncopied(command.complete.sent().array());
+                return client.submitUncopied(known.sent().array());
             }
             queued = new Waiting(command, check);
             waiting.add(queued);

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
 /**
@@ -18,9 +19,9 @@ import java.util.function.Predicate;
  *
  * <p>The leader of an upgraded cluster refuses each command that it cannot read, but it does not
  * know the programs of the other members. So all members are asked before the first use of each
- * {@link CborTreeBuilder.Feature}, unless all have this client's types. Before the upgrade the
- * leader may be an older build, which refuses nothing, so one member is asked about each command.
- * The same holds if a wrapper hides the commands from the leader.
+ * {@link CborTreeBuilder.Feature}, unless all have this client's types. Other commands wait for no
+ * check, because the untyped commands of the same client would overtake them. The exception is a
+ * class that differs from the members', if a wrapper hides it from the leader.
  */
 final class MemberChecks {
     private static final ResponseFormat.Check NO_ANSWER = new ResponseFormat.Check(null, 0, "", "");
@@ -31,6 +32,8 @@ final class MemberChecks {
     /** What all members that answered have read, for each class of commands. */
     private final Map<Class<?>, Set<CborTreeBuilder.Feature>> accepted = new ConcurrentHashMap<>();
     private final Set<Class<?>> sameEverywhere = ConcurrentHashMap.newKeySet();
+    private final Set<Class<?>> differing = ConcurrentHashMap.newKeySet();
+    private final AtomicBoolean isProbing = new AtomicBoolean();
     private volatile boolean isUpgraded;
     private volatile boolean isUnvalidated;
 
@@ -50,9 +53,25 @@ final class MemberChecks {
                 || features != null && features.containsAll(command.features);
     }
 
-    /** Whether a command can go to the leader without asking anyone. */
-    boolean isKnownCommand(final EncodedCall command) {
-        return isUpgraded && !isUnvalidated && isAccepted(command) && names.isOwner(command.type);
+    /** Whether the leader is known to refuse what it cannot decode. */
+    boolean isValidated() {
+        return isUpgraded && !isUnvalidated;
+    }
+
+    /** Returns the form in which a command can be sent without a check; null if it needs one. */
+    EncodedCall.Form uncheckedForm(final EncodedCall command) {
+        final boolean hasFormat2 = isUpgraded;
+        if (!isAccepted(command) || !names.isOwner(command.type)
+                || isUnvalidated && differing.contains(command.type)) {
+            return null;
+        } else if (hasFormat2) {
+            return command.complete;
+        }
+        if (isProbing.compareAndSet(false, true)) {      // so that it notices the upgrade
+            final var unused = client.checkCommand(ReadLevel.LOCAL, RequestFormat.probe(""))
+                    .thenApply(this::read).whenComplete((answer, failure) -> isProbing.set(false));
+        }
+        return command.hasOld() ? command.old() : null;
     }
 
     /** Whether a query can be sent in format 2 without {@link #formOf}. */
@@ -116,6 +135,9 @@ final class MemberChecks {
             throw new CodecException(answer.error());
         } else if (!names.isOwner(command.type)) {
             names.claim(command.type, answer.handledClass());
+        }
+        if (!answer.digest().isEmpty() && !answer.digest().equals(TypeDigest.of(command.type))) {
+            differing.add(command.type);
         }
         return form;
     }

@@ -69,6 +69,9 @@ public final class TypedClient implements AutoCloseable {
             final UnaryOperator<byte[]> wrap, final UnaryOperator<byte[]> unwrap) {
         final Type reply = ReplyTypeResolver.OF_COMMANDS.get(StoredNames.classOf(command));
         final EncodedCall call = new EncodedCall(command, codec, wrap, checks.isUpgraded());
+        if (codec instanceof RecordCodec records && !checks.isValidated()) {
+            call.requireReadable(records);
+        }
         return order.submit(call).exceptionally(TypedClient::rethrow)
                 .thenApply(answer -> decode(unwrap.apply(answer.bytes()), reply));
     }

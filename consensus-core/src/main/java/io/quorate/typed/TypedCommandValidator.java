@@ -28,6 +28,11 @@ final class TypedCommandValidator implements CommandValidator {
 
     @Override
     public void onStart(final Versions known, final boolean asked) {
+        if (!asked) {
+            Warnings.once("a wrapper may change the commands of " + machine.getName() + ", so the"
+                    + " leader cannot refuse one that would stop the members; if it passes them on"
+                    + " as they are, let its changesCommands() return false");
+        }
         isAsked = asked;
         versions = known;
     }
@@ -67,7 +72,7 @@ final class TypedCommandValidator implements CommandValidator {
         if (versions == null) {
             Warnings.once(machine.getName() + " is wrapped in a state machine that does not pass"
                     + " on ability(), so it keeps the old format of typed commands; let the wrapper"
-                    + " extend ForwardingStateMachine");
+                    + " extend ForwardingStateMachine, and wrap no second state machine");
         }
         return check(request);
     }

@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,6 +80,19 @@ class TypedGoldenTest {
 
         assertEquals(before + new TypedLedger.Changed(Optional.of(0L), 0, Set.of(), 0, 0) + "\n"
                 + NULLS + "\n", after);
+    }
+
+    @Test
+    void aClientThatOnlyRepeatsOneCommandNoticesTheUpgrade() throws IOException {
+        unpack("log");
+
+        final String state = TypedLedger.run(directory, client -> {
+            client.submit(ZEROS).join();
+            client.untyped().upgrade().join();
+            IntStream.range(0, 3).forEach(i -> client.submit(ZEROS).join());
+        });
+
+        assertTrue(state.contains("limit=Optional[0]"), state);
     }
 
     private static void assertNeedsUpgrade(final CompletableFuture<?> call) {

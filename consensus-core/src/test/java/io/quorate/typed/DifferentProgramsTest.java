@@ -165,14 +165,14 @@ class DifferentProgramsTest {
         final List<CompletableFuture<Long>> calls = new ArrayList<>();
 
         for (int i = 0; i < 10; i++) {
-            LongStream.of(1, -1, 1, 5_000_000_000L)
+            LongStream.of(1, isOlderBuild ? Long.MIN_VALUE : -1, 1, 5_000_000_000L)
                     .forEach(cents -> calls.add(client.submit(new NewerDeposit(cents, null))));
         }
 
         for (int i = 0; i < calls.size(); i += 2) {
             assertEquals(2 + i / 2, calls.get(i).join());
-            failure(CodecException.class, i % 4 == 0 ? "is positive" : "does not fit",
-                    calls.get(i + 1));
+            failure(CodecException.class,
+                    i % 4 == 0 && !isOlderBuild ? "is positive" : "does not fit", calls.get(i + 1));
         }
     }
 
@@ -284,6 +284,20 @@ class DifferentProgramsTest {
                 Await.until("all calls", all::isDone);
                 all.join();
             }
+        }
+    }
+
+    @Test
+    void noUntypedCommandOvertakesAKnownOneBeforeTheUpgrade() {
+        launch(1, Codec.records(), id -> new OlderBuild(new Bank(Codec.records(), false)));
+        final byte[] untyped =
+                RequestFormat.of(new Deposit(10), Codec.records(), Encoding.OLD_CALL, null).bytes();
+        client.submit(new Deposit(1)).join();
+
+        for (int i = 0; i < 20; i++) {
+            final CompletableFuture<Long> first = client.submit(new Deposit(1));
+            client.untyped().submit(untyped).join();
+            assertEquals(2 + 11 * i, first.join());
         }
     }
 
