@@ -29,7 +29,8 @@ record ExperimentGrid(List<Integer> heartbeatsMs, List<Integer> checksMs, int tr
     ExperimentGrid {
         heartbeatsMs = heartbeatsMs.stream().distinct().toList();
         checksMs = checksMs.stream().distinct().toList();
-        if (heartbeatsMs.stream().anyMatch(ms -> ms < 1 || ms > INTERVAL_MS_MAX)
+        if (heartbeatsMs.isEmpty() || checksMs.isEmpty()
+                || heartbeatsMs.stream().anyMatch(ms -> ms < 1 || ms > INTERVAL_MS_MAX)
                 || checksMs.stream().anyMatch(ms -> ms < 0 || ms > INTERVAL_MS_MAX)) {
             throw new BadInputException("--heartbeats must be 1 to 1000, and --checks 0 to 1000");
         }
