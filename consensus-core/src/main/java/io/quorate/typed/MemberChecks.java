@@ -21,7 +21,7 @@ import java.util.function.Predicate;
  * know the programs of the other members. So all members are asked before the first use of each
  * {@link CborTreeBuilder.Feature}, unless all have this client's types. Other commands wait for no
  * check, because the untyped commands of the same client would overtake them. The exception is a
- * class that differs from the members', if a wrapper hides it from the leader.
+ * class that may differ from the members', if a wrapper hides it from the leader.
  */
 final class MemberChecks {
     private static final ResponseFormat.Check NO_ANSWER = new ResponseFormat.Check(null, 0, "", "");
@@ -119,10 +119,10 @@ final class MemberChecks {
 
     private ResponseFormat.Check read(final Reply reply) {
         final ResponseFormat.Check answer = ResponseFormat.Check.read(reply.bytes());
-        if (answer.format() == ResponseFormat.Check.UNVALIDATED) {
+        if (answer.format() >= ResponseFormat.Check.UNVALIDATED) {
             isUnvalidated = true;
         }
-        if (answer.format() > 1 && !isUpgraded) {
+        if (answer.format() % ResponseFormat.Check.UNVALIDATED > 1 && !isUpgraded) {
             accepted.clear();                            // format 2 tells members more
             isUpgraded = true;
         }
@@ -136,7 +136,8 @@ final class MemberChecks {
         } else if (!names.isOwner(command.type)) {
             names.claim(command.type, answer.handledClass());
         }
-        if (!answer.digest().isEmpty() && !answer.digest().equals(TypeDigest.of(command.type))) {
+        if (answer.format() > 0 && (answer.digest().isEmpty()
+                || !answer.digest().equals(TypeDigest.of(command.type)))) {
             differing.add(command.type);
         }
         return form;

@@ -37,8 +37,8 @@ final class ResponseFormat {
      * @param digest       the {@link TypeDigest} of that class; likewise
      */
     record Check(String error, int format, String handledClass, String digest) {
-        /** In place of format 2: as a leader, this member would not validate commands. */
-        static final int UNVALIDATED = 3;
+        /** Added to the format: as a leader, this member would not validate commands. */
+        static final int UNVALIDATED = 64;
 
         static Check read(final byte[] response) {
             final ByteBuffer source = ByteBuffer.wrap(response);

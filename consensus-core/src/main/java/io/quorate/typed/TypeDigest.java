@@ -24,7 +24,7 @@ final class TypeDigest {
     private TypeDigest() {
     }
 
-    /** Returns the digest of a class; empty if a record within it cannot be read. */
+    /** Returns the digest of a class; empty if the fields of a type within it are unknown. */
     static String of(final Class<?> type) {
         return OF_CLASSES.get(type);
     }
@@ -37,6 +37,7 @@ final class TypeDigest {
                             ? StoredNames.of(variant) + " " + describe(StoredType.of(variant))
                             : StoredNames.of((Enum<?>) each))
                     .toList();
+            case UNSUPPORTED -> throw type.unsupported();
             default -> (type.isPrimitive() ? type.toString() : type.raw().getName())
                     + type.arguments().stream().map(this::describe).toList();
         };

@@ -70,7 +70,11 @@ public final class TypedClient implements AutoCloseable {
         final Type reply = ReplyTypeResolver.OF_COMMANDS.get(StoredNames.classOf(command));
         final EncodedCall call = new EncodedCall(command, codec, wrap, checks.isUpgraded());
         if (codec instanceof RecordCodec records && !checks.isValidated()) {
-            call.requireReadable(records);
+            try {
+                call.requireReadable(records);
+            } catch (final CodecException e) {
+                return CompletableFuture.failedFuture(e);        // as if the leader had refused it
+            }
         }
         return order.submit(call).exceptionally(TypedClient::rethrow)
                 .thenApply(answer -> decode(unwrap.apply(answer.bytes()), reply));

@@ -78,7 +78,8 @@ final class TypedCommandValidator implements CommandValidator {
     }
 
     private ResponseFormat.Check check(final RequestFormat request) {
-        final int format = !isUpgraded() ? 1 : isAsked ? 2 : ResponseFormat.Check.UNVALIDATED;
+        final int format =
+                (isUpgraded() ? 2 : 1) + (isAsked ? 0 : ResponseFormat.Check.UNVALIDATED);
         try {
             if (request.isProbe()) {
                 return new ResponseFormat.Check(null, format, queries.classNamed(request.text()),

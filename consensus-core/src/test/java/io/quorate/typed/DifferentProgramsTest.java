@@ -302,6 +302,20 @@ class DifferentProgramsTest {
     }
 
     @Test
+    void aClassThatMayDifferIsCheckedEachTimeBehindAWrapperBeforeTheUpgradeToo() {
+        launch(1, BASE64, id -> new ForwardingStateMachine(new Bank(BASE64, false)) {
+            @Override
+            public <T> T ability(final Class<T> type) {
+                return null;                             // so it never learns of the upgrade
+            }
+        });
+        client.submit(new NewerDeposit(1, null)).join();
+
+        failure(CodecException.class, "positive", client.submit(new NewerDeposit(-1, null)));
+        assertEquals("", TypeDigest.of(StringBuilder.class));
+    }
+
+    @Test
     void aNullListStaysNullInCommandsQueriesAndReplies() {
         launchOne();
 
