@@ -7,6 +7,7 @@ import io.quorate.results.ComparisonSummary;
 import io.quorate.results.ComparisonTable;
 import io.quorate.results.ComparisonVerdict;
 import io.quorate.results.Links;
+import io.quorate.results.ResultsException;
 import io.quorate.server.BadInputException;
 import io.quorate.server.Durations;
 import io.quorate.server.ExitCode;
@@ -124,7 +125,8 @@ final class CompareCommand extends Verb {
     private boolean isCsv;
 
     @Option(names = "--fail-on", paramLabel = "WHAT",
-            description = "Exits with 1 if any row is so: ${COMPLETION-CANDIDATES}.")
+            description = "Exits with 1 if no headline can be compared, or if one is:"
+            + " ${COMPLETION-CANDIDATES}.")
     private FailOn failOn;
 
     @Parameters(arity = "2..*", paramLabel = "A B",
@@ -161,7 +163,18 @@ final class CompareCommand extends Verb {
         final OptionalInt onHosts = builds.isEmpty()
                 ? TestHostLauncher.runIfNeeded(BenchmarkCase.params(plan.cases()), typed())
                 : OptionalInt.empty();
-        return onHosts.isPresent() ? onHosts.getAsInt() : compare(run(plan), options);
+        return onHosts.isPresent() ? onHosts.getAsInt() : compareMeasured(run(plan), options);
+    }
+
+    /** Only the runs show which rows exist and where the logs were, so a refusal can come late. */
+    private int compareMeasured(final List<Path> runs, final Comparison.Options options) {
+        try {
+            return compare(runs, options);
+        } catch (final ResultsException refusal) {
+            throw new ResultsException(refusal.getMessage() + "\nTo compare what was just measured"
+                    + " with other options, add them to: quorate compare "
+                    + runs.stream().map(Path::toString).collect(Collectors.joining(" ")), refusal);
+        }
     }
 
     private int compare(final List<Path> runs, final Comparison.Options options) {
@@ -172,7 +185,7 @@ final class CompareCommand extends Verb {
             if (isCsv && !isJson) {
                 final PrintWriter err = spec.commandLine().getErr();
                 comparison.caveats().forEach(note -> err.println("note: " + note));
-                comparison.missing().forEach(what -> err.println("not compared: " + what));
+                ComparisonSummary.sentences(comparison).lines().forEach(err::println);
             }
             fails |= fails(comparison);
         }
@@ -411,6 +424,11 @@ final class CompareCommand extends Verb {
     }
 
     private boolean fails(final Comparison comparison) {
+        if (failOn != null && comparison.rows().stream().noneMatch(comparison::isHeadline)) {
+            spec.commandLine().getErr().println("--fail-on " + failOn
+                    + " fails, because no headline could be compared");
+            return true;
+        }
         return failOn != null && switch (failOn) {
             case slower -> comparison.slower() > 0;
             case different -> comparison.count(ComparisonVerdict.DIFFERENT) > 0;
