@@ -27,6 +27,7 @@ final class AdaptiveReceiverWindow implements CongestionControl {
     private final CongestionControl limit;
     private final Runnable onClose;
     private final RoundTripMeter roundTrip = new RoundTripMeter();
+    private final int termLength;
     private final int mtu;
     private final int shortest;
     private final int longest;
@@ -44,12 +45,15 @@ final class AdaptiveReceiverWindow implements CongestionControl {
     /**
      * Creates the window of a new stream.
      *
-     * @param limit   gives the longest window that the receiver's buffers allow
-     * @param mtu     the length of the sender's datagrams in bytes
-     * @param onClose runs when the stream has ended
+     * @param limit      gives the longest window that the receiver's buffers allow
+     * @param termLength the length of the stream's terms in bytes
+     * @param mtu        the length of the sender's datagrams in bytes
+     * @param onClose    runs when the stream has ended
      */
-    AdaptiveReceiverWindow(final CongestionControl limit, final int mtu, final Runnable onClose) {
+    AdaptiveReceiverWindow(final CongestionControl limit, final int termLength, final int mtu,
+            final Runnable onClose) {
         this.limit = limit;
+        this.termLength = termLength;
         this.mtu = mtu;
         this.onClose = onClose;
         longest = limit.maxWindowLength();
@@ -79,8 +83,20 @@ final class AdaptiveReceiverWindow implements CongestionControl {
         final long allowed = limit.onTrackRebuild(nowNs, newConsumptionPosition, lastSmPosition,
                 hwmPosition, startingRebuildPosition, endingRebuildPosition, lossOccurred);
         return CongestionControl.packOutcome(
-                Math.min(window, CongestionControl.receiverWindowLength(allowed)),
+                beforePadding(Math.min(window, CongestionControl.receiverWindowLength(allowed))),
                 CongestionControl.shouldForceStatusMessage(allowed));
+    }
+
+    /**
+     * Shortens a window that could end inside the padding of a term. A sender skips all of the
+     * padding, and Aeron ignores a heartbeat that is more than half a term ahead. The stream would
+     * time out if the reader paused then, or if the window's datagrams were lost. Padding is
+     * shorter than the longest message with its headers, so it lies in the last sixth of a term.
+     */
+    private int beforePadding(final int length) {
+        final long offset = consumed & (termLength - 1);
+        final int third = termLength / 3;
+        return offset > third && offset < termLength / 2 ? Math.min(length, third) : length;
     }
 
     private void onData(final long bytes, final long nowNs) {

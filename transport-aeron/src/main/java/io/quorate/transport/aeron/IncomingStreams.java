@@ -43,12 +43,12 @@ final class IncomingStreams {
         private long givenUpNs;
 
         Stream(final int sessionId, final int streamId, final CongestionControl limit,
-                final int mtu) {
+                final int termLength, final int mtu) {
             this.sessionId = sessionId;
             this.streamId = streamId;
             this.mtu = mtu;
             gap = new LastingGap(mtu);
-            window = new AdaptiveReceiverWindow(limit, mtu, this::remove);
+            window = new AdaptiveReceiverWindow(limit, termLength, mtu, this::remove);
         }
 
         private boolean isRepairDue(final int termId, final int offset, final int length,
@@ -111,7 +111,7 @@ final class IncomingStreams {
                 mtu, control, source, clock, context, counters) -> {
             final Stream stream = new Stream(sessionId, streamId, limits.newInstance(registrationId,
                     channel, streamId, sessionId, termLength, mtu, control, source, clock, context,
-                    counters), mtu);
+                    counters), termLength, mtu);
             streams = ArrayUtil.add(streams, stream);
             if (clients.isOfClients(streamId)) {
                 pacer.onAccepted(clock.nanoTime());

@@ -3,6 +3,12 @@ package io.quorate.transport.aeron;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.driver.CongestionControl;
+import io.aeron.driver.MediaDriver;
+import io.aeron.driver.StaticWindowCongestionControl;
+import io.aeron.driver.media.UdpChannel;
+import io.aeron.logbuffer.LogBufferDescriptor;
+import org.agrona.BitUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -103,5 +109,26 @@ class AdaptiveReceiverWindowTest {
         final VirtualLink link = new VirtualLink(1_000, 10_000, 0).datagram(800).run(200);
         assertEquals(VirtualLink.LONGEST, link.window());
         assertEquals(0, link.resetFigures().run(1_100).measurements());
+    }
+
+    @Test
+    void paddingNeverTakesTheSenderMoreThanHalfATermAhead() {
+        final int term = 2 * AdaptiveReceiverWindow.FIRST;
+        final int mtu = 1408;
+        final int padding = LogBufferDescriptor.computeFragmentedFrameLength(term / 8, mtu - 32);
+        final CongestionControl window = new AdaptiveReceiverWindow(
+                new StaticWindowCongestionControl(0,
+                        UdpChannel.parse("aeron:udp?endpoint=127.0.0.1:9100"), 0, 0, term, mtu,
+                        null, null, null, new MediaDriver.Context(), null),
+                term, mtu, () -> {});
+
+        for (int at = 0; at < 2 * term; at += 32) {
+            final int limit = at + CongestionControl.receiverWindowLength(
+                    window.onTrackRebuild(0, at, at, at, at, at, false));
+            final int termEnd = BitUtil.align(limit, term);
+            final int ahead = (limit > termEnd - padding ? termEnd : limit) - at;
+
+            assertTrue(ahead >= term / 3 && ahead <= term / 2, ahead + " ahead of " + at);
+        }
     }
 }

@@ -29,8 +29,8 @@ final class VirtualLink {
             new AdaptiveReceiverWindow(new StaticWindowCongestionControl(0,
                     UdpChannel.parse("aeron:udp?endpoint=127.0.0.1:9100"), 0, 0, 8 * LONGEST, MTU,
                     null,
-                    null, null, new MediaDriver.Context().initialWindowLength(LONGEST), null), MTU,
-                    () -> {});
+                    null, null, new MediaDriver.Context().initialWindowLength(LONGEST), null),
+                    8 * LONGEST, MTU, () -> {});
     private final NakTiming repairs = new NakTiming();
     private final BitSet received = new BitSet();         // by the number of a datagram
     private final long queueBytes;
