@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
 import io.quorate.checkpoint.RecordDatabase;
+import io.quorate.checkpoint.RecordDatabaseMachine;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.kv.KeyValueStore;
@@ -21,7 +22,6 @@ import io.quorate.node.NodeCounter;
 import io.quorate.node.RaftNode;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.HistoryListener;
-import io.quorate.port.IncrementalStateMachine;
 import io.quorate.port.NodeState;
 import io.quorate.shard.ShardedClient;
 import io.quorate.shard.ShardedNode;
@@ -30,8 +30,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BiConsumer;
-import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -154,7 +152,7 @@ class BackupRestoreTest {
     /** A store of keys that commits the node's records at each checkpoint. */
     private static final class Persistent extends ForwardingStateMachine
             implements
-                IncrementalStateMachine {
+                RecordDatabaseMachine {
         private final RecordDatabase database;
 
         Persistent(final RecordDatabase database) {
@@ -163,13 +161,8 @@ class BackupRestoreTest {
         }
 
         @Override
-        public DirectBuffer committedState() {
-            return database.committedState();
-        }
-
-        @Override
-        public void committedRecords(final BiConsumer<Long, byte[]> records) {
-            database.records.forEach(records);
+        public RecordDatabase database() {
+            return database;
         }
 
         @Override

@@ -1,7 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.checkpoint.RecordDatabase;
-import io.quorate.port.IncrementalStateMachine;
+import io.quorate.checkpoint.RecordDatabaseMachine;
 import io.quorate.port.NodeState;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
@@ -10,14 +10,13 @@ import io.quorate.port.Timers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Sets and cancels timers, and keeps a hash of all commands and expiries in a database. */
-final class IncrementalMachine implements StateMachine, IncrementalStateMachine, TimerStateMachine {
+final class IncrementalMachine implements StateMachine, RecordDatabaseMachine, TimerStateMachine {
     /** What outlives the process. */
     static final class Database extends RecordDatabase {
         long hash;
@@ -73,13 +72,8 @@ final class IncrementalMachine implements StateMachine, IncrementalStateMachine,
     }
 
     @Override
-    public DirectBuffer committedState() {
-        return database.committedState();
-    }
-
-    @Override
-    public void committedRecords(final BiConsumer<Long, byte[]> records) {
-        database.records.forEach(records);
+    public RecordDatabase database() {
+        return database;
     }
 
     @Override

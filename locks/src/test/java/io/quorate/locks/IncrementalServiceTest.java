@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
 import io.quorate.checkpoint.RecordDatabase;
+import io.quorate.checkpoint.RecordDatabaseMachine;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.RaftNode;
 import io.quorate.port.Durability;
-import io.quorate.port.IncrementalStateMachine;
 import io.quorate.port.NodeState;
 import io.quorate.port.StateMachine;
 import io.quorate.port.TimerStateMachine;
@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -48,7 +47,7 @@ class IncrementalServiceTest {
     private final class Service
             implements
                 StateMachine,
-                IncrementalStateMachine,
+                RecordDatabaseMachine,
                 TimerStateMachine {
         private final boolean writesChanges;
         private Timers timers;
@@ -76,13 +75,8 @@ class IncrementalServiceTest {
         }
 
         @Override
-        public DirectBuffer committedState() {
-            return database.committedState();
-        }
-
-        @Override
-        public void committedRecords(final BiConsumer<Long, byte[]> records) {
-            database.records.forEach(records);
+        public RecordDatabase database() {
+            return database;
         }
 
         @Override
