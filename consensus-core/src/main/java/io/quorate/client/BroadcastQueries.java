@@ -14,7 +14,7 @@ import org.agrona.collections.IntHashSet;
 /**
  * Sends a query to every member, and collects the answers. It waits for a silent member for a
  * while, and then records silence. Further queries do not wait for that member for some time, so
- * that one dead host does not delay each of them.
+ * that one dead host does not delay each of them. Any message from the member ends that time.
  */
 final class BroadcastQueries {
     private static final long MARK = 3L << 61;
@@ -28,10 +28,13 @@ final class BroadcastQueries {
     private final long responseNs;
     private final Deque<Call> calls = new ArrayDeque<>();        // only the first is under way
     private final IntHashSet asked = new IntHashSet();
-    private final Map<Integer, Long> skippedUntilNs = new HashMap<>();
+    private final Map<Integer, Silence> silences = new HashMap<>();
     private long number;
     private long beganNs;
     private boolean hasBegun;
+
+    private record Silence(long sinceNs, long messagesBefore) {
+    }
 
     BroadcastQueries(final ClientRequest request, final Channel channel, final long responseNs) {
         this.request = request;
@@ -71,9 +74,9 @@ final class BroadcastQueries {
             }
             ask(member, call);
             if (isOverdue) {
-                skippedUntilNs.put(member, nowNs + SKIP * responseNs);
+                silences.put(member, new Silence(nowNs, channel.messagesFrom(member)));
             }
-            isWaiting |= nowNs - skippedUntilNs.getOrDefault(member, nowNs) >= 0;
+            isWaiting |= !isSkipped(member, nowNs);
         }
         if (isWaiting) {
             return 0;
@@ -84,6 +87,12 @@ final class BroadcastQueries {
         asked.clear();
         calls.remove().done(Outcome.ANSWERED);
         return 1;
+    }
+
+    private boolean isSkipped(final int member, final long nowNs) {
+        final Silence silence = silences.get(member);
+        return silence != null && nowNs - silence.sinceNs < SKIP * responseNs
+                && silence.messagesBefore == channel.messagesFrom(member);
     }
 
     private void ask(final int member, final Call call) {
@@ -98,7 +107,7 @@ final class BroadcastQueries {
 
     void onReply(final Outcome outcome, final ClientReply reply) {
         final int member = (int) reply.correlation();
-        skippedUntilNs.remove(member);
+        silences.remove(member);
         if (!calls.isEmpty() && reply.correlation() == correlationOf(member)) {
             final byte[] bytes = new byte[reply.bodyLength()];
             reply.buffer().getBytes(ClientReply.bodyOffset(), bytes);

@@ -97,6 +97,11 @@ public interface Channel extends Wakeable, AutoCloseable {
         return true;
     }
 
+    /** Returns how many messages have come from that member; 0 if they are not counted. */
+    default long messagesFrom(final int member) {
+        return 0;
+    }
+
     @Override
     void close();
 }

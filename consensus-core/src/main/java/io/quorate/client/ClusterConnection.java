@@ -42,6 +42,7 @@ final class ClusterConnection {
     private Map<Integer, String> addresses;      // as the channel last had them
     private int target;
     private boolean isAtFollower;        // the target answers reads, and does not lead
+    private boolean hasLostCommands;     // the target has, and has answered no command since
     private boolean isConnecting;        // calls wait for a connection to it, since connectingNs
     private long connectingNs;
     private int announced;               // a new leader that is still to be followed; else 0
@@ -158,6 +159,7 @@ final class ClusterConnection {
         }
         if (!CommandSender.isOfSession(correlation)) {
             session.repliedNs = nowNs;
+            hasLostCommands = false;
             onCommand(CommandSender.seq(correlation, window.first()), round, outcome, reply);
         } else {
             session.endProbe();
@@ -208,6 +210,7 @@ final class ClusterConnection {
                 switchTo(announced);
             }
             heardNs = nowNs;                     // its silence before it led does not count
+            hasLostCommands = false;
             retryDelay.onLeader(nowNs);
         }
         announced = 0;
@@ -306,6 +309,7 @@ final class ClusterConnection {
 
     private void switchTo(final int member) {
         isAtFollower &= member == target;
+        hasLostCommands &= member == target;
         isConnecting = false;
         target = member;
         channel.forgetRestart(member);
@@ -400,21 +404,22 @@ final class ClusterConnection {
 
     /**
      * Switches to another member if the target is gone or replies to nothing. If it replies to
-     * requests of one kind only, those of the other were lost, and are resent.
+     * requests of one kind only, those of the other were lost, and are resent. Commands get one
+     * such chance, because a follower may serve reads although it cannot reach the leader.
      */
     private void checkTarget() {
         if (channel.hasRestarted(target)) {
             resume(nowNs);
         }
         final long limitNs = settings.responseNs();
-        final boolean isOverdue =
-                session.isOverdue(nowNs, limitNs) || sessionless.isOverdue(nowNs, limitNs);
+        final boolean isSessionOverdue = session.isOverdue(nowNs, limitNs);
         if (channel.isGone(target) && unanswered() > 0) {
             leaveTarget();
-        } else if (isOverdue) {
-            if (nowNs - heardNs > limitNs) {
+        } else if (isSessionOverdue || sessionless.isOverdue(nowNs, limitNs)) {
+            if (nowNs - heardNs > limitNs || isSessionOverdue && hasLostCommands) {
                 leaveTarget();
             } else {
+                hasLostCommands |= isSessionOverdue;
                 switchTo(target);
             }
             session.beginProbe();

@@ -12,6 +12,7 @@ final class KnownMember {
     final String given;                  // null if only the log names the member
     String inLog;                        // null while unknown
     String address;                      // where requests go now
+    long answers;
     private boolean hasAnswered;         // at this address, since it was last asked
     private boolean isAsked;
     private long askedNs;
@@ -63,6 +64,7 @@ final class KnownMember {
     }
 
     void onAnswer() {
+        answers++;
         polls = 0;
         isAsked = false;
         hasAnswered = true;

@@ -143,6 +143,12 @@ final class NetworkChannel implements Channel {
     }
 
     @Override
+    public long messagesFrom(final int member) {
+        final KnownMember known = members.find(member);
+        return known == null ? 0 : known.answers;
+    }
+
+    @Override
     public void flush() {
         transport.flush();
     }

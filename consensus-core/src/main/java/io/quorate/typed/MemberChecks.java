@@ -33,6 +33,8 @@ final class MemberChecks {
     private final Map<Class<?>, Set<CborTreeBuilder.Feature>> accepted = new ConcurrentHashMap<>();
     private final Set<Class<?>> sameEverywhere = ConcurrentHashMap.newKeySet();
     private final Set<Class<?>> differing = ConcurrentHashMap.newKeySet();
+    /** Classes whose types differ between the members, so that no member speaks for the others. */
+    private final Set<Class<?>> disputed = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isProbing = new AtomicBoolean();
     private volatile boolean isUpgraded;
     private volatile boolean isUnvalidated;
@@ -50,7 +52,8 @@ final class MemberChecks {
     boolean isAccepted(final EncodedCall command) {
         final Set<CborTreeBuilder.Feature> features = accepted.get(command.type);
         return sameEverywhere.contains(command.type)
-                || features != null && features.containsAll(command.features);
+                || features != null && features.containsAll(command.features)
+                        && !(isUnvalidated && disputed.contains(command.type));
     }
 
     /** Whether the leader is known to refuse what it cannot decode. */
@@ -153,6 +156,12 @@ final class MemberChecks {
                     throw new CodecException(error + " (member " + member + ")");
                 }
             });
+            if (replies.values().stream().map(this::answerIn).filter(answer -> answer.format() > 0)
+                    .map(ResponseFormat.Check::digest).distinct().count() > 1) {
+                disputed.add(command.type);
+            } else if (replies.values().stream().allMatch(reply -> reply.outcome().isDone())) {
+                disputed.remove(command.type);
+            }
             final String digest = TypeDigest.of(command.type);
             if (!digest.isEmpty() && replies.values().stream()
                     .allMatch(reply -> answerIn(reply).digest().equals(digest))) {

@@ -105,4 +105,17 @@ class BroadcastQueriesTest {
         assertFalse(third.isDone);
         assertEquals(Set.of(1), third.answers.keySet());
     }
+
+    @Test
+    void aSilentMemberIsAwaitedAgainOnceAnyMessageComesFromIt() {
+        final Call first = begin(0);
+        answer(0, 2 * RESPONSE_NS + 1);
+        assertTrue(first.isDone);
+        channel.messagesOfEach++;
+
+        final Call second = begin(300);
+        answer(2, 301);
+
+        assertFalse(second.isDone);
+    }
 }

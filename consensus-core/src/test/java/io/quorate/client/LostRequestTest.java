@@ -19,11 +19,7 @@ class LostRequestTest extends ScriptedClient {
         open(2);
         said();
 
-        for (int ms = 0; ms < WAIT_MS; ms += EVERY_MS) {
-            read();
-            reply(script.said.size() - 1, Outcome.ANSWERED, 2, 17);
-            pass(EVERY_MS);
-        }
+        answerOnlyReads(1_500);
         reply(script.said.lastIndexOf("2: kind 4"), Outcome.COMMITTED, 2, 18);
 
         assertTrue(script.said.contains("2: 1/1 of 17"), () -> "not sent again: " + script.said);
@@ -105,6 +101,25 @@ class LostRequestTest extends ScriptedClient {
         }
 
         assertEquals(3, said().size());
+    }
+
+    @Test
+    void aMemberThatAnswersReadsButLosesCommandsTwiceIsLeft() {
+        open(2);
+        said();
+
+        answerOnlyReads(2_300);
+
+        assertEquals(List.of("2: kind 4", "3: kind 4"),
+                said().stream().filter(request -> request.endsWith("kind 4")).toList());
+    }
+
+    private void answerOnlyReads(final int forMs) {
+        for (int ms = 0; ms < forMs; ms += EVERY_MS) {
+            read();
+            reply(script.said.size() - 1, Outcome.ANSWERED, 2, 17);
+            pass(EVERY_MS);
+        }
     }
 
     private void read() {

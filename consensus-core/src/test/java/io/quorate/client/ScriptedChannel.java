@@ -22,6 +22,7 @@ final class ScriptedChannel implements Channel {
     final Set<Integer> answeringAnew = new HashSet<>();
     long refusedFrom = Long.MAX_VALUE;       // no room for commands of this number and above
     int runCapacity;
+    long messagesOfEach;
     boolean knowsMembers = true;
 
     @Override
@@ -85,5 +86,10 @@ final class ScriptedChannel implements Channel {
     @Override
     public void close() {
         said.add("closed");
+    }
+
+    @Override
+    public long messagesFrom(final int member) {
+        return messagesOfEach;
     }
 }

@@ -303,16 +303,31 @@ class DifferentProgramsTest {
 
     @Test
     void aClassThatMayDifferIsCheckedEachTimeBehindAWrapperBeforeTheUpgradeToo() {
-        launch(1, BASE64, id -> new ForwardingStateMachine(new Bank(BASE64, false)) {
-            @Override
-            public <T> T ability(final Class<T> type) {
-                return null;                             // so it never learns of the upgrade
-            }
-        });
+        launch(1, BASE64, id -> hidden(new Bank(BASE64, false)));
         client.submit(new NewerDeposit(1, null)).join();
 
         failure(CodecException.class, "positive", client.submit(new NewerDeposit(-1, null)));
         assertEquals("", TypeDigest.of(StringBuilder.class));
+    }
+
+    /** Hides the machine from the leader's validation; it never learns of the upgrade either. */
+    private static StateMachine hidden(final StateMachine bank) {
+        return new ForwardingStateMachine(bank) {
+            @Override
+            public <T> T ability(final Class<T> type) {
+                return null;
+            }
+        };
+    }
+
+    @Test
+    void behindAWrapperEachCommandIsCheckedAtAllMembersWhileTheirTypesDiffer() {
+        launch(3, Codec.records(), id -> hidden(new Bank(Codec.records(), id != 3)));
+        client.submit(new NewerDeposit(1, null)).join();
+
+        final CompletableFuture<Long> bad = client.submit(new NewerDeposit(-1, null));
+        assertEquals(3, client.submit(new NewerDeposit(2, null)).join());
+        failure(CodecException.class, "positive", bad);
     }
 
     @Test
