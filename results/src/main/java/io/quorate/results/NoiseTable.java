@@ -52,7 +52,9 @@ public final class NoiseTable {
     private static String rows(final RecordedRun a, final RecordedRun b,
             final Comparison whole) {
         try {
-            return ComparisonTable.rows(whole.ofParts(a, b));
+            final Comparison rest = whole.ofParts(a, b);
+            return rest.rows().isEmpty() ? "too little is left to compare\n"
+                    : ComparisonTable.rows(rest);
         } catch (final ResultsException e) {
             return "nothing is left to compare\n";
         }

@@ -2,6 +2,7 @@ package io.quorate.results;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,8 @@ record OverviewPanel(String title, List<Side> sides) {
         final Map<String, List<Entry>> byMetric = new LinkedHashMap<>();
         runs.forEach(run -> run.series().stream().filter(series -> isMain(series, run))
                 .forEach(series -> byMetric.computeIfAbsent(series.title() + " "
-                        + series.metric().name(), first -> new ArrayList<>())
+                        + series.metric().name() + (hasGroups(series) ? " with groups" : ""),
+                        first -> new ArrayList<>())
                         .add(new Entry(run, series))));
         final List<OverviewPanel> panels = new ArrayList<>();
         byMetric.forEach((title, entries) -> byWorkload(title, entries).forEach((workload, some) ->
@@ -69,11 +71,28 @@ record OverviewPanel(String title, List<Side> sides) {
     private static Map<String, List<Entry>> byWorkload(final String title,
             final List<Entry> entries) {
         final Set<String> names = varying(entries);
-        names.retainAll(WORKLOAD);
+        names.retainAll(workload(entries));
         final Map<String, List<Entry>> groups = entries.stream().collect(Collectors.groupingBy(
-                entry -> (title + " " + Series.text(entry.series.params(names))).strip(),
+                entry -> (title + " " + text(entry.series.params(names))).strip(),
                 LinkedHashMap::new, Collectors.toList()));
         return groups.size() == entries.size() ? Map.of(title, entries) : groups;
+    }
+
+    private static Set<String> workload(final List<Entry> entries) {
+        final Set<String> names = new HashSet<>(WORKLOAD);
+        if (entries.stream().anyMatch(entry -> hasGroups(entry.series))) {
+            names.add(LAYOUT);
+        }
+        return names;
+    }
+
+    /** Whether the layout is a number of Raft groups, and so a part of the workload. */
+    private static boolean hasGroups(final Series series) {
+        return series.params().getOrDefault(LAYOUT, "").matches("\\d+");
+    }
+
+    private static String text(final Map<String, String> params) {
+        return Series.text(params).replaceFirst(LAYOUT + "=(?=\\d)", "groups=");
     }
 
     private static Set<String> varying(final List<Entry> entries) {
@@ -107,10 +126,10 @@ record OverviewPanel(String title, List<Side> sides) {
             final Map<String, String> params = new TreeMap<>(entry.series.params(varying));
             final String peer = params.remove(PEER);
             if (peer != null) {
-                params.keySet().retainAll(WORKLOAD);     // the others follow from the system
+                params.keySet().retainAll(workload(entries));    // the system decides the rest
             }
             final String words = (ReportLabels.name(runs, entry.run)
-                    + (peer == null ? "" : peer + " ") + Series.text(params)).strip();
+                    + (peer == null ? "" : peer + " ") + text(params)).strip();
             final String name = words.isEmpty() ? entry.run.info().name() : words;
             sides.merge(name, new Side(name, entry.series), (one, other) -> one.series.metric()
                     .unit().isBetter(other.median().estimate() / one.median().estimate())
@@ -122,7 +141,8 @@ record OverviewPanel(String title, List<Side> sides) {
 
     /** Whether a side stands for the fastest of several layouts. */
     boolean hasLayouts() {
-        return sides.stream().anyMatch(side -> side.series.params().containsKey(LAYOUT));
+        return sides.stream().anyMatch(side -> side.series.params().containsKey(LAYOUT)
+                && !hasGroups(side.series));
     }
 
     DisplayUnit unit() {

@@ -29,7 +29,8 @@ final class ReportLabels {
             final String without) {
         final Map<String, String> params = new TreeMap<>(series.params());
         params.remove(without);
-        final String title = series.title().replaceFirst("^(.*)open$", "$1commit");
+        final String title = series.title().replaceFirst("^(.*)open$", "$1commit")
+                + (params.containsKey("peer") ? " peer=" + params.remove("peer") : "");
         return (name(runs, run) + title + " " + varying(run, series.benchmark(), params)).strip();
     }
 

@@ -90,4 +90,20 @@ class ReportOverviewTest {
                 + " 5.4 (4.5 to 6.6) times as fast as aeron-cluster-deployed.",
                 overview(run).answer().get(2));
     }
+
+    @Test
+    void systemsWithSeveralGroupsAreComparedAtTheSameNumberOfThem() {
+        final Runs runs = new Runs(results);
+        final RunFolder run = runs.start("peers");
+        for (final int groups : new int[] {1, 3}) {
+            final String layout = Integer.toString(groups);
+            runs.throughput(run, Map.of("peer", "quorate", "layout", layout), 5, 450 * groups);
+            runs.throughput(run, Map.of("peer", "other", "layout", layout), 5, 300.0 / groups);
+        }
+        run.finish();
+        final String answer = overview(run.path()).answer().toString();
+
+        assertTrue(answer.contains("groups=1: quorate is 1.")
+                && answer.contains("groups=3: quorate is 13."), answer);
+    }
 }
