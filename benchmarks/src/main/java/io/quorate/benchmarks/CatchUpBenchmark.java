@@ -106,7 +106,7 @@ public class CatchUpBenchmark extends ClusterParams {
             fast.drain();
             rig.restart(away);
         }
-        live.begin();
+        live.beginAtOnce();
     }
 
     @Benchmark

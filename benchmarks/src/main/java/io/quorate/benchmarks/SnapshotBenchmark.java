@@ -84,7 +84,7 @@ public class SnapshotBenchmark extends LoadParams {
             }
             rig.restart(away);
         }
-        client.begin();
+        client.beginAtOnce();
     }
 
     @Benchmark

@@ -38,9 +38,10 @@ public final class CostProfiler implements InternalProfiler {
     }
 
     /** Shows the costs of the commands that were completed since {@code before}. */
-    static void showLoad(final Peer peer, final ResourceUsage before, final Histogram latencyNs) {
+    static void showLoad(final Peer peer, final ResourceUsage before, final long completed,
+            final Histogram latencyNs) {
         final ResourceUsage used = ResourceUsage.of(peer).since(before);
-        final double commands = Math.max(1, latencyNs.getTotalCount());
+        final double commands = Math.max(1, completed);
         show(CPU, used.cpuNs() / commands / 1e3, "us/op");
         if (peer.isOfThisJvm()) {
             show(BYTES, used.allocatedBytes() / commands, "B/op");

@@ -36,7 +36,6 @@ public class PeerCommitsBenchmark extends PeerBenchmarkBase {
     private ClosedLoop loop;
     private PeerLoad load;
     private RecordedClosedLoop recorder;
-    private ResourceUsage before;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
@@ -53,7 +52,6 @@ public class PeerCommitsBenchmark extends PeerBenchmarkBase {
             load.runUntilCompilersRest(this::commit);
         }
         load.begin();
-        before = ResourceUsage.of(cluster);
     }
 
     @Benchmark
@@ -65,7 +63,6 @@ public class PeerCommitsBenchmark extends PeerBenchmarkBase {
 
     @TearDown(Level.Iteration)
     public void end(final IterationParams iteration) {
-        CostProfiler.showLoad(cluster, before, loop.latencyNs());
         load.end(() -> recorder.end(iteration));
         if (kind.isOfGroups() && iteration.getType() == IterationType.MEASUREMENT) {
             CostProfiler.showIdle(cluster);

@@ -40,15 +40,14 @@ public class PeerLatencyBenchmark extends PeerBenchmarkBase {
     @Param({"1000"})
     public int rate;
 
-    private RecordedOpenLoop loop;
     private PeerLoad load;
-    private ResourceUsage before;
     private RecordedClosedLoop recorder;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
         start(layout, (level, path) -> PeerConfig.ofLoad(level, payload, OUTSTANDING, path));
-        loop = new RecordedOpenLoop(PeerLoadTarget.ofOpenLoop(cluster), rate, OUTSTANDING, payload);
+        final RecordedOpenLoop loop = new RecordedOpenLoop(PeerLoadTarget.ofOpenLoop(cluster),
+                rate, OUTSTANDING, payload);
         load = new PeerLoad(cluster, loop);
         recorder = new RecordedClosedLoop(LATENCIES, params, loop);
         load.warmUpAtFullSpeed(payload);
@@ -60,7 +59,6 @@ public class PeerLatencyBenchmark extends PeerBenchmarkBase {
             load.runUntilCompilersRest(this::commit);
         }
         load.begin();
-        before = ResourceUsage.of(cluster);
     }
 
     @Benchmark
@@ -71,7 +69,6 @@ public class PeerLatencyBenchmark extends PeerBenchmarkBase {
 
     @TearDown(Level.Iteration)
     public void end(final IterationParams iteration) {
-        CostProfiler.showLoad(cluster, before, loop.latencyNs());
         load.end(() -> recorder.end(iteration));
     }
 }

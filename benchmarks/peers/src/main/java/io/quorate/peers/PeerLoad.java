@@ -23,6 +23,8 @@ final class PeerLoad {
     private final TimedLoadLoop loop;
     private long answeredInWarmUp;
     private RunningMembers members;
+    private ResourceUsage before;
+    private long completedBefore;
 
     PeerLoad(final Peer peer, final TimedLoadLoop loop) {
         this.peer = peer;
@@ -61,14 +63,17 @@ final class PeerLoad {
         awaitCaughtUp();
     }
 
-    /** Begins an interval. */
+    /** Begins an interval. Reading the costs takes milliseconds, so no command is under way. */
     void begin() {
         members = new RunningMembers(peer.nodeProcesses());
+        before = ResourceUsage.of(peer);
+        completedBefore = loop.completed();
+        loop.rampUp();
         loop.beginInterval();
     }
 
     /**
-     * Ends an interval, and checks it.
+     * Ends an interval, shows its costs, and checks it.
      *
      * @param recordLatencies runs unless the system answers out of order, and so has none
      * @throws SafetyViolation if the leader has applied fewer or more commands than were answered
@@ -78,6 +83,7 @@ final class PeerLoad {
             recordLatencies.run();
         }
         loop.drain();
+        CostProfiler.showLoad(peer, before, loop.completed() - completedBefore, loop.latencyNs());
         members.requireAllRan();
         verify();
     }

@@ -92,7 +92,7 @@ class PeerLoadTest {
             }
         };
 
-        assertEquals("10 commands were sent and answered, and the leader has applied 11",
+        assertEquals("11 commands were sent and answered, and the leader has applied 12",
                 assertThrows(SafetyViolation.class, () -> run(repeating)).getMessage());
     }
 

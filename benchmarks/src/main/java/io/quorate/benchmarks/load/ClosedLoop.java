@@ -45,6 +45,13 @@ public final class ClosedLoop extends TimedLoadLoop {
         }
     }
 
+    /** Completes one window, because its commands find an empty queue and so are too fast. */
+    @Override
+    public void rampUp() {
+        complete(window);
+        goal = completed;
+    }
+
     @Override
     public void drain() {
         begin();

@@ -28,8 +28,14 @@ public final class RecordedClosedLoop implements AutoCloseable {
         this(histogram, params, new ClosedLoop(target, window, payload));
     }
 
-    /** Begins an iteration. */
+    /** Begins an iteration, once the load is steady. */
     public void begin() {
+        loop.rampUp();
+        loop.beginInterval();
+    }
+
+    /** Begins an iteration that times something else, which must not advance unmeasured. */
+    public void beginAtOnce() {
         loop.beginInterval();
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.load;
 
 import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * Runs an {@link OpenLoop} against a target, and records each command's latency from the moment at
@@ -10,8 +11,11 @@ public final class RecordedOpenLoop extends TimedLoadLoop {
     private static final long BACKLOG_NS_MAX = TimeUnit.SECONDS.toNanos(10);
 
     private final OpenLoop loop = new OpenLoop(this::offer);
+    private final NanoClock clock;
     private final int ratePerSecond;
     private final int outstanding;
+    /** At n: the longest latency among the first 2^n commands of the interval. */
+    private final long[] earlyMaxNs = new long[Long.SIZE];
     private long startNs;
     private long completedAtStart;
     private long goal;
@@ -29,7 +33,13 @@ public final class RecordedOpenLoop extends TimedLoadLoop {
      */
     public RecordedOpenLoop(final LoadTarget target, final int ratePerSecond, final int outstanding,
             final int payload) {
+        this(target, ratePerSecond, outstanding, payload, System::nanoTime);
+    }
+
+    RecordedOpenLoop(final LoadTarget target, final int ratePerSecond, final int outstanding,
+            final int payload, final NanoClock clock) {
         super(target, payload);
+        this.clock = clock;
         if (ratePerSecond < 1 || ratePerSecond > 10_000_000) {
             throw new IllegalArgumentException(
                     "rate must be 1 to 10000000 commands per second, not " + ratePerSecond);
@@ -42,7 +52,7 @@ public final class RecordedOpenLoop extends TimedLoadLoop {
     @Override
     public void beginInterval() {
         super.beginInterval();
-        startNs = System.nanoTime();
+        startNs = clock.nanoTime();
         completedAtStart = completed;
         goal = completed;
         loop.start(startNs, ratePerSecond);
@@ -59,9 +69,9 @@ public final class RecordedOpenLoop extends TimedLoadLoop {
     @Override
     public void complete(final long commands) {
         goal += commands;
-        long progressNs = System.nanoTime();
+        long progressNs = clock.nanoTime();
         while (completed < goal) {
-            schedule(System.nanoTime());
+            schedule(clock.nanoTime());
             progressNs = turn(progressNs);
         }
     }
@@ -73,7 +83,7 @@ public final class RecordedOpenLoop extends TimedLoadLoop {
      */
     @Override
     public void drain() {
-        final long endNs = System.nanoTime();
+        final long endNs = clock.nanoTime();
         long progressNs = endNs;
         schedule(endNs);
         while (completed < loop.issued()) {
@@ -82,9 +92,24 @@ public final class RecordedOpenLoop extends TimedLoadLoop {
                 schedule(endNs);
             }
         }
-        elapsedNs = endNs - startNs
-                + Math.max(0, System.nanoTime() - endNs - latencyNs.getMinValue());
+        elapsedNs = endNs - startNs + Math.max(0, backlogNs(clock.nanoTime() - endNs));
         loop.stop();
+    }
+
+    /**
+     * Returns the part of the drain that a growing queue explains, or all of it if that is most. A
+     * system that answers in batches drains slowly too, but its early commands waited as long.
+     */
+    private long backlogNs(final long drainNs) {
+        final long beyondShortestNs = drainNs - latencyNs.getMinValue();
+        final long all = completed - completedAtStart;
+        final long early = Long.highestOneBit(all / 2);
+        if (early == 0 || drainNs >= BACKLOG_NS_MAX) {
+            return beyondShortestNs;
+        }
+        final double growthNs = (double) drainNs - earlyMaxNs[Long.numberOfTrailingZeros(early)];
+        final long grownNs = (long) (growthNs * all / (all - early));
+        return grownNs > beyondShortestNs / 2 ? beyondShortestNs : grownNs;
     }
 
     /** Issues the commands that are due by {@code untilNs}, as far as there is room. */
@@ -97,27 +122,27 @@ public final class RecordedOpenLoop extends TimedLoadLoop {
      */
     public void awaitNext() {
         final long before = loop.issued();
-        long progressNs = System.nanoTime();
+        long progressNs = clock.nanoTime();
         schedule(progressNs);
         while (loop.issued() == before) {
             progressNs = turn(progressNs);
-            schedule(System.nanoTime());
+            schedule(clock.nanoTime());
         }
         next = loop.issued();
     }
 
     /** Runs until the command that {@link #awaitNext} waited for is completed. */
     public void completeNext() {
-        long progressNs = System.nanoTime();
+        long progressNs = clock.nanoTime();
         while (completed < next) {
             progressNs = turn(progressNs);
-            schedule(System.nanoTime());
+            schedule(clock.nanoTime());
         }
     }
 
     /**
      * Returns the commands per second from the start of the interval to the end of {@link #drain}.
-     * The shortest latency is taken off the drain, because that much is no sign of a backlog.
+     * Only the part of the drain that shows a backlog counts.
      */
     public double achievedPerSecond() {
         return (completed - completedAtStart) * (double) TimeUnit.SECONDS.toNanos(1) / elapsedNs;
@@ -127,7 +152,7 @@ public final class RecordedOpenLoop extends TimedLoadLoop {
         loop.offer();
         target.turn();
         final long total = target.completed();
-        final long nowNs = System.nanoTime();
+        final long nowNs = clock.nanoTime();
         if (total == completed && completed < loop.issued() && nowNs - progressNs > STALLED_NS) {
             throw stalled(loop.issued() - completed);
         }
@@ -136,7 +161,10 @@ public final class RecordedOpenLoop extends TimedLoadLoop {
         while (completed < total) {
             latencyNs.recordValue(Math.min(nowNs - loop.dueNs(completed),
                     latencyNs.getHighestTrackableValue()));
-            completed++;
+            final long count = ++completed - completedAtStart;
+            if (Long.bitCount(count) == 1) {
+                earlyMaxNs[Long.numberOfTrailingZeros(count)] = latencyNs.getMaxValue();
+            }
         }
         return progress;
     }

@@ -54,6 +54,15 @@ public abstract class TimedLoadLoop {
                 + " are outstanding: " + target);
     }
 
+    /** Brings a drained loop to its steady load. Call it right before {@link #beginInterval}. */
+    public void rampUp() {
+    }
+
+    /** How many commands are completed. */
+    public final long completed() {
+        return completed;
+    }
+
     /** Discards the latencies recorded so far. */
     public void beginInterval() {
         latencyNs.reset();

@@ -60,7 +60,8 @@ public final class FailoverTrial implements RepeatableTrial {
         requireAboveRoundTrip(config, "electionTimeoutMinMs", config.electionTimeoutMinMs(),
                 "a leader gives up before its followers can answer");
         final DetectorSettings detector = config.detection().detector();
-        if (detector.kinds().contains(DetectorKind.LEADER_CHECK)) {
+        if (detector.kinds().contains(DetectorKind.LEADER_CHECK)
+                || detector.kinds().contains(DetectorKind.RTT)) {
             requireAboveRoundTrip(config, "checkTimeoutMs",
                     TimeUnit.NANOSECONDS.toMillis(detector.checkTimeoutNs()), "every check fails");
         }

@@ -40,17 +40,29 @@ public final class FaultSchedule {
 
     /**
      * The schedule for members with that detector. Checks repeat after their interval plus a round
-     * trip. The detector {@code rtt} only guesses until its first check is answered, so its faults
-     * wait for that.
+     * trip. The detector {@code rtt} needs several checks to learn the round trip, so its faults
+     * wait for them.
      */
     public static FaultSchedule of(final long heartbeatNs, final DetectorSettings detector,
             final long roundTripNs) {
         final boolean isMeasuring = detector.kinds().contains(DetectorKind.RTT);
         final long checksNs = detector.checkIntervalNs() + roundTripNs;
         return isMeasuring || detector.kinds().contains(DetectorKind.LEADER_CHECK)
-                ? new FaultSchedule(List.of(heartbeatNs, checksNs), isMeasuring ? checksNs : 0,
-                        true)
+                ? new FaultSchedule(List.of(heartbeatNs, checksNs),
+                        isMeasuring ? checksToSettle(heartbeatNs, roundTripNs) * checksNs : 0, true)
                 : of(heartbeatNs);
+    }
+
+    /**
+     * Returns after how many checks {@code rtt} is within 1 % of its final timeout. Its first
+     * margin is two round trips, and each further check takes a quarter off.
+     */
+    private static int checksToSettle(final long heartbeatNs, final long roundTripNs) {
+        int checks = 1;
+        for (long ns = 2 * roundTripNs; 100 * ns > heartbeatNs + roundTripNs; ns = ns * 3 / 4) {
+            checks++;
+        }
+        return checks;
     }
 
     /** Returns a copy that also covers another period, such as that of a client's requests. */

@@ -49,6 +49,7 @@ class DroppedSettingsTest {
         "experiment --short -p cause=cold-start; --checks: checkIntervalMs has no effect in Elect",
         "run Election|CommitLatency -p roundTripMs=50; failovers run with roundTripMs=0",
         "run Election --config wan -p detector=leader-check; failovers run with roundTripMs=0",
+        "run Election --config wan -p detector=rtt; roundTripMs=0, because checkTimeoutMs=30",
         "run Harness.*bare -p payload=0; payload has no effect",
         "compare checkIntervalMs=0 checkIntervalMs=10; 10: running with detector=leader-check",
         "run Election -p checkIntervalMs=0,10; with checkIntervalMs=0 no detector sends checks",

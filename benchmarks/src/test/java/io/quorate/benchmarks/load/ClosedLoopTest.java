@@ -64,6 +64,18 @@ class ClosedLoopTest {
         assertEquals(2, target.mostOutstanding);
     }
 
+    @Test
+    void anIntervalBeginsAfterTheCommandsThatFoundAnEmptyQueue() {
+        final ClosedLoop client = new ClosedLoop(target, 29, 16);
+
+        client.rampUp();
+        client.beginInterval();
+        client.complete(1);
+
+        assertEquals(33, target.completed());
+        assertEquals(3, client.latencyNs().getTotalCount());
+    }
+
     /** Completes at most three commands in a turn. */
     private static final class Delay implements LoadTarget {
         private final List<Long> numbers = new ArrayList<>();

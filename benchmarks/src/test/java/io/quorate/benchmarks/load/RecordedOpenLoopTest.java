@@ -8,6 +8,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class RecordedOpenLoopTest {
     private static final long STALL_NS = 200_000_000;
@@ -143,5 +145,52 @@ class RecordedOpenLoopTest {
         final long passedNs = System.nanoTime() - startNs;
 
         assertTrue(open.offered() * 1e9 / open.achievedPerSecond() <= passedNs - 0.99 * STALL_NS);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"70, 1000, 1000", "300, 1000, 1000", "2, 1, 500", "20, 19, 950"})
+    void theAchievedRateFallsShortOnlyIfTheQueueGrows(final int everyMs, final int batch,
+            final int achieved) {
+        final Batches target = new Batches(everyMs, batch);
+        final RecordedOpenLoop open =
+                new RecordedOpenLoop(target, 1000, 1024, 32, () -> target.ms * 1_000_000);
+
+        open.beginInterval();
+        open.complete(2000);
+        open.drain();
+
+        assertEquals(achieved, open.achievedPerSecond(), 0.009 * achieved);
+    }
+
+    /** Answers a batch of commands at fixed times. Each turn is a virtual millisecond. */
+    private static final class Batches implements LoadTarget {
+        private final int everyMs;
+        private final int batch;
+        private long ms;
+        private long offered;
+        private long completed;
+
+        Batches(final int everyMs, final int batch) {
+            this.everyMs = everyMs;
+            this.batch = batch;
+        }
+
+        @Override
+        public boolean offer(final DirectBuffer command, final int offset, final int length) {
+            offered++;
+            return true;
+        }
+
+        @Override
+        public void turn() {
+            if (++ms % everyMs == 0) {
+                completed = Math.min(offered, completed + batch);
+            }
+        }
+
+        @Override
+        public long completed() {
+            return completed;
+        }
     }
 }

@@ -37,8 +37,8 @@ class FaultScheduleTest {
     }
 
     @Test
-    void noFaultStrikesBeforeTheDetectorRttHasMeasuredARoundTrip() {
-        assertTrue(LongStream.of(waitsNs(schedule("rtt"))).allMatch(ns -> ns >= CHECKS));
+    void noFaultStrikesBeforeTheDetectorRttHasSettled() {
+        assertTrue(LongStream.of(waitsNs(schedule("rtt"))).allMatch(ns -> ns >= 16 * CHECKS));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.quorate.studies;
 
 import io.quorate.results.IntervalCoverage;
 import io.quorate.results.TextTable;
+import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
 import java.io.IOException;
@@ -33,6 +34,9 @@ final class SelfTestCommand extends Verb {
 
     @Override
     public Integer call() throws IOException {
+        if (comparisons < 0) {
+            throw new BadInputException("--comparisons must be 0 or more, not " + comparisons);
+        }
         final Path scratch = Files.createTempDirectory("quorate-selftest");
         try {
             final MeasurementSelfTest test = new MeasurementSelfTest(scratch);
