@@ -33,8 +33,6 @@ final class MemberChecks {
     private final Map<Class<?>, Set<CborTreeBuilder.Feature>> accepted = new ConcurrentHashMap<>();
     private final Set<Class<?>> sameEverywhere = ConcurrentHashMap.newKeySet();
     private final Set<Class<?>> differing = ConcurrentHashMap.newKeySet();
-    /** Classes whose types differ between the members, so that no member speaks for the others. */
-    private final Set<Class<?>> disputed = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isProbing = new AtomicBoolean();
     private volatile boolean isUpgraded;
     private volatile boolean isUnvalidated;
@@ -52,8 +50,7 @@ final class MemberChecks {
     boolean isAccepted(final EncodedCall command) {
         final Set<CborTreeBuilder.Feature> features = accepted.get(command.type);
         return sameEverywhere.contains(command.type)
-                || features != null && features.containsAll(command.features)
-                        && !(isUnvalidated && disputed.contains(command.type));
+                || features != null && features.containsAll(command.features);
     }
 
     /** Whether the leader is known to refuse what it cannot decode. */
@@ -139,29 +136,29 @@ final class MemberChecks {
         } else if (!names.isOwner(command.type)) {
             names.claim(command.type, answer.handledClass());
         }
+        compareTypes(command, answer);
+        return form;
+    }
+
+    private void compareTypes(final EncodedCall command, final ResponseFormat.Check answer) {
         if (answer.format() > 0 && (answer.digest().isEmpty()
                 || !answer.digest().equals(TypeDigest.of(command.type)))) {
             differing.add(command.type);
         }
-        return form;
     }
 
     /** Fails if any member that answers cannot read a command. */
     CompletableFuture<Void> askAll(final EncodedCall command, final EncodedCall.Form form) {
         return client.checkCommandEverywhere(form.request().check()).thenAccept(replies -> {
             replies.forEach((member, reply) -> {
-                final String error = answerIn(reply).error();
+                final ResponseFormat.Check answer = answerIn(reply);
+                compareTypes(command, answer);           // any of them may lead
+                final String error = answer.error();
                 // A build that lacks the format is no longer sent any entries.
                 if (error != null && !error.equals(ResponseFormat.NOT_TYPED)) {
                     throw new CodecException(error + " (member " + member + ")");
                 }
             });
-            if (replies.values().stream().map(this::answerIn).filter(answer -> answer.format() > 0)
-                    .map(ResponseFormat.Check::digest).distinct().count() > 1) {
-                disputed.add(command.type);
-            } else if (replies.values().stream().allMatch(reply -> reply.outcome().isDone())) {
-                disputed.remove(command.type);
-            }
             final String digest = TypeDigest.of(command.type);
             if (!digest.isEmpty() && replies.values().stream()
                     .allMatch(reply -> answerIn(reply).digest().equals(digest))) {

@@ -321,9 +321,12 @@ class DifferentProgramsTest {
     }
 
     @Test
-    void behindAWrapperEachCommandIsCheckedAtAllMembersWhileTheirTypesDiffer() {
-        launch(3, Codec.records(), id -> hidden(new Bank(Codec.records(), id != 3)));
-        client.submit(new NewerDeposit(1, null)).join();
+    void behindAWrapperEachCommandIsCheckedAtALeaderWhoseTypesDiffer() {
+        launch(3, Codec.records(), id -> hidden(new Bank(Codec.records(), id == 1)));
+        try (QuorateClient operator = QuorateClient.of(cluster)) {
+            operator.transfer(3).join();
+        }
+        client.submit(new NewerDeposit(1, null)).join();         // checked at member 1 first
 
         final CompletableFuture<Long> bad = client.submit(new NewerDeposit(-1, null));
         assertEquals(3, client.submit(new NewerDeposit(2, null)).join());
