@@ -4,11 +4,11 @@ import java.nio.charset.StandardCharsets;
 
 /** A key that was put or removed, as a {@link Watcher} learns of it. */
 public final class Change {
-    private final String key;
+    private final byte[] key;
     private final byte[] bytes;
     private final long version;
 
-    Change(final String key, final byte[] bytes, final long version) {
+    Change(final byte[] key, final byte[] bytes, final long version) {
         this.key = key;
         this.bytes = bytes;
         this.version = version;
@@ -16,7 +16,12 @@ public final class Change {
 
     /** The key, read as UTF-8. */
     public String key() {
-        return key;
+        return new String(key, StandardCharsets.UTF_8);
+    }
+
+    /** The key as it is stored. Use it for keys that may not be UTF-8. */
+    public byte[] keyBytes() {
+        return key.clone();
     }
 
     /** The new value, read as UTF-8; null if the key was removed. */
@@ -44,6 +49,6 @@ public final class Change {
 
     @Override
     public String toString() {
-        return isRemoval() ? key + " removed" : key + " = " + value();
+        return isRemoval() ? key() + " removed" : key() + " = " + value();
     }
 }

@@ -1,7 +1,5 @@
 package io.quorate.locks;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.quorate.locks.protocol.CoordinatorRequest;
 import io.quorate.locks.protocol.CoordinatorResponse;
 import io.quorate.locks.protocol.KeyChange;
@@ -9,6 +7,7 @@ import io.quorate.locks.protocol.Opcode;
 import io.quorate.locks.protocol.ResponseStatus;
 import io.quorate.locks.protocol.WatchedKeys;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -25,7 +24,8 @@ final class KeyChangePoller implements Registration {
     private final CoordinatorConnection connection;
     private final WatchedKeys keys;
     private final Watcher watcher;
-    private final Set<String> reported = new TreeSet<>();        // keys that the watcher has
+    /** The keys that the watcher has. */
+    private final Set<byte[]> reported = new TreeSet<>(Arrays::compareUnsigned);
     private long version;                                        // 0: it needs the state
     private volatile boolean isClosed;
 
@@ -87,7 +87,7 @@ final class KeyChangePoller implements Registration {
         }
         final List<Change> changes = new ArrayList<>();
         for (final KeyChange change : KeyChange.decode(response.body())) {
-            final String key = new String(change.key(), UTF_8);
+            final byte[] key = change.key();
             changes.add(new Change(key, change.value(), change.version()));
             version = change.version();
             if (change.value() == null) {
@@ -101,11 +101,11 @@ final class KeyChangePoller implements Registration {
     }
 
     private void onState(final List<KeyChange> present, final long stateVersion) {
-        final List<String> names = present.stream().map(at -> new String(at.key(), UTF_8)).toList();
+        final List<byte[]> names = present.stream().map(KeyChange::key).toList();
         names.forEach(reported::remove);
         final int last = reported.size() + present.size() - 1;
         final List<Change> all = new ArrayList<>();
-        for (final String gone : reported) {
+        for (final byte[] gone : reported) {
             all.add(new Change(gone, null, all.size() == last ? stateVersion : 0));
         }
         for (int i = 0; i < present.size(); i++) {

@@ -9,6 +9,7 @@ import io.quorate.locks.protocol.CoordinatorRequest;
 import io.quorate.locks.protocol.CoordinatorResponse;
 import io.quorate.locks.protocol.Opcode;
 import io.quorate.locks.protocol.ResponseStatus;
+import io.quorate.locks.protocol.WatchedKeys;
 import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
 import java.time.Duration;
@@ -114,6 +115,44 @@ public final class Store {
                 .withName(LockNameValidator.check("a lock's name", name)));
         bodyOf(response);
         return LockHolderWatch.holderOf(response);
+    }
+
+    /**
+     * Reports the current state of the keys with {@code prefix}, then each change, once and in
+     * order. The watch needs no session. It runs until you close it or the client.
+     */
+    public Registration watch(final String prefix, final Watcher watcher) {
+        return watch(prefix, 0, watcher);
+    }
+
+    /**
+     * Resumes an earlier watch of {@code prefix}, reporting each change after {@code version}.
+     * Starts with the current state if those changes are no longer known or {@code version} is 0.
+     */
+    public Registration watch(final String prefix, final long version, final Watcher watcher) {
+        return watch(new WatchedKeys(LockNameValidator.checkLength("a prefix", prefix), true),
+                version, watcher);
+    }
+
+    private Registration watch(final WatchedKeys keys, final long version, final Watcher watcher) {
+        final CoordinatorConnection connection =
+                new CoordinatorConnection(client, SystemScheduler.INSTANCE);
+        final KeyChangePoller watch = new KeyChangePoller(connection, keys, version, watcher);
+        synchronized (connection) {
+            watch.start();
+        }
+        return watch;
+    }
+
+    /** As {@link #watch(String, Watcher)}, for one key. */
+    public Registration watchKey(final String key, final Watcher watcher) {
+        return watchKey(key, 0, watcher);
+    }
+
+    /** As {@link #watch(String, long, Watcher)}, for one key. */
+    public Registration watchKey(final String key, final long version, final Watcher watcher) {
+        return watch(new WatchedKeys(LockNameValidator.check("a watched key", key), false), version,
+                watcher);
     }
 
     static CoordinatorRequest putOf(final String key, final byte[] value) {
