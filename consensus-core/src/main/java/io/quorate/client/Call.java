@@ -97,6 +97,11 @@ final class Call {
         return this;
     }
 
+    /** Whether it is a command that overtakes the calls which are not yet sent. */
+    boolean isUrgent() {
+        return kind == CallKind.URGENT;
+    }
+
     // ---- attempts -------------------------------------------------------------------------------
 
     /** Records that an attempt was sent. */

@@ -11,6 +11,7 @@ enum CallKind {
     SNAPSHOT(ClientRequest.SNAPSHOT, "request for a snapshot", null),
     BACKUP(ClientRequest.BACKUP, "request for a back-up", null),
     COMMAND(ClientRequest.COMMAND, "command", "read the state before you submit it again"),
+    URGENT(ClientRequest.COMMAND, "command", "submit it again"),
     CHANGE(ClientRequest.CHANGE, "change of members", "look at the members before you ask again"),
     TRANSFER(ClientRequest.TRANSFER, "transfer of leadership", CallKind.LOOK_AT_STATUS),
     FOUND(ClientRequest.FOUND, "order to found the cluster", CallKind.LOOK_AT_STATUS),

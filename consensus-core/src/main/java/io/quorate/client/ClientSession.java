@@ -4,7 +4,6 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
-import java.util.Deque;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -96,7 +95,7 @@ final class ClientSession {
     }
 
     /** Whether a command, or the request for a session, waits to be sent. */
-    boolean hasDue(final Deque<Call> waiting) {
+    boolean hasDue(final WaitingCommands waiting) {
         if (id == 0) {
             return !awaitsReply && !waiting.isEmpty();
         }
@@ -108,7 +107,7 @@ final class ClientSession {
     }
 
     /** Moves waiting commands into the window, and sends what is due; returns how much. */
-    int sendDue(final Deque<Call> waiting, final int target, final long nowNs) {
+    int sendDue(final WaitingCommands waiting, final int target, final long nowNs) {
         if (isEnded) {
             return 0;
         }

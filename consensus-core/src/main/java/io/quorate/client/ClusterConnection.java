@@ -5,8 +5,6 @@ import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.CommandRun;
 import io.quorate.wire.LeaderNotice;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
@@ -33,13 +31,14 @@ final class ClusterConnection {
     private final SessionlessCalls sessionless;
     private final BroadcastQueries broadcasts;
     private final ClientEffort effort = new ClientEffort();
-    private final Deque<Call> waiting = new ArrayDeque<>();
+    private final WaitingCommands waiting = new WaitingCommands();
     private final CommandWindow window;
     private final RetryDelay retryDelay;
     private final Channel.ReplyHandler onReply = this::onReply;
     private final MemberChooser members;
     private final ClientSession session;
     private Map<Integer, String> addresses;      // as the channel last had them
+    private Call newestUrgent;           // null before the first
     private int target;
     private boolean isAtFollower;        // the target answers reads, and does not lead
     private boolean hasLostCommands;     // the target has, and has answered no command since
@@ -80,7 +79,8 @@ final class ClusterConnection {
 
     /** Queues a call; a command waits for a place in the window. */
     void add(final Call call) {
-        if (call.kind == CallKind.COMMAND) {
+        if (call.kind.code == ClientRequest.COMMAND) {
+            newestUrgent = call.isUrgent() ? call : newestUrgent;
             waiting.add(call);
         } else if (call.answers != null) {
             broadcasts.add(call);
@@ -102,7 +102,8 @@ final class ClusterConnection {
             work += channel.poll(onReply);
         } finally {
             work += sessionless.expire(now);       // calls end in time even if the channel fails
-            expireCalls();
+            waiting.expire(now);
+            window.expire(now);
             if (!broadcasts.isEmpty()) {
                 final Map<Integer, String> known = channel.members();
                 work += broadcasts.doWork((known.isEmpty() ? settings.members() : known).keySet(),
@@ -116,10 +117,17 @@ final class ClusterConnection {
             leaveSession(true);
         }
         if (retryDelay.isOver(now) && awaitConnection()) {
-            work += sessionless.sendDue(target, now) + session.sendDue(waiting, target, now);
+            work += sendDue();
         }
         channel.flush();
         return work;
+    }
+
+    /** Reads go first, unless they could take all room in the channel from an urgent command. */
+    private int sendDue() {
+        return newestUrgent == null || newestUrgent.isDone
+                ? sessionless.sendDue(target, nowNs) + session.sendDue(waiting, target, nowNs)
+                : session.sendDue(waiting, target, nowNs) + sessionless.sendDue(target, nowNs);
     }
 
     // ---- replies --------------------------------------------------------------------------------
@@ -228,9 +236,10 @@ final class ClusterConnection {
         } else if (outcome == Outcome.SESSION_EXPIRED) {
             onSessionEnded();
         } else if (outcome == Outcome.SESSIONS_FULL || outcome == Outcome.UNSUPPORTED) {
-            refuseAll(outcome);
+            waiting.giveUp(outcome);
         } else if (outcome == Outcome.REFUSED) {         // its key may not write
-            for (Call call = waiting.poll(); call != null; call = waiting.poll()) {
+            while (!waiting.isEmpty()) {
+                final Call call = waiting.remove();
                 call.fail(outcome, reply);
                 call.release();
             }
@@ -382,25 +391,7 @@ final class ClusterConnection {
         });
     }
 
-    private static void giveUp(final Call call, final Outcome outcome) {
-        call.giveUp(outcome);
-        call.release();
-    }
-
-    private void refuseAll(final Outcome outcome) {
-        while (!waiting.isEmpty()) {
-            giveUp(waiting.remove(), outcome);
-        }
-    }
-
     // ---- time -----------------------------------------------------------------------------------
-
-    private void expireCalls() {
-        while (!waiting.isEmpty() && nowNs - waiting.peek().deadlineNs >= 0) {
-            giveUp(waiting.remove(), Outcome.NOT_LEADER);
-        }
-        window.expire(nowNs);
-    }
 
     /**
      * Switches to another member if the target is gone or replies to nothing. If it replies to
@@ -480,7 +471,7 @@ final class ClusterConnection {
     void close() {
         session.close(target, nowNs);
         window.giveUp(Outcome.STOPPED);
-        refuseAll(Outcome.STOPPED);
+        waiting.giveUp(Outcome.STOPPED);
         sessionless.close();
         broadcasts.close();
         channel.close();

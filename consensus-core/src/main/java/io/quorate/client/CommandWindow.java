@@ -124,8 +124,12 @@ final class CommandWindow {
 
     /** Fails the commands whose deadline has passed. */
     void expire(final long nowNs) {
-        for (long seq = first; seq < next && nowNs - call(seq).deadlineNs >= 0; seq++) {
-            call(seq).giveUp(Outcome.NOT_LEADER);
+        for (long seq = first; seq < next; seq++) {
+            if (nowNs - call(seq).deadlineNs >= 0) {
+                call(seq).giveUp(Outcome.NOT_LEADER);
+            } else if (!call(seq).isUrgent()) {          // only those have overtaken older ones
+                break;
+            }
         }
         removeAnswered();
     }

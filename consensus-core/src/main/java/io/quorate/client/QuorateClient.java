@@ -140,6 +140,15 @@ public final class QuorateClient implements AutoCloseable {
     }
 
     /**
+     * Executes a command ahead of the calls that are not yet sent, and keeps its array. For the
+     * keep-alives of locks.
+     */
+    @Internal
+    public void submitUrgent(final byte[] command, final Consumer<Reply> onReply) {
+        agent.begin(CallKind.URGENT, 0, command, onReply);
+    }
+
+    /**
      * Executes a command once without allocating. Only for a client that was connected
      * {@link ClientBuilder#inline(CommandListener) inline} with a listener, which receives the
      * answer, and for the thread that runs {@link #doWork}. The bytes are copied before this
