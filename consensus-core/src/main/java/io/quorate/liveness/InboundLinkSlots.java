@@ -5,6 +5,7 @@ import io.quorate.security.LivenessLinkTokens;
 import io.quorate.security.SecurityMode;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 
 /**
@@ -31,13 +32,21 @@ final class InboundLinkSlots {
     private final boolean acceptsClearMembers;
     private final boolean acceptsClearClients;
     private final IntConsumer closer;
+    private final AtomicInteger timesUnwatched;
     private final int[] watchers = new int[PLACES];
     private final long[] shown = new long[PLACES];
     private final long[] sinceNs = new long[PLACES];
+    private int admitted;
     private int count;                                   // no place from here on was ever taken
 
-    /** {@code closer} closes the connection at a place. */
-    InboundLinkSlots(final Handshake self, final Keyring keyring, final IntConsumer closer) {
+    /**
+     * @param closer         closes the connection at a place
+     * @param timesUnwatched rises whenever the last admitted connection ends
+     */
+    InboundLinkSlots(final Handshake self, final Keyring keyring, final IntConsumer closer,
+            final AtomicInteger timesUnwatched) {
+        this.timesUnwatched = timesUnwatched;
+        timesUnwatched.addAndGet(0);                     // links the call
         this.self = self;
         this.closer = closer;
         numbers = keyring.linkNumbers();
@@ -93,6 +102,7 @@ final class InboundLinkSlots {
                 && held(watcher, true, number) == PLACES_OF_NUMBER_MAX) {
             close(oldest(watcher, number));
         }
+        admitted++;
         watchers[place] = watcher;
         shown[place] = number;
         self.encode(own, answer);
@@ -146,6 +156,9 @@ final class InboundLinkSlots {
     /** Closes the connection in slot {@code place}, if there is one. */
     void close(final int place) {
         if (watchers[place] != FREE) {
+            if (watchers[place] != SILENT && --admitted == 0) {
+                timesUnwatched.addAndGet(1);
+            }
             watchers[place] = FREE;
             closer.accept(place);
         }

@@ -12,6 +12,7 @@ import java.nio.ByteOrder;
 import java.nio.channels.Pipe;
 import java.nio.channels.ServerSocketChannel;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
 
@@ -59,13 +60,14 @@ final class InboundLinkThread {
     private final int[] receivedBytes = new int[PLACES];
 
     private InboundLinkThread(final Handshake self, final Keyring keyring, final LinuxCalls linux,
-            final int listener, final Pipe pipe) throws ReflectiveOperationException {
+            final int listener, final Pipe pipe, final AtomicInteger timesUnwatched)
+            throws ReflectiveOperationException {
         this.self = self;
         this.linux = linux;
         keepAlive = new TcpKeepAlive(linux);
         keepAlive.enable(FREE);                          // fails, and links what it calls
         control = pipe.sink();
-        watchers = new InboundLinkSlots(self, keyring, this::closeSocket);
+        watchers = new InboundLinkSlots(self, keyring, this::closeSocket, timesUnwatched);
         self.encode(LivenessLinkTokens.NONE, handshake);        // links what it calls
         place(CONTROL, LinuxCalls.descriptorOf(pipe.source()));
         place(LISTENER, listener);
@@ -82,15 +84,15 @@ final class InboundLinkThread {
      * selector. Returns null, leaving the channel open, if this JVM or host does not support it.
      */
     static InboundLinkThread start(final Handshake self, final Keyring keyring,
-            final ServerSocketChannel listener) {
+            final ServerSocketChannel listener, final AtomicInteger timesUnwatched) {
         try {
             final LinuxCalls linux = new LinuxCalls();
             linux.rehearse();
             final int descriptor = LinuxCalls.descriptorOf(listener);
             final Pipe pipe = Pipe.open();
             try {
-                final InboundLinkThread server =
-                        new InboundLinkThread(self, keyring, linux, descriptor, pipe);
+                final InboundLinkThread server = new InboundLinkThread(self, keyring, linux,
+                        descriptor, pipe, timesUnwatched);
                 server.thread.start();
                 if (server.isServing.join()) {
                     CloseHelper.quietClose(listener);

@@ -8,6 +8,7 @@ import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.CloseHelper;
 
 /**
@@ -32,9 +33,10 @@ final class InboundLinks {
     }
 
     InboundLinks(final Handshake self, final Keyring keyring, final Selector selector,
-            final ServerSocketChannel listener) throws IOException {
+            final ServerSocketChannel listener, final AtomicInteger timesUnwatched)
+            throws IOException {
         this.listener = listener;
-        places = new InboundLinkSlots(self, keyring, this::closeChannel);
+        places = new InboundLinkSlots(self, keyring, this::closeChannel, timesUnwatched);
         listenerKey = listener.register(selector, SelectionKey.OP_ACCEPT);
     }
 

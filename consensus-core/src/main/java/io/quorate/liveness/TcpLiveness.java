@@ -15,6 +15,7 @@ import java.nio.channels.ServerSocketChannel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
@@ -40,6 +41,7 @@ public final class TcpLiveness implements Liveness {
     private final OneToOneConcurrentArrayQueue<PeerOutageTracker> lost =
             new OneToOneConcurrentArrayQueue<>(QUEUE);
     private final PeerLink.Callbacks callbacks;
+    private final AtomicInteger timesUnwatched = new AtomicInteger();
     private final Thread thread;
     private List<Peer> followed = List.of();         // what the thread has followed so far
     private InboundLinkThread server;                // one of these two accepts a member's watchers
@@ -177,6 +179,14 @@ public final class TcpLiveness implements Liveness {
         return link != null && link.isUp();
     }
 
+    /**
+     * Returns how often the last connection of those that watch this process has ended. They may
+     * have taken that for its end. Any thread may call it.
+     */
+    public int timesUnwatched() {
+        return timesUnwatched.get();
+    }
+
     private PeerLink linkTo(final int peer) {
         for (final PeerLink link : links) {
             if (link.peer().id() == peer) {
@@ -249,9 +259,10 @@ public final class TcpLiveness implements Liveness {
 
     /** Starts accepting connections. May take 0.2 s, as a JVM's first native call is slow. */
     private void startServer() throws IOException {
-        server = isUnshared ? InboundLinkThread.start(self, keyring, listener) : null;
+        server = isUnshared ? InboundLinkThread.start(self, keyring, listener, timesUnwatched)
+                : null;
         if (server == null) {
-            watchers = new InboundLinks(self, keyring, selector, listener);
+            watchers = new InboundLinks(self, keyring, selector, listener, timesUnwatched);
         }
     }
 

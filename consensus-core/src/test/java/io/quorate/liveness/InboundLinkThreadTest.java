@@ -26,6 +26,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledForJreRange;
@@ -79,7 +80,7 @@ class InboundLinkThreadTest {
                 final long pipes = count(COMMON, "pipe:");
                 final long sockets = count(COMMON, "socket:");   // JDK 17 opens one for any file
                 final InboundLinkThread server = InboundLinkThread.start(SELF, Keyring.OFF,
-                        listener);
+                        listener, new AtomicInteger());
                 if (server == null) {
                     System.exit(REFUSED);
                 }

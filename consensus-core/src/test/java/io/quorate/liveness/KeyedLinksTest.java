@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -33,7 +34,8 @@ class KeyedLinksTest {
             keyring.linkNumbers().give(KEYS.member(2).publicKey(), 2);
     private final List<Integer> closed = new ArrayList<>();
     private final ByteBuffer answer = Handshake.buffer();
-    private InboundLinkSlots places = new InboundLinkSlots(SELF, keyring, closed::add);
+    private InboundLinkSlots places =
+            new InboundLinkSlots(SELF, keyring, closed::add, new AtomicInteger());
     private long nowNs;
 
     private boolean admits(final int watcher, final long number) {
@@ -56,7 +58,7 @@ class KeyedLinksTest {
     @Test
     void clientsThatAreAcceptedInClearTextNeedNoNumberButMembersDo() {
         places = new InboundLinkSlots(SELF, keyring.withClients(SecurityMode.ACCEPTED),
-                closed::add);
+                closed::add, new AtomicInteger());
 
         assertTrue(admits(Handshake.CLIENT, LivenessLinkTokens.NONE));
         assertFalse(admits(2, LivenessLinkTokens.NONE));
