@@ -65,7 +65,10 @@ public final class AccessControl {
                     RequiredRights.describe(request.kind(), request.session()));
         }
         if (needed == Right.ADMIN) {
-            logOrder(who(name) + place(client), request);
+            logOrder(who(name) + place(client),
+                    RequiredRights.describe(request.kind(), request.session())
+                            + RequiredRights.argument(request.kind(), request.buffer(),
+                                    ClientRequest.bodyOffset(), request.bodyLength()));
         }
         return null;
     }
@@ -84,12 +87,26 @@ public final class AccessControl {
      */
     public OutgoingReply checkForwarded(final int memberId, final String name, final int kind,
             final long session) {
-        final Right held = name.equals(SenderListener.UNKNOWN) ? ofClearText
-                : name.equals(SenderListener.MEMBER) ? Right.MEMBER : keyring.list().rightOf(name);
+        final Right held = rightOf(name);
         final Right needed = RequiredRights.of(kind, 0, session);
         return held != null && held.includes(needed) ? null
                 : deny(name, " through member " + memberId, held, needed,
                         RequiredRights.describe(kind, session));
+    }
+
+    /** Checks and logs a command for operators only; returns the refusal, or null if allowed. */
+    public OutgoingReply checkOrder(final String name, final String action) {
+        final Right held = rightOf(name);
+        if (held == null || !held.includes(Right.ADMIN)) {
+            return deny(name, "", held, Right.ADMIN, action);
+        }
+        logOrder(who(name), action);
+        return null;
+    }
+
+    private Right rightOf(final String name) {
+        return name.equals(SenderListener.UNKNOWN) ? ofClearText
+                : name.equals(SenderListener.MEMBER) ? Right.MEMBER : keyring.list().rightOf(name);
     }
 
     private String place(final long client) {
@@ -122,11 +139,8 @@ public final class AccessControl {
     }
 
     /** Logs an operator's request. Repeats by the same client are logged once a second at most. */
-    private void logOrder(final String sender, final ClientRequest request) {
-        final String order = "is asked by " + sender + " to "
-                + RequiredRights.describe(request.kind(), request.session())
-                + RequiredRights.argument(request.kind(), request.buffer(),
-                        ClientRequest.bodyOffset(), request.bodyLength());
+    private void logOrder(final String sender, final String action) {
+        final String order = "is asked by " + sender + " to " + action;
         final long nowNs = clock.nanoTime();
         if (!order.equals(lastOrder) || nowNs - lastOrderNs >= LOG_INTERVAL_NS) {
             lastOrder = order;

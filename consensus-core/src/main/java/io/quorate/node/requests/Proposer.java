@@ -109,6 +109,7 @@ public final class Proposer {
             final int next = to + CommandRun.lengthOf(length);
             if (next > limit || length > limits.maxCommandLength()
                     || bytes + IncomingRequest.OVERHEAD + length > bytesMax
+                    || guard.orderIn(commands, CommandRun.commandOffset(to), length) != null
                     || isInvalid(commands, CommandRun.commandOffset(to), length)) {
                 break;
             }

@@ -6,6 +6,7 @@ import io.quorate.node.access.AccessControl;
 import io.quorate.node.access.MemberSecurity;
 import io.quorate.node.replies.RequesterIds;
 import io.quorate.node.replies.ResponseRouter;
+import io.quorate.port.OperatorCommands;
 import io.quorate.port.SenderListener;
 import io.quorate.port.Transport;
 import io.quorate.raft.Raft;
@@ -15,6 +16,7 @@ import io.quorate.security.TrustedKey;
 import io.quorate.session.HistoryState;
 import io.quorate.session.SessionTable;
 import io.quorate.wire.ClientRequest;
+import org.agrona.DirectBuffer;
 
 /**
  * Stands at the doors for clients and for other members, and refuses what their rights do not
@@ -30,13 +32,15 @@ public final class RequestAuthorizer implements AutoCloseable {
     private final SessionTable sessions;
     private final ResponseRouter router;
     private final Transport transport;
+    private final OperatorCommands orders;               // null if the state machine has none
     private MemberSecurity security;                     // these two are null while it is off
     private AccessControl access;
     private String sender = SenderListener.UNKNOWN;      // of the request that came in last
     private long appliedIndex;
 
     RequestAuthorizer(final Raft raft, final SessionTable sessions, final ResponseRouter router,
-            final Transport transport) {
+            final Transport transport, final OperatorCommands orders) {
+        this.orders = orders;
         this.transport = transport;
         this.raft = raft;
         this.sessions = sessions;
@@ -80,6 +84,22 @@ public final class RequestAuthorizer implements AutoCloseable {
         sender = name;
         return admits(request,
                 access.checkForwarded(memberId, name, request.kind, request.session));
+    }
+
+    /** Describes a command that needs the right admin; null for others, and without security. */
+    String orderIn(final DirectBuffer command, final int offset, final int length) {
+        return orders == null || !isOn() ? null : orders.orderIn(command, offset, length);
+    }
+
+    /** Whether the sender may write this very command; if not, sends the refusal. */
+    boolean admitsContent(final IncomingRequest request) {
+        final String order = orderIn(request.buffer, request.offset, request.length);
+        final OutgoingReply denial =
+                order == null ? null : access.checkOrder(senderOf(request), order);
+        if (denial != null) {
+            router.send(request.requester, request.correlation, denial);
+        }
+        return denial == null;
     }
 
     /** Whether a request is permitted; if not, sends {@code denial} or another refusal. */

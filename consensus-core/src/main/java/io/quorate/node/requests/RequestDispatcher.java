@@ -178,6 +178,9 @@ public final class RequestDispatcher implements ClientHandler {
     }
 
     private void write(final IncomingRequest request) {
+        if (!guard.admitsContent(request)) {
+            return;
+        }
         Outcome outcome = proposer.propose(request);
         if (outcome == Outcome.NOT_LEADER && isForwarding) {
             outcome = forwarded.forward(request);

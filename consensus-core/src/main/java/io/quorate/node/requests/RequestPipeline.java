@@ -14,6 +14,7 @@ import io.quorate.node.reads.PendingReads;
 import io.quorate.node.replies.PendingCommands;
 import io.quorate.node.replies.ResponseRouter;
 import io.quorate.port.CommandValidator;
+import io.quorate.port.OperatorCommands;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Storage;
 import io.quorate.port.Transport;
@@ -85,7 +86,8 @@ public final class RequestPipeline {
                 sentBy(config, ClientReply.allocated()), sentBy(config, ClientReplies.allocated()),
                 limits.replyCapacity());
         announcer = new LeaderAnnouncer(raft, router, nowNs);
-        guard = new RequestAuthorizer(raft, sessions, router, transport);
+        guard = new RequestAuthorizer(raft, sessions, router, transport,
+                stateMachine.ability(OperatorCommands.class));
         forwarded = new ForwardedRequests(raft, transport, counters, guard,
                 sentBy(config, ClientRequest.allocated()), router,
                 FORWARD_TIMEOUT * config.electionTimeoutNsMax(), nowNs);
