@@ -34,8 +34,9 @@ class KeyedLinksTest {
             keyring.linkNumbers().give(KEYS.member(2).publicKey(), 2);
     private final List<Integer> closed = new ArrayList<>();
     private final ByteBuffer answer = Handshake.buffer();
+    private final AtomicInteger timesUnwatched = new AtomicInteger();
     private InboundLinkSlots places =
-            new InboundLinkSlots(SELF, keyring, closed::add, new AtomicInteger());
+            new InboundLinkSlots(SELF, keyring, closed::add, timesUnwatched);
     private long nowNs;
 
     private boolean admits(final int watcher, final long number) {
@@ -58,10 +59,23 @@ class KeyedLinksTest {
     @Test
     void clientsThatAreAcceptedInClearTextNeedNoNumberButMembersDo() {
         places = new InboundLinkSlots(SELF, keyring.withClients(SecurityMode.ACCEPTED),
-                closed::add, new AtomicInteger());
+                closed::add, timesUnwatched);
 
         assertTrue(admits(Handshake.CLIENT, LivenessLinkTokens.NONE));
         assertFalse(admits(2, LivenessLinkTokens.NONE));
+    }
+
+    @Test
+    void aProcessIsUnwatchedOnlyWhenTheLastAdmittedConnectionEnds() {
+        places.close(places.take(0));
+        admits(2, ofTwo.ofWatcher());
+        admits(2, ofTwo.ofWatcher());
+        places.close(0);
+        assertEquals(0, timesUnwatched.get());
+
+        places.close(1);
+
+        assertEquals(1, timesUnwatched.get());
     }
 
     @Test

@@ -3,8 +3,10 @@ package io.quorate.node;
 import io.quorate.Await;
 import io.quorate.client.ChangedRequests;
 import io.quorate.client.QuorateClient;
+import io.quorate.node.config.Settings;
 import io.quorate.port.Durability;
 import io.quorate.port.ForwardingTransport;
+import io.quorate.port.OperatorCommands;
 import io.quorate.port.SenderListener;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Transport;
@@ -60,9 +62,14 @@ final class KeyedCluster implements TransportFactory, AutoCloseable {
     private long nowNs;
 
     /** Answers each command and query with its sender, and remembers those of the commands. */
-    static final class SenderMachine implements StateMachine, SenderListener {
+    static final class SenderMachine implements StateMachine, SenderListener, OperatorCommands {
         final List<String> senders = new ArrayList<>();
         private String sender;
+
+        @Override
+        public String orderIn(final DirectBuffer command, final int offset, final int length) {
+            return length == 1 && command.getByte(offset) == '!' ? "give an order" : null;
+        }
 
         @Override
         public void onSender(final String name) {

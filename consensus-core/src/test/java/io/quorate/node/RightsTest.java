@@ -86,6 +86,21 @@ class RightsTest {
         assertEquals(8, cluster.count(member, NodeCounter.DENIED));
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aCommandForOperatorsNeedsTheRightAdminAlsoAmongOthers(final int member) {
+        start();
+        final QuorateClient shop = cluster.connect("shop", member);
+
+        final List<CompletableFuture<Reply>> run = List.of(shop.submit(X),
+                shop.submit("!".getBytes(UTF_8)), shop.submit(X));
+
+        assertEquals(Right.ADMIN, refusalOf(run.get(1)).right());
+        assertEquals("shop:x", cluster.join(run.get(2)).text());
+        assertEquals("root:!", submit(cluster.connect("root", member), "!"));
+        assertEquals(List.of("shop", "shop", "root"), cluster.machines.get(1).senders);
+    }
+
     @Test
     void underRequiredARequestWithoutAKeyIsRefusedEvenIfTheTransportLetsItIn() {
         start();
