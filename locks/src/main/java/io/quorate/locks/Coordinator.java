@@ -4,6 +4,7 @@ import io.quorate.checkpoint.RecordOwner;
 import io.quorate.kv.KeyValueStore;
 import io.quorate.locks.protocol.CoordinatorRequest;
 import io.quorate.locks.protocol.CoordinatorResponse;
+import io.quorate.locks.protocol.Opcode;
 import io.quorate.locks.state.CoordinatorCheckpointer;
 import io.quorate.locks.state.CoordinatorCommandApplier;
 import io.quorate.locks.state.CoordinatorQueryHandler;
@@ -19,6 +20,7 @@ import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.GrowingStateMachine;
 import io.quorate.port.HistoryAwareStateMachine;
 import io.quorate.port.HistoryListener;
+import io.quorate.port.OperatorCommands;
 import io.quorate.port.PersistentStateMachine;
 import io.quorate.port.SenderListener;
 import io.quorate.port.SnapshotView;
@@ -258,6 +260,9 @@ public final class Coordinator extends ForwardingStateMachine
         if (type == HistoryAwareStateMachine.class) {
             return type.cast((HistoryAwareStateMachine) tables::useHistory);
         }
+        if (type == OperatorCommands.class) {
+            return type.cast((OperatorCommands) Coordinator::orderIn);
+        }
         if (type == RecordOwner.class) {
             return type.cast(new CoordinatorRecords(tables));
         }
@@ -268,6 +273,13 @@ public final class Coordinator extends ForwardingStateMachine
         return type == PersistentStateMachine.class && found != null
                 ? type.cast(new CoordinatorCheckpointer((PersistentStateMachine) found, snapshots))
                 : found;
+    }
+
+    private static String orderIn(final DirectBuffer command, final int offset, final int length) {
+        final CoordinatorRequest request =
+                CoordinatorRequest.isOne(Opcode.REVOKE, command, offset, length)
+                        ? CoordinatorRequest.decode(command, offset, length) : null;
+        return request == null ? null : "end session " + request.session();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.quorate.locks;
 import io.quorate.client.QuorateClient;
 import io.quorate.locks.protocol.CoordinatorRequest;
 import io.quorate.locks.protocol.CoordinatorResponse;
+import io.quorate.locks.protocol.Opcode;
 import io.quorate.locks.protocol.ResponseStatus;
 import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
@@ -46,8 +47,13 @@ class CoordinatorConnection {
      */
     void command(final CoordinatorRequest request, final BooleanSupplier isWanted,
             final Consumer<CoordinatorResponse> onResponse) {
-        client.submit(request.encode(), handler(isWanted,
-                () -> command(request, isWanted, onResponse), onResponse));
+        final Consumer<Reply> onReply =
+                handler(isWanted, () -> command(request, isWanted, onResponse), onResponse);
+        if (request.op() == Opcode.KEEP_ALIVE || request.op() == Opcode.OPEN) {
+            client.submitUrgent(request.encode(), onReply);
+        } else {                                 // a release must not overtake what its lock guards
+            client.submit(request.encode(), onReply);
+        }
     }
 
     /** Sends a query, and retries while {@code isWanted} holds. */

@@ -2,22 +2,29 @@ package io.quorate.locks;
 
 import java.lang.System.Logger.Level;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** Runs a {@link Leader} on a new thread for each term, and ends its campaign. */
 final class LeaderThread implements LeadershipCampaign.Callbacks {
     private final CoordinatorConnection connection;
     private final String name;
     private final Leader leader;
+    private final Function<SessionKeepAlive, Session> sessionOf;
+    private final long timeoutNs;
     private final LeadershipCampaign campaign;
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private Thread thread;                               // of the last term
     private boolean isClosing;
+    private long returnByNs;
 
-    LeaderThread(final SessionKeepAlive lease, final String name, final Leader leader) {
+    LeaderThread(final SessionSuccession sessions, final String name, final Leader leader,
+            final Function<SessionKeepAlive, Session> sessionOf) {
         this.name = name;
         this.leader = leader;
-        connection = lease.connection;
-        campaign = new LeadershipCampaign(lease, name, this);
+        this.sessionOf = sessionOf;
+        connection = sessions.connection;
+        timeoutNs = sessions.current().timeoutNs;
+        campaign = new LeadershipCampaign(sessions, name, this);
     }
 
     void compete() {
@@ -25,7 +32,8 @@ final class LeaderThread implements LeadershipCampaign.Callbacks {
     }
 
     @Override
-    public void start(final Term term, final Runnable onReturned) {
+    public void start(final LockRequest granted, final Runnable onReturned) {
+        final Term term = new Term(granted, sessionOf.apply(granted.lease));
         thread = SystemScheduler.daemon(() -> {
             try {
                 run(term);
@@ -61,6 +69,7 @@ final class LeaderThread implements LeadershipCampaign.Callbacks {
         synchronized (connection) {
             if (!isClosing) {
                 isClosing = true;
+                returnByNs = System.nanoTime() + timeoutNs;
                 campaign.close(() -> closed.complete(null));
             }
         }
@@ -68,6 +77,7 @@ final class LeaderThread implements LeadershipCampaign.Callbacks {
 
     /**
      * Stops competing for leadership, and waits for the leader's callback unless called from it.
+     * The wait ends after a session timeout, since the callback may be waiting for this thread.
      */
     void close() {
         beginClose();
@@ -76,7 +86,7 @@ final class LeaderThread implements LeadershipCampaign.Callbacks {
             last = thread;
         }
         if (!Thread.currentThread().equals(last)) {
-            UninterruptibleWaits.forEnd(last, connection.guard);
+            UninterruptibleWaits.forEnd(last, returnByNs, connection.guard);
             UninterruptibleWaits.forRelease(closed, connection.guard);
         }
     }

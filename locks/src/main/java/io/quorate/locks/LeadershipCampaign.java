@@ -1,7 +1,6 @@
 package io.quorate.locks;
 
 import io.quorate.locks.protocol.Opcode;
-import java.lang.System.Logger.Level;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -10,7 +9,8 @@ import java.util.concurrent.TimeUnit;
  *   claim the lock ──► run the callback ──► it has returned ──► release ──► claim again
  *                             │ the session is lost: interrupt it
  * </pre>
- * The lock is released, and claimed again, only after the callback has returned.
+ * A callback whose term has ended gets one session timeout to return. After that the lock is
+ * released without it, but claimed again only once it has returned.
  */
 final class LeadershipCampaign {
     /** Keeps a callback that returns at once from flooding the log. */
@@ -23,51 +23,48 @@ final class LeadershipCampaign {
          * Starts the leader's callback. {@code onReturned} runs afterwards, holding the
          * connection's monitor.
          */
-        void start(Term term, Runnable onReturned);
+        void start(LockRequest granted, Runnable onReturned);
 
         /** Tells the running callback to return. */
         void interrupt();
     }
 
+    private final SessionSuccession sessions;
+    private final CoordinatorConnection connection;
     private final String name;
     private final Callbacks callbacks;
-    private final Runnable interrupt;
-    private SessionKeepAlive lease;
-    private boolean isOwnLease;                          // the first one is the session's
-    private LockRequest claim;
-    private boolean isLeading;
+    private final Runnable endTerm = this::endTerm;
+    private LockRequest claim;                           // null before the first
+    private boolean isLeading;                           // the callback runs
+    private boolean hasTermEnded;
     private Runnable onClosed;                           // null until it is closed
 
-    LeadershipCampaign(final SessionKeepAlive lease, final String name, final Callbacks callbacks) {
-        this.lease = lease;
+    LeadershipCampaign(final SessionSuccession sessions, final String name,
+            final Callbacks callbacks) {
+        this.sessions = sessions;
         this.name = name;
         this.callbacks = callbacks;
-        interrupt = callbacks::interrupt;
+        connection = sessions.connection;
     }
 
     void start() {
         if (onClosed != null) {
             return;
         }
-        if (lease.isAlive()) {
-            claim = new LockRequest(lease, name);
+        if (sessions.current().isAlive()) {
+            claim = new LockRequest(sessions.current(), name);
             claim.request(Opcode.LOCK, this::onDecided);
         } else {
-            replaceLease();
+            sessions.replace(this::onSessionReplaced);
         }
     }
 
-    private void replaceLease() {
-        closeOwnLease(() -> {});
-        final SessionKeepAlive next = lease.successor();
-        final Runnable onRefused = () -> onRefused(next.endReason());
-        lease = next;
-        isOwnLease = true;
-        next.onEnd(onRefused);
-        next.open(() -> {
-            next.removeListener(onRefused);
+    private void onSessionReplaced() {
+        if (sessions.current().endReason() == null) {
             start();
-        });
+        } else {
+            onRefused(sessions.current().endReason());
+        }
     }
 
     private void onRefused(final String reason) {
@@ -75,62 +72,89 @@ final class LeadershipCampaign {
             return;
         }
         final boolean isFinal = reason.equals(CoordinatorConnection.CLIENT_CLOSED);
-        SystemScheduler.LOGGER.log(Level.WARNING, "cannot compete to lead '" + name + "'"
-                + (isFinal ? " any more: " : ", and tries again: ") + reason);
         if (!isFinal) {
-            lease.connection.after(PAUSE_AFTER_REFUSAL_NS, this::start);
+            connection.after(PAUSE_AFTER_REFUSAL_NS, this::start);
         }
+        connection.scheduler.warn("cannot compete to lead '" + name + "'"
+                + (isFinal ? " any more: " : ", and tries again: ") + reason);
     }
 
     private void onDecided() {
         if (claim.token() != 0) {
-            isLeading = true;
-            callbacks.start(new Term(claim), this::onReturned);
-            lease.onEnd(interrupt);
+            beginTerm();
         } else if (claim.refusal() != null) {
             onRefused(claim.refusal());
         } else {
-            lease.connection.after(0, this::start);
+            connection.after(0, this::start);
         }
+    }
+
+    private void beginTerm() {
+        try {
+            callbacks.start(claim, this::onReturned);
+        } catch (final RuntimeException | Error noThread) {
+            release();
+            onRefused("its callback cannot be started: " + noThread);
+            return;
+        }
+        isLeading = true;
+        hasTermEnded = false;
+        claim.lease.onEnd(endTerm);
+        checkDoubt(claim);
+    }
+
+    private void checkDoubt(final LockRequest held) {
+        if (!held.isHeld()) {
+            return;
+        }
+        if (held.lease.mustStopLeading()) {
+            endTerm();
+            connection.scheduler.warn("stops leading '" + name + "': all connections by which"
+                    + " members watch this process have ended, and no member answers");
+        } else {
+            connection.after(SessionDoubt.PATIENCE_NS / 4, () -> checkDoubt(held));
+        }
+    }
+
+    private void endTerm() {
+        final LockRequest held = claim;
+        held.giveUp();
+        callbacks.interrupt();
+        if (hasTermEnded) {
+            return;
+        }
+        hasTermEnded = true;
+        connection.after(held.lease.timeoutNs, () -> {
+            if (!held.isReleased()) {
+                release();
+                connection.scheduler.warn("the leader of '" + name + "' has not returned within a"
+                        + " session timeout after its term, and another may lead beside it; let it"
+                        + " heed interrupts or term.isValid()");
+            }
+        });
     }
 
     private void onReturned() {
         isLeading = false;
-        lease.removeListener(interrupt);
-        if (onClosed != null) {
-            leave();
-        } else {
-            claim.release(() -> {});
-            lease.connection.after(PAUSE_NS, this::start);
-        }
+        claim.lease.removeListener(endTerm);
+        release();
+        connection.after(PAUSE_NS, this::start);
     }
 
-    /**
-     * Stops competing for leadership. {@code closed} runs when the leader's callback has returned
-     * and the cluster has released the claim.
-     */
+    private void release() {
+        claim.release(onClosed == null ? () -> {} : onClosed);
+    }
+
+    /** Stops competing for leadership. {@code closed} runs when the claim is released. */
     void close(final Runnable closed) {
         onClosed = closed;
         if (isLeading) {
-            callbacks.interrupt();
-        } else {
-            leave();
+            endTerm();
         }
-    }
-
-    private void leave() {
-        if (isOwnLease || claim == null) {
-            closeOwnLease(onClosed);
-        } else {
-            claim.release(onClosed);
-        }
-    }
-
-    private void closeOwnLease(final Runnable closed) {
-        if (isOwnLease) {
-            lease.close(closed);
-        } else {
+        if (claim == null) {
             closed.run();
+        } else if (!isLeading || claim.isReleased()) {
+            release();
         }
     }
 }

@@ -35,11 +35,12 @@ public final class Lock implements AutoCloseable {
         return new Condition(claim.name, token());
     }
 
-    /** Whether the lock is still held. It may be lost at any moment after this returns. */
+    /**
+     * Whether the lock is still held. It may be lost at any moment after this returns. Like
+     * {@link Term#isValid}, it waits for the cluster if members may have taken its owner for dead.
+     */
     public boolean isHeld() {
-        synchronized (connection) {
-            return claim.isHeld();
-        }
+        return claim.isTrusted();
     }
 
     /**

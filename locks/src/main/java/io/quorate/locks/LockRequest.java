@@ -16,6 +16,7 @@ final class LockRequest {
     private Runnable onDecided;                          // null before and after the wait
     private long number;
     private long token;
+    private boolean isGivenUp;
     private boolean isReleased;
     private String refusal;
 
@@ -62,6 +63,7 @@ final class LockRequest {
                     this::isWaiting, turn -> onResponse(op, turn));
         } else if (response.status() == ResponseStatus.OK) {
             token = response.number();
+            lease.onGranted();
             decide();
         } else if (response.status() == ResponseStatus.NO_CLAIM) {      // a later number came first
             send(op);
@@ -97,6 +99,9 @@ final class LockRequest {
     void release(final Runnable onReleased) {
         stopWaiting();
         final boolean isInCluster = !isReleased && number != 0;
+        if (!isReleased && token != 0) {
+            lease.onReleased();
+        }
         isReleased = true;
         if (isInCluster) {
             lease.connection.command(request(Opcode.UNLOCK), () -> true,
@@ -106,9 +111,37 @@ final class LockRequest {
         }
     }
 
-    /** Whether the lock is certainly held. */
+    /** Makes the lock count as lost for its owner, while the cluster keeps it until the release. */
+    void giveUp() {
+        isGivenUp = true;
+    }
+
+    /**
+     * Whether the lock is certainly held. While the session is in doubt this waits for the verdict,
+     * or returns false on a thread that must not wait. An interrupt stays set.
+     */
+    boolean isTrusted() {
+        boolean isInterrupted = false;
+        synchronized (lease.connection) {
+            boolean isInDoubt = isHeld() && lease.isInDoubt();
+            while (isInDoubt && lease.connection.guard.conflict(false) == null) {
+                try {
+                    lease.connection.wait(1);
+                } catch (final InterruptedException e) {
+                    isInterrupted = true;
+                }
+                isInDoubt = isHeld() && lease.isInDoubt();
+            }
+            if (isInterrupted) {
+                Thread.currentThread().interrupt();
+            }
+            return isHeld() && !isInDoubt;
+        }
+    }
+
+    /** Whether the lock is held, unless members have taken its owner for dead. */
     boolean isHeld() {
-        return token != 0 && !isReleased && lease.isAlive();
+        return token != 0 && !isGivenUp && !isReleased && lease.isAlive();
     }
 
     boolean isReleased() {

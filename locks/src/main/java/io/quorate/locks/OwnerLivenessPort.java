@@ -1,12 +1,9 @@
 package io.quorate.locks;
 
 import io.quorate.OwnHostAddressResolver;
-import io.quorate.liveness.TcpLivenessFactory;
+import io.quorate.liveness.TcpLiveness;
 import io.quorate.locks.state.SessionOwnerMonitor;
-import io.quorate.port.Liveness;
 import io.quorate.port.TransportException;
-import io.quorate.port.TransportFactory.Peer;
-import io.quorate.port.TransportFactory;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.Inet6Address;
@@ -15,7 +12,6 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.security.SecureRandom;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -33,16 +29,20 @@ final class OwnerLivenessPort implements AutoCloseable {
     final int id;
     final InetSocketAddress address;
     private final Place place;
-    private final Liveness link;
+    private final TcpLiveness link;
     private int users;
 
     private OwnerLivenessPort(final Place place) throws IOException {
         this.place = place;
         id = 1 + new SecureRandom().nextInt(Integer.MAX_VALUE - 1);
         address = place.address.getPort() != 0 ? place.address : freePort(place.address);
-        link = new TcpLivenessFactory()
-                .open(new TransportFactory.Settings("", SessionOwnerMonitor.LINK_ID,
-                        id, List.of(new Peer(id, textOf(address))), Map.of()), 0, place.isUnshared);
+        link = TcpLiveness.open(SessionOwnerMonitor.LINK_ID, id, 0, textOf(address),
+                place.isUnshared);
+    }
+
+    /** Returns how often the last connection of the members has ended. */
+    int timesUnwatched() {
+        return link.timesUnwatched();
     }
 
     private static InetSocketAddress freePort(final InetSocketAddress any) throws IOException {

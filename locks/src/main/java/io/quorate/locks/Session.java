@@ -8,10 +8,7 @@ import io.quorate.locks.protocol.Opcode;
 import io.quorate.locks.protocol.ResponseStatus;
 import io.quorate.locks.protocol.WatchedKeys;
 import java.time.Duration;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -45,15 +42,12 @@ public final class Session implements AutoCloseable {
     private final SessionKeepAlive lease;
     private final CoordinatorConnection connection;
     private final Store store;
-    private final OwnerLivenessPort listener;                // null if it does not listen
-    private final Set<LeaderThread> leaders = new LinkedHashSet<>();
-    private final Set<Registration> readers = new LinkedHashSet<>();
-    private boolean isClosed;
+    private final SessionScope scope;
 
-    Session(final SessionKeepAlive lease, final Store store, final OwnerLivenessPort listener) {
+    Session(final SessionKeepAlive lease, final Store store, final SessionScope scope) {
         this.lease = lease;
         this.store = store;
-        this.listener = listener;
+        this.scope = scope;
         connection = lease.connection;
     }
 
@@ -87,10 +81,17 @@ public final class Session implements AutoCloseable {
         return this;
     }
 
+    /** Returns the number by which {@link LockAdmin} knows this session. */
+    public long id() {
+        synchronized (connection) {
+            return lease.id();
+        }
+    }
+
     /** Whether the session is still open. It may be lost at any moment after this returns. */
     public boolean isOpen() {
         synchronized (connection) {
-            return lease.isAlive() && !isClosed;
+            return lease.isAlive() && !scope.isClosed();
         }
     }
 
@@ -102,7 +103,7 @@ public final class Session implements AutoCloseable {
         synchronized (connection) {
             lease.onEnd(() -> {
                 final String reason = lease.endReason();
-                if (!isClosed) {
+                if (!scope.isClosed()) {
                     connection.scheduler.execute(() -> handler.accept(reason));
                 }
             });
@@ -172,24 +173,20 @@ public final class Session implements AutoCloseable {
     /**
      * Joins the election for the leadership {@code name}, and returns at once. {@code leader} runs
      * for each term that this process wins. After a term the process queues again, with a new
-     * session if this one was lost.
+     * session if this one was lost; see {@link Term#session}.
      *
-     * @return a registration; closing it interrupts {@code leader} and waits until it has returned
+     * @return a registration; closing it ends the term, interrupts {@code leader} and waits until
+     *         it has returned, for one session timeout at most
      */
     public Registration lead(final String name, final Leader leader) {
-        final LeaderThread thread =
-                new LeaderThread(lease, LockNameValidator.check("a lock's name", name), leader);
+        LockNameValidator.check("a lock's name", name);
         synchronized (connection) {
             requireOpen();
-            leaders.add(thread);
+            final LeaderThread thread = new LeaderThread(scope.sessions, name, leader,
+                    held -> held.equals(lease) ? this : new Session(held, store, scope));
             thread.compete();
+            return scope.addLeader(thread);
         }
-        return () -> {
-            thread.close();
-            synchronized (connection) {
-                leaders.remove(thread);
-            }
-        };
     }
 
     /**
@@ -240,15 +237,9 @@ public final class Session implements AutoCloseable {
     private Registration register(final Registration reader, final Runnable start) {
         synchronized (connection) {
             requireOpen();
-            readers.add(reader);
             start.run();
+            return scope.addReader(reader);
         }
-        return () -> {
-            synchronized (connection) {
-                reader.close();
-                readers.remove(reader);
-            }
-        };
     }
 
     /**
@@ -264,7 +255,7 @@ public final class Session implements AutoCloseable {
         final long id;
         synchronized (connection) {
             requireOpen();
-            id = lease.request(Opcode.WRITE).session();
+            id = lease.id();
         }
         final CoordinatorResponse response = store.write(Store.putOf(key, value).withSession(id));
         if (response.status() == ResponseStatus.NO_SESSION) {
@@ -277,46 +268,23 @@ public final class Session implements AutoCloseable {
     }
 
     private void requireOpen() {
-        if (!isOpen()) {
-            throw new SessionLostException(lease + " has ended, as "
-                    + (isClosed ? "it was closed" : lease.endReason()));
+        if (scope.isClosed()) {
+            throw new SessionLostException(lease + " has ended, as it was closed");
+        }
+        if (!lease.isAlive()) {
+            throw new SessionLostException(lease + " has ended, as " + lease.endReason()
+                    + (lease.equals(scope.sessions.current()) ? ""
+                            : "; a leader goes on in a new one, which term.session() returns"));
         }
     }
 
     /**
-     * Ends all watches, interrupts the leaders and waits for them to return, and then frees the
-     * session's locks and keys. Idempotent.
+     * Ends all watches and terms, and then frees the session's locks and keys. It waits for the
+     * leaders to return, for one session timeout at most. Idempotent.
      */
     @Override
     public void close() {
-        final List<LeaderThread> closing;
-        synchronized (connection) {
-            if (isClosed) {
-                return;
-            }
-            isClosed = true;
-            readers.forEach(Registration::close);
-            closing = List.copyOf(leaders);
-            closing.forEach(LeaderThread::beginClose);
-        }
-        try {
-            endAfter(closing);
-        } catch (final IllegalStateException cannotWait) {
-            connection.scheduler.execute(() -> endAfter(closing));
-            throw cannotWait;
-        }
-    }
-
-    private void endAfter(final List<LeaderThread> closing) {
-        closing.forEach(LeaderThread::close);
-        final CompletableFuture<Void> closed = new CompletableFuture<>();
-        synchronized (connection) {
-            lease.close(() -> closed.complete(null));
-        }
-        UninterruptibleWaits.forRelease(closed, connection.guard);
-        if (listener != null) {
-            listener.close();
-        }
+        scope.close();
     }
 
     @Override

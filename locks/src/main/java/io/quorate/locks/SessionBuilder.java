@@ -1,5 +1,6 @@
 package io.quorate.locks;
 
+import io.quorate.Internal;
 import io.quorate.client.QuorateClient;
 import io.quorate.locks.protocol.CoordinatorRequest;
 import io.quorate.locks.protocol.Opcode;
@@ -10,6 +11,7 @@ import java.lang.System.Logger.Level;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.function.LongConsumer;
 
 /** Sets up a {@link Session} and opens it. For one thread at a time. */
 public final class SessionBuilder {
@@ -18,6 +20,7 @@ public final class SessionBuilder {
     private long timeoutMs = 10_000;
     private boolean isListening = true;
     private boolean isUnshared = true;
+    private LongConsumer onOpened = id -> {};
     private InetSocketAddress bound;                     // null: any port towards the members
     private InetSocketAddress advertised;                // null: where it is bound
 
@@ -82,6 +85,13 @@ public final class SessionBuilder {
         return this;
     }
 
+    /** Tells {@code handler} the id of the session and of each successor. It must not wait. */
+    @Internal
+    public SessionBuilder onOpened(final LongConsumer handler) {
+        onOpened = handler;
+        return this;
+    }
+
     /**
      * Opens the session.
      *
@@ -93,7 +103,9 @@ public final class SessionBuilder {
     public Session open() {
         final Store store = Store.of(client);
         final long allowedMs = allowedTimeoutMs(store.askTimeoutMsMax());
-        final OwnerLivenessPort listener = isListening ? listen() : null;
+        final var members = isListening
+                ? UninterruptibleWaits.forCall(client.members()).configuration().members() : null;
+        final OwnerLivenessPort listener = isListening ? listen(members.get(0).address()) : null;
         CoordinatorRequest opening = CoordinatorRequest.of(Opcode.OPEN)
                 .withName(owner).withMs(allowedMs);
         if (listener != null) {
@@ -101,8 +113,14 @@ public final class SessionBuilder {
                     .textOf(advertised == null ? listener.address : advertised)
                     .getBytes(StandardCharsets.UTF_8));
         }
-        return new Session(new SessionKeepAlive(new CoordinatorConnection(client,
-                SystemScheduler.INSTANCE), opening), store, listener).opened();
+        final SessionKeepAlive lease = new SessionKeepAlive(
+                new CoordinatorConnection(client, SystemScheduler.INSTANCE), opening,
+                listener == null ? SessionDoubt.never()
+                        : new SessionDoubt(listener::timesUnwatched, members.size() > 1));
+        final Session session = new Session(lease, store,
+                new SessionScope(new SessionSuccession(lease, onOpened), listener)).opened();
+        onOpened.accept(session.id());
+        return session;
     }
 
     /** Cuts the timeout to the cluster's limit, which is how long a new history waits for it. */
@@ -120,13 +138,11 @@ public final class SessionBuilder {
      * Opens the TCP port by which members monitor this process. Failure throws if the user chose
      * the address, and otherwise returns null.
      */
-    private OwnerLivenessPort listen() {
+    private OwnerLivenessPort listen(final String member) {
         try {
             return OwnerLivenessPort.open(new OwnerLivenessPort.Place(bound != null ? bound
-                    : new InetSocketAddress(OwnerLivenessPort.localAddressTo(
-                            UninterruptibleWaits.forCall(client.members()).configuration().members()
-                                    .get(0)
-                                    .address()), 0), isUnshared));
+                    : new InetSocketAddress(OwnerLivenessPort.localAddressTo(member), 0),
+                    isUnshared));
         } catch (final IOException e) {
             if (bound != null) {
                 throw new UncheckedIOException("a session cannot listen at " + bound + ": "

@@ -17,18 +17,24 @@ import java.util.concurrent.TimeUnit;
  * it from the sending of the last one that was answered, which is earlier. It counts by the wall
  * clock too, as the monotonic one stands still while the machine is suspended. So it gives up
  * before the cluster does, unless the rates of the clocks differ by a tenth. A loss is final.
+ *
+ * <p>The cluster can also end a session early, for an operator or because the owner seems dead.
+ * While the session holds a lock, a waiting query tells the owner of that at once.
  */
 class SessionKeepAlive {
     private static final int KEEP_ALIVES_PER_TIMEOUT = 3;
     private static final int CHECKS_PER_TIMEOUT = 20;    // a suspension is noticed this soon
 
     final CoordinatorConnection connection;
+    final long timeoutNs;
     private final CoordinatorRequest opening;
-    private final long timeoutNs;
+    private final SessionDoubt doubt;
     private final Set<Runnable> listeners = new LinkedHashSet<>();
     private long id;                                     // 0 until it is open
     private Moment renewed;
     private long lastClaim;
+    private int heldLocks;
+    private boolean isAwaitingEnd;
     private boolean hasReportedGrace;
     private String endReason;                            // null until it has ended
 
@@ -36,7 +42,9 @@ class SessionKeepAlive {
     }
 
     /** A lease that is not yet open; the request is one of {@link Opcode#OPEN}. */
-    SessionKeepAlive(final CoordinatorConnection connection, final CoordinatorRequest opening) {
+    SessionKeepAlive(final CoordinatorConnection connection, final CoordinatorRequest opening,
+            final SessionDoubt doubt) {
+        this.doubt = doubt;
         this.connection = connection;
         this.opening = opening;
         timeoutNs = TimeUnit.MILLISECONDS.toNanos(opening.ms());
@@ -44,7 +52,7 @@ class SessionKeepAlive {
 
     /** Creates the keep-alive for a new session of the same owner. */
     SessionKeepAlive successor() {
-        return new SessionKeepAlive(connection, opening);
+        return new SessionKeepAlive(connection, opening, doubt.forNewSession());
     }
 
     /** Opens the session, however long that takes; if the cluster refuses, the lease ends. */
@@ -71,13 +79,16 @@ class SessionKeepAlive {
     }
 
     private void keepAlive() {
-        if (!isAlive()) {
-            return;
+        if (isAlive()) {
+            final Moment sent = now();
+            sendKeepAlive(() -> renewedAt(sent));
         }
-        final Moment sent = now();
+    }
+
+    private void sendKeepAlive(final Runnable onAnswered) {
         connection.command(request(Opcode.KEEP_ALIVE), this::isAlive, response -> {
             if (response.status() == ResponseStatus.OK) {
-                renewedAt(sent);
+                onAnswered.run();
             } else {
                 onRefusal(response);
             }
@@ -86,8 +97,47 @@ class SessionKeepAlive {
 
     /** Ends the session, as {@code response} shows that it cannot go on. */
     void onRefusal(final CoordinatorResponse response) {
-        end(response.status() == ResponseStatus.NO_SESSION ? "the cluster has ended it"
-                : response.text());
+        end(response.body().length == 0 ? "the cluster has ended it" : response.text());
+    }
+
+    void onGranted() {
+        heldLocks++;
+        if (!isAwaitingEnd) {
+            awaitEnd();
+        }
+    }
+
+    void onReleased() {
+        heldLocks--;
+    }
+
+    private void awaitEnd() {
+        isAwaitingEnd = heldLocks > 0 && isAlive();
+        if (isAwaitingEnd) {
+            connection.await(request(Opcode.IS_OPEN), open -> heldLocks == 0, this::isAlive,
+                    response -> {
+                        if (response.status() == ResponseStatus.NO_SESSION) {
+                            onRefusal(response);
+                        } else if (response.status() == ResponseStatus.OK) {
+                            isAwaitingEnd = false;
+                        } else {                         // an older member does not know the query
+                            connection.after(timeoutNs / KEEP_ALIVES_PER_TIMEOUT, this::awaitEnd);
+                        }
+                    });
+        }
+    }
+
+    /** Whether there is a {@link SessionDoubt}. Asks the cluster if one has just arisen. */
+    boolean isInDoubt() {
+        if (doubt.arises(connection.scheduler.nanoTime())) {
+            sendKeepAlive(doubt::onConfirmed);
+        }
+        return doubt.exists();
+    }
+
+    /** Whether a doubt has lasted so long that another may well lead. */
+    boolean mustStopLeading() {
+        return isInDoubt() && doubt.endsTerms(connection.scheduler.nanoTime());
     }
 
     /** Explains, once for each session, why the cluster grants no lock. */
@@ -101,6 +151,7 @@ class SessionKeepAlive {
 
     private void checkInTime() {
         if (isAlive()) {
+            isInDoubt();
             connection.after(Math.min(remainingNs(), timeoutNs / CHECKS_PER_TIMEOUT),
                     this::checkInTime);
         }
@@ -174,6 +225,10 @@ class SessionKeepAlive {
 
     CoordinatorRequest request(final Opcode op) {
         return CoordinatorRequest.of(op).withSession(id);
+    }
+
+    long id() {
+        return id;
     }
 
     long nextClaim() {

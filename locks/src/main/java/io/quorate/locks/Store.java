@@ -185,7 +185,7 @@ public final class Store {
         return response.number();
     }
 
-    private CoordinatorResponse read(final CoordinatorRequest query) {
+    CoordinatorResponse read(final CoordinatorRequest query) {
         try {
             return CoordinatorConnection.decode(
                     UninterruptibleWaits.forCall(client.readUncopied(ReadLevel.LINEARIZABLE,

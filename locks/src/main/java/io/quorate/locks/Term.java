@@ -4,8 +4,10 @@ package io.quorate.locks;
 public final class Term {
     private final LockRequest claim;
     private final Condition condition;
+    private final Session session;
 
-    Term(final LockRequest claim) {
+    Term(final LockRequest claim, final Session session) {
+        this.session = session;
         this.claim = claim;
         condition = new Condition(claim.name, claim.token());
     }
@@ -20,11 +22,23 @@ public final class Term {
         return condition;
     }
 
-    /** Whether the term still lasts. It may end unnoticed in a pause right after this call. */
+    /**
+     * Returns the session that holds this term. After a loss that is not the one on which
+     * {@link Session#lead} was called, so use it to put keys and take locks. Do not close it unless
+     * you mean to stop: closing either of the two closes both.
+     */
+    public Session session() {
+        return session;
+    }
+
+    /**
+     * Whether the term still lasts. It may end unnoticed in a pause right after this call.
+     *
+     * <p>If all connections by which members watch this process have ended, they may have taken it
+     * for dead. This call then waits until the cluster confirms the session, or the term ends.
+     */
     public boolean isValid() {
-        synchronized (claim.lease.connection) {
-            return claim.isHeld();
-        }
+        return claim.isTrusted();
     }
 
     @Override

@@ -1,6 +1,5 @@
 package io.quorate.locks;
 
-import io.quorate.ThreadJoiner;
 import io.quorate.Uninterrupted;
 import io.quorate.waits.WaitGuard;
 import java.util.concurrent.CompletableFuture;
@@ -27,20 +26,18 @@ final class UninterruptibleWaits {
     }
 
     /**
-     * Waits for {@code thread} to end; does nothing if it is null. That thread may be waiting for a
-     * call, so a thread that calls need waits only a few seconds, and then throws.
+     * Waits for {@code thread} to end, until {@code deadlineNs} at most; null counts as ended.
+     * That thread may be waiting for a call, so a thread that calls need waits only a few seconds,
+     * and then throws.
      */
-    static void forEnd(final Thread thread, final WaitGuard guard) {
-        if (thread == null) {
-            return;
-        }
-        final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(RELEASE_SECONDS);
-        while (thread.isAlive() && guard.conflict(false) != null
-                && System.nanoTime() - deadlineNs < 0) {
+    static void forEnd(final Thread thread, final long deadlineNs, final WaitGuard guard) {
+        final long checkNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(RELEASE_SECONDS);
+        while (thread != null && thread.isAlive() && System.nanoTime() - deadlineNs < 0) {
+            if (System.nanoTime() - checkNs > 0 && guard.conflict(false) != null) {
+                guard.check(() -> !thread.isAlive());
+            }
             Uninterrupted.run(() -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1)));
         }
-        guard.check(() -> !thread.isAlive());
-        ThreadJoiner.awaitEnd(thread);
     }
 
     /** Waits for the result of a client call, and throws its failure unwrapped. */

@@ -19,7 +19,7 @@ enum Hole {
         @Override
         SessionKeepAlive lease(final CoordinatorConnection connection,
                 final CoordinatorRequest opening) {
-            return new SessionKeepAlive(connection, opening) {
+            return new SessionKeepAlive(connection, opening, SessionDoubt.never()) {
                 @Override
                 SessionKeepAlive successor() {
                     return lease(connection, opening);
@@ -41,7 +41,7 @@ enum Hole {
                 private Runnable onReturned;
 
                 @Override
-                public void start(final Term term, final Runnable returned) {
+                public void start(final LockRequest term, final Runnable returned) {
                     final boolean[] hasRun = {false};
                     onReturned = () -> {
                         if (!hasRun[0]) {
@@ -66,7 +66,7 @@ enum Hole {
         @Override
         SessionKeepAlive lease(final CoordinatorConnection connection,
                 final CoordinatorRequest opening) {
-            return new SessionKeepAlive(connection, opening) {
+            return new SessionKeepAlive(connection, opening, SessionDoubt.never()) {
                 @Override
                 SessionKeepAlive successor() {
                     return lease(connection, opening);
@@ -184,7 +184,7 @@ enum Hole {
 
     SessionKeepAlive lease(final CoordinatorConnection connection,
             final CoordinatorRequest opening) {
-        return new SessionKeepAlive(connection, opening);
+        return new SessionKeepAlive(connection, opening, SessionDoubt.never());
     }
 
     LeadershipCampaign.Callbacks callbacks(final LeadershipCampaign.Callbacks real) {

@@ -3,6 +3,7 @@ package io.quorate.locks;
 import static io.quorate.locks.SimulatedWorld.MS;
 
 import io.quorate.locks.protocol.CoordinatorRequest;
+import io.quorate.locks.protocol.Opcode;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -23,7 +24,7 @@ final class LockSimulation {
     private final Hole hole;
     private final List<SimulatedOwner> owners = new ArrayList<>();
     private final List<SimulatedWatcher> watchers = new ArrayList<>();
-    private final SimulatedProcess reporter;             // of deaths, in place of the leader
+    private final SimulatedProcess reporter;             // stands for the leader and the operator
     private final boolean losesHistory;
     private int lives;
     private boolean isCalm;
@@ -82,8 +83,18 @@ final class LockSimulation {
 
     private void strikeMembers() {
         if (!isCalm) {
-            world.after(world.cluster.strike() + world.someMs(500, 6_000), this::strikeMembers);
+            final long lastsNs = world.cluster.strike();
+            if (losesHistory && world.random.nextBoolean()) {
+                world.after(lastsNs, this::cutOffLeader);
+            }
+            world.after(lastsNs + world.someMs(500, 6_000), this::strikeMembers);
         }
+    }
+
+    /** An owner that reaches the cluster learns of a loss at once, and puts no rule to the test. */
+    private void cutOffLeader() {
+        owners.stream().filter(owner -> owner.holds(LockRules.LEADERSHIP))
+                .forEach(owner -> owner.process.cutOff(3_000 * MS, false));
     }
 
     private void strikeOwner() {
@@ -94,9 +105,10 @@ final class LockSimulation {
         final SimulatedProcess process = owners.get(place).process;
         final long durationNs = world.random.nextBoolean() ? world.someMs(10, 1_200)
                 : world.someMs(1_000, 6_000);
-        switch (world.random.nextInt(5)) {
+        switch (world.random.nextInt(6)) {
             case 0, 1 -> process.pause(durationNs, world.random.nextBoolean());
             case 2, 3 -> process.cutOff(durationNs, world.random.nextInt(3) == 0);
+            case 4 -> owners.get(place).requestsAbout(Opcode.REVOKE).forEach(this::report);
             default -> restart(place);
         }
         world.after(world.someMs(100, 2_000), this::strikeOwner);
@@ -106,11 +118,13 @@ final class LockSimulation {
         final SimulatedOwner dead = owners.get(place);
         dead.process.kill();
         if (world.random.nextBoolean()) {                // or its host is gone, and tells nothing
-            for (final CoordinatorRequest report : dead.deathReports()) {
-                reporter.client.submit(report.encode(), reply -> {});
-            }
+            dead.requestsAbout(Opcode.OWNER_DIED).forEach(this::report);
         }
         start(place);
+    }
+
+    private void report(final CoordinatorRequest request) {
+        reporter.client.submit(request.encode(), reply -> {});
     }
 
     long hash() {

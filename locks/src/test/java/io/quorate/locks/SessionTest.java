@@ -278,4 +278,22 @@ class SessionTest {
         assertThrows(IllegalArgumentException.class,
                 () -> Session.builder(client, "anna").timeout(Duration.ofMillis(99)));
     }
+
+    @Test
+    void closeReturnsAlthoughTheLeaderWaitsForIt() {
+        final CompletableFuture<Term> leads = new CompletableFuture<>();
+        final CompletableFuture<Void> closed = new CompletableFuture<>();
+        final Session brief = Session.builder(client, "carl").timeout(Duration.ofSeconds(2)).open();
+        brief.lead("exit", term -> {
+            leads.complete(term);
+            closed.join();                       // as System.exit waits for a shutdown hook
+        });
+        final Term term = leads.join();
+
+        brief.close();
+
+        assertFalse(term.isValid());
+        assertEquals(Optional.empty(), store.holder("exit"));
+        closed.complete(null);
+    }
 }

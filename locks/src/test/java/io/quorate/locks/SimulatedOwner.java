@@ -41,7 +41,8 @@ final class SimulatedOwner implements LeadershipCampaign.Callbacks {
                 .withMs(world.random.nextInt(1_000, 4_000)));
         leases.add(lease);
         lease.open(() -> {
-            new LeadershipCampaign(lease, LEADERSHIP, hole.callbacks(this)).start();
+            new LeadershipCampaign(new SessionSuccession(lease, id -> {}), LEADERSHIP,
+                    hole.callbacks(this)).start();
             lock();
         });
     }
@@ -50,9 +51,9 @@ final class SimulatedOwner implements LeadershipCampaign.Callbacks {
         return connection;
     }
 
-    /** The reports of its death, for the sessions that it has used for the lock. */
-    List<CoordinatorRequest> deathReports() {
-        return leases.stream().map(each -> each.request(Opcode.OWNER_DIED)).toList();
+    /** A request about each of the sessions that it has used for the lock. */
+    List<CoordinatorRequest> requestsAbout(final Opcode op) {
+        return leases.stream().map(each -> each.request(op)).toList();
     }
 
     void step() {
@@ -125,10 +126,10 @@ final class SimulatedOwner implements LeadershipCampaign.Callbacks {
     // ---- leadership -----------------------------------------------------------------------------
 
     @Override
-    public void start(final Term next, final Runnable returned) {
+    public void start(final LockRequest next, final Runnable returned) {
         rules.require(term == null, "a term begins when the last callback has returned", name);
         rules.onGranted(LEADERSHIP, name, next.token());
-        term = next;
+        term = new Term(next, null);
         onReturned = returned;
         isInterrupted = false;
         lead();

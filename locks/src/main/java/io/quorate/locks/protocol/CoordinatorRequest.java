@@ -66,6 +66,14 @@ public record CoordinatorRequest(Opcode op, long session, long number, long ms,
         return length >= HEAD_LENGTH && buffer.getLong(offset, BIG_ENDIAN) == MAGIC;
     }
 
+    /** Whether these bytes are a request of that kind. Allocates nothing. */
+    @SuppressWarnings("EnumOrdinal")
+    public static boolean isOne(final Opcode kind, final DirectBuffer buffer, final int offset,
+            final int length) {
+        return isOne(buffer, offset, length)
+                && buffer.getByte(offset + Long.BYTES) == kind.ordinal();
+    }
+
     /** Reads bytes that {@link #isOne} has accepted; null if they are malformed. */
     public static CoordinatorRequest decode(final DirectBuffer buffer, final int offset,
             final int length) {

@@ -25,6 +25,10 @@ public record CoordinatorResponse(ResponseStatus status, long number, long versi
     private static final ResponseStatus[] STATUSES = ResponseStatus.values();
     private static final byte[] NOTHING = {};
 
+    /** The answer to the owner of a session that an operator has revoked. */
+    public static final CoordinatorResponse REVOKED =
+            of(ResponseStatus.NO_SESSION, 0, "an operator has ended it".getBytes(UTF_8));
+
     public static CoordinatorResponse of(final ResponseStatus status) {
         return of(status, 0, NOTHING);
     }

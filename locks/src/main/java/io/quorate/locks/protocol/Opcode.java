@@ -48,5 +48,16 @@ public enum Opcode {
     /** The same, and ends that time. From wire version 6. */
     END_GRACE,
     /** Makes all later tokens higher than {@code number}. From wire version 6. */
-    RAISE_TOKENS
+    RAISE_TOKENS,
+    /**
+     * An operator revokes a {@code session}, or ends it at once if {@code number} is 1. From wire
+     * version 6.
+     */
+    REVOKE,
+    /** Query: whether a {@code session} is open and not revoked; waits {@code ms} while it is. */
+    IS_OPEN,
+    /** Query: the next {@link SessionRow}s, from the id {@code session} on. */
+    SESSIONS,
+    /** Query: the next {@link QueueRow}s, from place {@code number} of lock {@code name} on. */
+    QUEUES
 }

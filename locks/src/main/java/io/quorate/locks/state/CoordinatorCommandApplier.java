@@ -64,11 +64,13 @@ public final class CoordinatorCommandApplier {
             case OPEN -> open(index, request, client);
             case GRACE_LEFT, END_GRACE, RAISE_TOKENS ->
                 tables.hasVersion6At(index) ? executeForOperator(request) : MALFORMED;
+            case REVOKE -> tables.hasVersion6At(index) ? revoke(request) : MALFORMED;
             case WATCH -> CoordinatorResponse.ok(
                     tables.feeds.watch(WatchedKeys.decode(request.name())).version());
             case KEEP_ALIVE, CLOSE, OWNER_DIED, LOCK, TRY_LOCK, UNLOCK -> {
                 final SessionTable.Entry session = sessionOf(request, client);
                 yield session == null ? CoordinatorResponse.of(ResponseStatus.NO_SESSION)
+                        : isRevoked(session, index) ? executeRevoked(request, session)
                         : execute(request, session);
             }
             default -> MALFORMED;
@@ -87,6 +89,37 @@ public final class CoordinatorCommandApplier {
             tables.grace.end();
         }
         return CoordinatorResponse.ok(remainingMs);
+    }
+
+    private CoordinatorResponse revoke(final CoordinatorRequest request) {
+        final SessionTable.Entry session = tables.sessions.find(request.session());
+        if (session == null) {
+            return CoordinatorResponse.of(ResponseStatus.NO_SESSION);
+        }
+        if (request.number() == 1) {
+            tables.sessions.end(session);
+        } else {
+            tables.revoke(session);
+        }
+        return CoordinatorResponse.ok(0);
+    }
+
+    private boolean isRevoked(final SessionTable.Entry session, final long index) {
+        return session.isRevoked() && tables.hasVersion6At(index);
+    }
+
+    /** A revoked session can only give up what it holds. */
+    private CoordinatorResponse executeRevoked(final CoordinatorRequest request,
+            final SessionTable.Entry session) {
+        return switch (request.op()) {
+            case CLOSE, OWNER_DIED -> execute(request, session);
+            case UNLOCK -> {
+                unlock(session, request.number());
+                tables.endIfItHoldsNothing(session);
+                yield CoordinatorResponse.ok(0);
+            }
+            default -> CoordinatorResponse.REVOKED;
+        };
     }
 
     /**
@@ -175,7 +208,8 @@ public final class CoordinatorCommandApplier {
             return CoordinatorResponse.of(ResponseStatus.NOT_HELD).write(reply, tables.version());
         }
         if (request.session() != 0) {
-            if (sessionOf(request, client) == null) {
+            final SessionTable.Entry session = sessionOf(request, client);
+            if (session == null || isRevoked(session, index)) {
                 return CoordinatorResponse.of(ResponseStatus.NO_SESSION)
                         .write(reply, tables.version());
             }

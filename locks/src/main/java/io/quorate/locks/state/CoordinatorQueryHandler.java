@@ -43,6 +43,8 @@ public final class CoordinatorQueryHandler {
                 final Claim claim = tables.locks.find(query.session(), query.number());
                 yield claim != null && claim.token == 0 ? claim : null;
             }
+            case IS_OPEN -> isOpen(query).status() == ResponseStatus.OK
+                    ? tables.sessions.find(query.session()) : null;
             case HOLDER -> tables.locks.token(query.name()) == query.number()
                     ? new LockTable.HolderOf(query.name()) : null;
             case CHANGES -> {
@@ -71,6 +73,9 @@ public final class CoordinatorQueryHandler {
     private CoordinatorResponse answer(final CoordinatorRequest query, final int room) {
         return switch (query.op()) {
             case CHECK -> CoordinatorResponse.ok(tables.timeoutMsMax());
+            case IS_OPEN -> isOpen(query);
+            case SESSIONS -> new ListingPage(tables, room).ofSessions(query.session());
+            case QUEUES -> new ListingPage(tables, room).ofQueues(query.name(), query.number());
             case TURN -> turn(query);
             case HOLDER -> holder(query.name());
             case CHANGES, PAGE -> {
@@ -82,6 +87,12 @@ public final class CoordinatorQueryHandler {
             }
             default -> CoordinatorCommandApplier.MALFORMED;
         };
+    }
+
+    private CoordinatorResponse isOpen(final CoordinatorRequest query) {
+        final SessionTable.Entry session = tables.sessions.find(query.session());
+        return session == null ? CoordinatorResponse.of(ResponseStatus.NO_SESSION)
+                : session.isRevoked() ? CoordinatorResponse.REVOKED : CoordinatorResponse.ok(0);
     }
 
     private CoordinatorResponse turn(final CoordinatorRequest query) {

@@ -100,7 +100,26 @@ public final class CoordinatorTables implements KeyValueStore.Listener {
         locks.grantAll();
     }
 
+    /**
+     * Revokes a session: it leaves all queues and can no longer be kept alive. It keeps the locks
+     * that it holds until its owner releases them, or its timeout passes.
+     */
+    void revoke(final SessionTable.Entry session) {
+        sessions.revoke(session);
+        locks.claimsOf(session.id).stream().filter(claim -> claim.token == 0)
+                .forEach(locks::release);
+        wake(session);
+        endIfItHoldsNothing(session);
+    }
+
+    void endIfItHoldsNothing(final SessionTable.Entry revoked) {
+        if (!locks.hasClaims(revoked.id)) {
+            sessions.end(revoked);
+        }
+    }
+
     private void onSessionEnded(final SessionTable.Entry session) {
+        wake(session);
         lifetimes.onSessionEnded(session.id);
         locks.releaseAll(session.id);
     }

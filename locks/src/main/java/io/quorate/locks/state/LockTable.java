@@ -10,8 +10,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -50,6 +52,7 @@ final class LockTable {
             visitor -> queues.values().forEach(queue -> queue.forEach(visitor)),
             LockTable::writeClaim, this::restoreClaim);
     private final Map<Long, Map<Long, Claim>> bySession = new HashMap<>();
+    private final NavigableSet<String> names = new TreeSet<>();
     private final VersionSequence versions;
     private final Consumer<Object> waker;
     private final BooleanSupplier isGrantDelayed;
@@ -79,6 +82,24 @@ final class LockTable {
         return first == null ? 0 : first.token;
     }
 
+    /** The names of the locks that have claims, in order, from {@code first} on. */
+    Set<String> namesFrom(final String first) {
+        return names.tailSet(first);
+    }
+
+    Set<Claim> queue(final String name) {
+        return queues.get(name);
+    }
+
+    /** Returns a copy of a session's claims, oldest first. */
+    List<Claim> claimsOf(final long session) {
+        return List.copyOf(bySession.getOrDefault(session, Map.of()).values());
+    }
+
+    boolean hasClaims(final long session) {
+        return bySession.containsKey(session);
+    }
+
     void enqueue(final Claim claim) {
         add(claim);
         versions.next();                         // a member that lacks the claim is behind
@@ -88,6 +109,7 @@ final class LockTable {
     private void add(final Claim claim) {
         final Set<Claim> queue = queues.computeIfAbsent(claim.name, name -> new LinkedHashSet<>());
         if (queue.isEmpty()) {
+            names.add(claim.name);
             queueRecords.onChanged(claim.name);
         }
         queue.add(claim);
@@ -107,7 +129,7 @@ final class LockTable {
 
     /** Releases all locks and claims of a session, then grants the freed locks to others. */
     void releaseAll(final long session) {
-        final List<Claim> claims = List.copyOf(bySession.getOrDefault(session, Map.of()).values());
+        final List<Claim> claims = claimsOf(session);
         claims.forEach(this::remove);
         claims.forEach(claim -> grant(claim.name));
     }
@@ -118,6 +140,7 @@ final class LockTable {
         claimRecords.onRemoved(claim);
         if (queue.isEmpty()) {
             queues.remove(claim.name);
+            names.remove(claim.name);
             queueRecords.onRemoved(claim.name);
             waker.accept(new HolderOf(claim.name));
         }
@@ -152,6 +175,7 @@ final class LockTable {
 
     void clear() {
         queues.clear();
+        names.clear();
         bySession.clear();
         usedBytes = 0;
     }

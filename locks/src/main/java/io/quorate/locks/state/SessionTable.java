@@ -9,6 +9,8 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** The open sessions. Each ends when it is closed, or when its own timeout passes in silence. */
@@ -16,7 +18,10 @@ final class SessionTable {
     /** An estimate of what a session takes, with the longest texts. */
     static final int SESSION_BYTES = 1024;
 
-    /** An open session. */
+    /** The last claim of a revoked session, which can make no more. Clients count from 1. */
+    private static final long REVOKED = Long.MAX_VALUE;
+
+    /** An open session. It is the topic of queries that wait for its end. */
     static final class Entry {
         final long id;
         final String owner;
@@ -33,9 +38,14 @@ final class SessionTable {
             this.timeoutMs = timeoutMs;
             this.address = address;
         }
+
+        boolean isRevoked() {
+            return lastClaim == REVOKED;
+        }
     }
 
     private final Map<Long, Entry> byId = new LinkedHashMap<>();
+    private final NavigableMap<Long, Entry> sorted = new TreeMap<>();
     final RecordSet<Entry> records = DataRecords.setOf(RecordKind.LOCK_SESSION,
             byId.values()::forEach, SessionTable::writeOne, this::restoreOne);
     private final CoordinatorTimers deadlines;
@@ -56,6 +66,7 @@ final class SessionTable {
 
     private void add(final Entry session) {
         byId.put(session.id, session);
+        sorted.put(session.id, session);
         records.onChanged(session);
         deadlines.register(session.id, () -> end(session));
         monitor.add(session.id, session.address);
@@ -80,8 +91,18 @@ final class SessionTable {
         return true;
     }
 
+    void revoke(final Entry session) {
+        useClaimNumber(session, REVOKED);
+    }
+
+    /** The sessions from that id on, in the order of their ids. */
+    Collection<Entry> from(final long id) {
+        return sorted.tailMap(id).values();
+    }
+
     void end(final Entry session) {
         byId.remove(session.id);
+        sorted.remove(session.id);
         records.onRemoved(session);
         deadlines.cancel(session.id);
         monitor.remove(session.id);
@@ -100,6 +121,7 @@ final class SessionTable {
     void clear() {
         byId.keySet().forEach(monitor::remove);
         byId.clear();
+        sorted.clear();
     }
 
     void write(final DataOutput out) throws IOException {
