@@ -1,35 +1,61 @@
 package io.quorate.server;
 
+import java.io.IOException;
 import java.lang.invoke.MethodHandleProxies;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Passes signals on to a command while it runs; otherwise they interrupt the thread that waits for
- * the lock. By reflection, as the compiler warns of each use of {@code sun.misc.Signal}.
+ * Passes this process's signals on to a guarded command, which its terminal and its supervisor no
+ * longer reach. By reflection, as the compiler warns of each use of {@code sun.misc.Signal}.
  */
 final class ForwardedSignals implements AutoCloseable {
-    /** With their numbers on Linux. */
-    private static final Map<String, Integer> SIGNALS =
-            Map.of("HUP", 1, "INT", 2, "USR1", 10, "TERM", 15);
     private static final int EXIT_CODE_BASE = 128;
 
     private final LockGuardedProcess command;
     private final Thread waiting;
+    private final CommandOutput out;
     private final Map<String, Object> formerHandlers = new HashMap<>();
     private volatile int exitCode = ExitCode.FAILED;
 
-    ForwardedSignals(final LockGuardedProcess command, final Thread waiting) {
+    /** {@code waiting} is interrupted by a signal to stop that comes while no command runs. */
+    ForwardedSignals(final LockGuardedProcess command, final Thread waiting,
+            final CommandOutput out) {
         this.command = command;
         this.waiting = waiting;
-        SIGNALS.keySet().forEach(this::forward);
+        this.out = out;
+        final boolean hadTerminal = hasTerminal();
+        on("TERM", () -> stop("TERM", 15));
+        on("INT", () -> stop("INT", 2));
+        on("HUP", () -> {
+            if (hadTerminal && !hasTerminal()) {
+                stop("HUP", 1);
+            } else {
+                tell("HUP");
+            }
+        });
+        on("USR1", () -> tell("USR1"));
+        on("WINCH", () -> command.signalGroup("WINCH"));
+        on("TSTP", () -> out.note("not suspended, because the session would time out;"
+                + " Ctrl-C ends it"));
     }
 
-    private void forward(final String name) {
-        final Runnable action = () -> onSignal(name);
+    /** The loss of the terminal tells a hang-up from a HUP that asks for a reload. */
+    private static boolean hasTerminal() {
+        try {
+            Files.newInputStream(Path.of("/dev/tty")).close();
+            return true;
+        } catch (final IOException none) {
+            return false;
+        }
+    }
+
+    private void on(final String name, final Runnable action) {
         try {
             final Class<?> handler = Class.forName("sun.misc.SignalHandler");
             formerHandlers.put(name, handle(name, MethodHandleProxies.asInterfaceInstance(handler,
@@ -49,12 +75,17 @@ final class ForwardedSignals implements AutoCloseable {
         return handle.invoke(null, signal.getConstructor(String.class).newInstance(name), handler);
     }
 
-    private void onSignal(final String name) {
-        synchronized (command) {                         // so that it does not start in between
-            if (!command.signal(name)) {
-                exitCode = EXIT_CODE_BASE + SIGNALS.get(name);
-                waiting.interrupt();
-            }
+    private void stop(final String name, final int number) {
+        if (!command.stop(name)) {
+            exitCode = EXIT_CODE_BASE + number;
+            waiting.interrupt();
+        }
+    }
+
+    /** The command's workers might die of a signal that it takes for a request to reload. */
+    private void tell(final String name) {
+        if (!command.signalCommand(name)) {
+            out.note(name + " is ignored, as the command does not run");
         }
     }
 

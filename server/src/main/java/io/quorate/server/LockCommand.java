@@ -13,9 +13,10 @@ import picocli.CommandLine.Option;
         customSynopsis = "quorate client FILE lock NAME [OPTION...] -- COMMAND...",
         description = """
 
-        Waits for the lock, first come, first served, and exits with the command's code. TERM, INT,
-        HUP and USR1 are passed on. If the lock is lost, the command and its children get TERM and
-        soon KILL; if this process is killed, they are killed too.
+        Waits for the lock, first come, first served, and exits with the command's code. The command
+        runs in a process group of its own, and the lock is kept until that group is empty. TERM and
+        INT go to the group, HUP and USR1 to the command alone. If the lock is lost, the group gets
+        TERM and soon KILL. If this process is killed, the group is killed before the lock moves on.
         """)
 final class LockCommand extends LockHoldingVerb {
     @Option(names = "--wait", paramLabel = "TIME",

@@ -1,116 +1,163 @@
 package io.quorate.server;
 
-import java.io.IOException;
-import java.io.OutputStream;
-import java.lang.ProcessBuilder.Redirect;
-import java.nio.charset.StandardCharsets;
+import io.quorate.Uninterrupted;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.agrona.CloseHelper;
+import java.util.concurrent.locks.LockSupport;
 
 /**
- * A user's command that must not outlive its lock. A kill of this process frees the lock at once,
- * so a shell stands guard: it reads from a pipe of this process, and kills the command and its
- * children if the pipe ends before the command has.
+ * A user's command that must not outlive its lock. Its work is its whole process group, so a run
+ * lasts until that is empty. Nothing is killed while the lock is held.
  */
 final class LockGuardedProcess {
-    private static final String GUARD = """
-            trap '' INT TERM HUP USR1
-            end() { kill -STOP "$1"; for c in $(pgrep -P "$1"); do end "$c"; done; kill -9 "$1"; }
-            read -r pid || exit
-            while read -r signal; do
-                [ "$signal" = done ] && exit
-                kill -s "$signal" "$pid"
-            done
-            end "$pid"
-            """;
+    /** What the rest of the group gets to end by itself, as the reader of a pipe does. */
+    private static final long LINGER_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long POLL_NS_MIN = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long POLL_NS_MAX = TimeUnit.MILLISECONDS.toNanos(250);
 
-    private final List<String> words;
-    private final String lock;
+    private final GuardedCommandStarter starter;
+    private final ProcessGroupGuard guard;
     private final Duration grace;
-    private OutputStream guard;                          // null unless the command runs
+    private final CommandOutput out;
+    private Process process;                             // null unless its group runs
+    private boolean hasGotTerm;
+    private boolean isAskedToStop;
 
-    /** The grace is the time from TERM to KILL. */
-    LockGuardedProcess(final List<String> words, final String lock, final Duration grace) {
-        this.words = words;
-        this.lock = lock;
+    /** The grace is the time from TERM to KILL after the loss of the lock. */
+    LockGuardedProcess(final GuardedCommandStarter starter, final ProcessGroupGuard guard,
+            final Duration grace, final CommandOutput out) {
+        this.starter = starter;
+        this.guard = guard;
         this.grace = grace;
+        this.out = out;
     }
 
     /**
-     * Runs the command with this process's standard streams, and returns its exit code. Ends the
-     * command if {@code stop} completes or the thread is interrupted.
+     * Runs the command until its group is empty, and returns its exit code. Ends the group if
+     * {@code lost} completes or the thread is interrupted.
+     *
+     * @throws InterruptedException unless the user had asked the command to stop anyway
      */
-    int run(final long token, final CompletableFuture<?> stop) throws InterruptedException {
-        final Process process = start(token);
+    int run(final long token, final CompletableFuture<?> lost) throws InterruptedException {
+        final Process started = start(token);
+        boolean isEmpty = false;
         try {
             final CountDownLatch over = new CountDownLatch(1);
             final CompletableFuture<?> unused =
-                    CompletableFuture.anyOf(process.onExit(), stop).thenRun(over::countDown);
+                    CompletableFuture.anyOf(started.onExit(), lost).thenRun(over::countDown);
             over.await();
+            isEmpty = awaitRest(lost);
+        } catch (final InterruptedException e) {
+            endGroup(started);
+            isEmpty = true;
+            if (!isAskedToStop()) {
+                throw e;
+            }
         } finally {
-            end(process);
-            dismissGuard();
+            if (!isEmpty) {
+                endGroup(started);
+            }
+            forgetGroup();
         }
-        return process.exitValue();
+        return started.exitValue();
     }
 
     private synchronized Process start(final long token) throws InterruptedException {
-        if (Thread.interrupted()) {
+        if (Thread.interrupted() || isAskedToStop) {
             throw new InterruptedException();
         }
-        final ProcessBuilder command = new ProcessBuilder(words).inheritIO();
-        command.environment().put("QUORATE_LOCK", lock);
-        command.environment().put("QUORATE_TOKEN", Long.toString(token));
-        try {
-            guard = new ProcessBuilder("sh", "-c", GUARD).redirectOutput(Redirect.DISCARD)
-                    .redirectError(Redirect.DISCARD).start().getOutputStream();
-            final Process process = command.start();
-            tellGuard(Long.toString(process.pid()));
-            return process;
-        } catch (final IOException e) {
-            CloseHelper.quietClose(guard);
-            guard = null;
-            throw new BadInputException(e.getMessage() + "; check the command behind --", e);
+        process = starter.start(token, guard);
+        hasGotTerm = false;
+        return process;
+    }
+
+    /** Waits for what the command has left behind; returns false if the lock is lost first. */
+    private boolean awaitRest(final CompletableFuture<?> lost) throws InterruptedException {
+        final long beganNs = System.nanoTime();
+        boolean hasExplained = false;
+        while (!lost.isDone() && guard.isGroupRunning()) {
+            final long waitedNs = System.nanoTime() - beganNs;
+            if (waitedNs > LINGER_NS) {
+                onLingering(hasExplained);
+                hasExplained = true;
+            }
+            TimeUnit.NANOSECONDS.sleep(pollNs(waitedNs));
+        }
+        return !lost.isDone();
+    }
+
+    private static long pollNs(final long waitedNs) {
+        return Math.min(POLL_NS_MIN + waitedNs / 10, POLL_NS_MAX);
+    }
+
+    private synchronized void onLingering(final boolean hasExplained) {
+        if (isAskedToStop || process.exitValue() != 0) {
+            terminateOnce();
+        }
+        if (!hasExplained) {
+            out.note("the command has ended, but other processes of its group " + process.pid()
+                    + " still run; " + (hasGotTerm ? "they have got TERM, and " : "")
+                    + "the lock is kept until they end");
         }
     }
 
-    /** Sends the command a signal, such as TERM; returns false if it does not run. */
-    synchronized boolean signal(final String name) {
-        return guard != null && tellGuard(name);
-    }
-
-    private boolean tellGuard(final String line) {
-        try {
-            guard.write((line + "\n").getBytes(StandardCharsets.UTF_8));
-            guard.flush();
-            return true;
-        } catch (final IOException guardWasKilled) {
-            return false;
+    private synchronized void terminateOnce() {
+        if (!hasGotTerm) {
+            hasGotTerm = true;
+            guard.signalGroup("TERM");
         }
     }
 
-    private synchronized void dismissGuard() {
-        tellGuard("done");
-        CloseHelper.quietClose(guard);
-        guard = null;
+    private void endGroup(final Process started) {
+        final long beganNs = System.nanoTime();
+        terminateOnce();
+        boolean hasExplained = false;
+        while (started.isAlive() || guard.isGroupRunning()) {
+            final long waitedNs = System.nanoTime() - beganNs;
+            if (waitedNs > grace.toNanos()) {
+                guard.signalGroup("KILL");
+            }
+            if (waitedNs > grace.toNanos() + LINGER_NS && !hasExplained) {
+                hasExplained = true;
+                out.note("the lock is lost, but processes of group " + started.pid()
+                        + " survive KILL, as those of another user do; end them yourself");
+            }
+            Uninterrupted.run(() -> LockSupport.parkNanos(pollNs(waitedNs)));
+        }
     }
 
-    private void end(final Process process) {
-        if (!process.isAlive()) {
-            return;
+    private synchronized void forgetGroup() {
+        process = null;
+        guard.setGroup(0);
+    }
+
+    private synchronized boolean isAskedToStop() {
+        return isAskedToStop;
+    }
+
+    /** Sends the group a signal that ends work, and starts no more; false if nothing runs. */
+    synchronized boolean stop(final String signal) {
+        isAskedToStop = true;
+        hasGotTerm |= signal.equals("TERM");
+        return signalGroup(signal);
+    }
+
+    /** Sends the group a signal; returns false if nothing runs. */
+    synchronized boolean signalGroup(final String signal) {
+        if (process != null) {
+            guard.signalGroup(signal);
         }
-        final List<ProcessHandle> all =
-                Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
-        all.forEach(ProcessHandle::destroy);
-        CompletableFuture.allOf(all.stream().map(ProcessHandle::onExit)
-                .toArray(CompletableFuture<?>[]::new))
-                .completeOnTimeout(null, grace.toNanos(), TimeUnit.NANOSECONDS).join();
-        Stream.concat(all.stream(), process.descendants()).forEach(ProcessHandle::destroyForcibly);
-        process.onExit().join();
+        return process != null;
+    }
+
+    /** Sends a signal to the command alone; returns false if it does not run. */
+    synchronized boolean signalCommand(final String signal) {
+        final boolean isRunning = process != null && process.isAlive();
+        if (isRunning) {
+            guard.signalCommand(signal);
+        }
+        return isRunning;
     }
 }

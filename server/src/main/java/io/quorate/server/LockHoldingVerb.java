@@ -1,13 +1,17 @@
 package io.quorate.server;
 
+import io.quorate.JvmFlags;
 import io.quorate.client.ClientException;
 import io.quorate.client.QuorateClient;
 import io.quorate.locks.LockLostException;
 import io.quorate.locks.Session;
 import io.quorate.locks.SessionLostException;
+import java.lang.management.ManagementFactory;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -41,18 +45,9 @@ abstract class LockHoldingVerb extends ClientVerb {
     @Override
     final void run(final ClusterAccess cluster, final CommandOutput out) {
         final Duration timeout = Durations.parse(sessionTimeout);
-        final LockGuardedProcess child =
-                new LockGuardedProcess(command, name, timeout.dividedBy(GRACES_PER_TIMEOUT));
-        final Thread caller = Thread.currentThread();
-        final ForwardedSignals signals = new ForwardedSignals(child, caller);
-        // Shared links end with the process's pipes, so the command's guard is not outrun.
-        try (signals;
-                QuorateClient client = cluster.ofKey(name).connect();
-                Session session = Session.builder(client, owner == null ? usualOwner() : owner)
-                        .timeout(timeout).unshared(false).open()) {
-            exitCode = hold(session, child, out);
-        } catch (final InterruptedException e) {
-            exitCode = signals.exitCode();
+        final ClusterAccess shard = cluster.ofKey(name);
+        try (ProcessGroupGuard guard = new ProcessGroupGuard(endSessionCommand(shard), out)) {
+            exitCode = holdInSession(shard, timeout, guard, out);
         } catch (final LockLostException | SessionLostException e) {
             throw new CommandFailedException(CommandFailureCode.NOT_LOCKED, e.getMessage());
         } catch (final ClientException e) {
@@ -61,6 +56,38 @@ abstract class LockHoldingVerb extends ClientVerb {
             throw new BadInputException(e.getMessage(), e);
         }
         out.set("exitCode", exitCode);
+    }
+
+    /** The session has no listener, because the end of this process is not the end of the work. */
+    private int holdInSession(final ClusterAccess shard, final Duration timeout,
+            final ProcessGroupGuard guard, final CommandOutput out) {
+        final LockGuardedProcess child = new LockGuardedProcess(
+                new GuardedCommandStarter(command, name), guard,
+                timeout.dividedBy(GRACES_PER_TIMEOUT), out);
+        final ForwardedSignals signals = new ForwardedSignals(child, Thread.currentThread(), out);
+        try (signals;
+                QuorateClient client = shard.connect();
+                Session session = Session.builder(client, owner == null ? usualOwner() : owner)
+                        .timeout(timeout).withoutListener().onOpened(guard::setSession).open()) {
+            return hold(session, child, out);
+        } catch (final InterruptedException e) {
+            return signals.exitCode();
+        }
+    }
+
+    /** Takes over only those options of this JVM that open no port and write no file. */
+    private List<String> endSessionCommand(final ClusterAccess shard) {
+        final List<String> words = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1"));
+        words.addAll(JvmFlags.list());
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter(option -> option
+                .matches("(-D(?!com.sun.management)|-Xmx|-XX:(SharedArchiveFile|AOTCache)=).*"))
+                .forEach(words::add);
+        words.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName(),
+                "client", client().file().toAbsolutePath().toString(), "sessions",
+                "--shard=" + shard.shardNumber(), "--force", "--end="));
+        return words;
     }
 
     private static String usualOwner() {

@@ -9,17 +9,20 @@ import io.quorate.locks.Session;
 import io.quorate.node.FreePorts;
 import io.quorate.node.NodeConfig;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The verbs {@code lock}, {@code lead} and {@code watch}, in this JVM. */
+/** The verbs of locks and watches, with a member in this JVM. */
 class LockCommandsTest {
     @TempDir
     static Path directory;
@@ -86,5 +89,90 @@ class LockCommandsTest {
                         + state.get(1).substring(0, 16));
 
         assertTrue(resumed.out().matches("\\d{16} delete config/a\\R"), resumed.toString());
+    }
+
+    @Test
+    void theLockIsKeptUntilTheWorkThatTheCommandLeftBehindIsDone() {
+        final Path done = directory.resolve("done");
+
+        assertEquals(0, run("lock", "(sleep 0.3; touch " + done + ") &").code());
+
+        assertTrue(Files.exists(done));
+    }
+
+    @Test
+    void whatAFailedCommandLeavesBehindIsEnded() {
+        final Run run = run("lead", "sleep 300 & exit 3");
+
+        assertEquals(3, run.code());
+        assertTrue(run.err().contains("they have got TERM"), run.toString());
+    }
+
+    @Test
+    void aProgramThatDoesNotExistIsBadInput() {
+        assertEquals(2, Run.client(file, "lock job --timeout 1m -- no-such-program").code());
+    }
+
+    @Test
+    void anOperatorSeesTheHolderAndEndsItsSessionAndItsCommand() {
+        final CompletableFuture<Run> holder = CompletableFuture.supplyAsync(
+                () -> run("lock", "exec sleep 300"), task -> new Thread(task).start());
+        Eventually.until("the grant", () -> Run.client(file, "holders").out().contains("holds"));
+        final String session =
+                Run.client(file, "holders --json").json().at("/claims/0/session").asText();
+        assertTrue(Run.client(file, "sessions").out().contains(session));
+
+        assertEquals(0, Run.client(file, "sessions --timeout 1m --end " + session).code());
+
+        assertTrue(holder.join().err().contains("an operator has ended it"), "" + holder.join());
+        assertEquals(1, Run.client(file, "sessions --end " + session).code());
+    }
+
+    /** Its worker is an orphan, and notes which other workers ran when it began. */
+    private static Process owner(final String name) {
+        return OperatedCluster.process(directory.resolve(name + ".log"), "client", file.toString(),
+                "lead", "pool", "--session", "1m", "--timeout", "1m", "--", "sh", "-c", """
+                        cd "$1"
+                        for p in $(cat workers); do grep -v ') [ZX]' /proc/$p/stat; done > overlaps
+                        (sleep 300 & echo $! >> workers)
+                        echo working; sleep 300; echo never
+                        """, "sh", directory.toString());
+    }
+
+    private static void awaitInLog(final String owner, final String text) {
+        Eventually.until(owner + " to say " + text, () -> read(owner + ".log").contains(text));
+    }
+
+    private static String read(final String name) {
+        try {
+            return Files.readString(directory.resolve(name));
+        } catch (final IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Test
+    void aStandbySurvivesAReloadAndNoWorkerOutlivesTheLockAfterKillOrTerm() {
+        final List<Process> owners = new ArrayList<>(List.of(owner("first")));
+        try {
+            awaitInLog("first", "working");
+            owners.add(owner("second"));
+            awaitInLog("second", "waiting");
+            OperatedCluster.signal(owners.get(1), "USR1");
+            awaitInLog("second", "USR1 is ignored");
+            OperatedCluster.signal(owners.get(1), "HUP");
+
+            owners.get(0).destroyForcibly();
+            awaitInLog("second", "working");
+            owners.get(1).destroy();
+
+            assertEquals(143, OperatedCluster.awaitEnd(owners.get(1)));
+            assertEquals("", read("overlaps"));
+            assertEquals(List.of(), read("workers").lines().filter(pid -> ProcessHandle
+                    .of(Long.parseLong(pid)).flatMap(worker -> worker.info().command()).isPresent())
+                    .toList());
+        } finally {
+            owners.forEach(Process::destroyForcibly);
+        }
     }
 }

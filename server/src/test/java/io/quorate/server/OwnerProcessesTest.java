@@ -166,6 +166,25 @@ class OwnerProcessesTest {
     }
 
     @Test
+    void anOwnerWhoseForwarderEndsLearnsThatItsLockHasMoved() throws Exception {
+        final InetSocketAddress own =
+                new InetSocketAddress(InetAddress.getLoopbackAddress(), FreePorts.find(1).get(0));
+        try (TcpRelay relay = new TcpRelay(own);
+                Session next = open("next");
+                Session session = Session.builder(client, "alive").timeout(LONG)
+                        .listenAt(own, relay.address()).open()) {
+            final Lock lock = session.lock("job");
+            relay.awaitConnections(3);
+
+            relay.refuse();
+            relay.cut(false);
+
+            assertTrue(next.tryLock("job", Duration.ofMinutes(1)).isPresent());
+            Eventually.until("the loss, long before a keep-alive", () -> !lock.isHeld());
+        }
+    }
+
+    @Test
     void eachCallOutlastsTheDeathOfTheLeaderThatHasTakenIt() throws Exception {
         final List<String> changes = new CopyOnWriteArrayList<>();
         final List<Long> terms = new CopyOnWriteArrayList<>();
