@@ -205,6 +205,18 @@ class QuorateScriptTest {
                 .startsWith("@" + archive + "/lib/jvm.flags\n"));
     }
 
+    @Test
+    void bothLaunchersPassTheCallersVariablesOnUnchanged() throws Exception {
+        anArchive();
+        command("java", "[ \"$1\" = -version ] && echo 'version \"17\"' ||"
+                + " echo $name $version $home");
+
+        for (final String launcher : List.of("a checkout/quorate", "archive/bin/quorate")) {
+            assertEquals(new Outcome(0, "a b c\n"),
+                    run(Map.of("name", "a", "version", "b", "home", "c"), launcher, "help"));
+        }
+    }
+
     /** Asked for its version, a JVM with a wrong option says what is wrong instead. */
     @Test
     void aWrongOptionForTheJvmIsReportedByTheJvm() throws Exception {
