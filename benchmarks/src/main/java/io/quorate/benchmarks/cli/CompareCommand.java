@@ -219,7 +219,7 @@ final class CompareCommand extends Verb {
     private static boolean isRun(final String word) {
         final Path path = Path.of(word);
         return Files.isDirectory(path)
-                || Files.isRegularFile(path) && !word.endsWith(".toml");
+                || Files.isRegularFile(path) && !TomlFiles.isToml(word);
     }
 
     /** Checks the input, builds what is compared, and settles the links. */

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import io.quorate.node.ConfigException;
-import io.quorate.node.SettingsText;
 import io.quorate.server.BadInputException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -56,10 +55,9 @@ public record ParameterPreset(String name, SortedMap<String, List<String>> param
         if (SHIPPED.contains(word)) {
             return parse(word, shipped(word), "the preset " + word);
         }
-        if (word.endsWith(".toml")) {
+        if (TomlFiles.isToml(word)) {
             final Path file = Path.of(word);
-            final String name = file.getFileName().toString().replace(".toml", "");
-            return parse(name.replaceAll("[^A-Za-z0-9.-]", "-"), text(file), word);
+            return parse(TomlFiles.label(file), text(file), word);
         }
         if (word.contains("=")) {
             return typed(word);
@@ -94,7 +92,7 @@ public record ParameterPreset(String name, SortedMap<String, List<String>> param
 
     private static String text(final Path file) {
         try {
-            return SettingsText.read(file);
+            return TomlFiles.read(file);
         } catch (final ConfigException e) {
             throw new BadInputException("cannot read the configuration " + file + ": "
                     + e.getMessage(), e);

@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.scenario;
 
+import io.quorate.benchmarks.cli.TomlFiles;
 import io.quorate.benchmarks.cli.TypoSuggestion;
 import io.quorate.node.ConfigException;
-import io.quorate.node.SettingsText;
 import io.quorate.server.BadInputException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -30,16 +30,14 @@ public final class ScenarioFinder {
         if (NAMES.contains(word)) {
             return ScenarioFileParser.parse(word, "the scenario " + word, text(word));
         }
-        if (!word.endsWith(".toml")) {
+        if (!TomlFiles.isToml(word)) {
             throw new BadInputException(word + " is no scenario, and no file that ends in .toml;"
                     + " did you mean " + TypoSuggestion.to(word, NAMES) + "? Scenarios: "
                     + String.join(", ", NAMES));
         }
         final Path file = Path.of(word);
         try {
-            final String name = file.getFileName().toString().replaceFirst("\\.toml$", "");
-            return ScenarioFileParser.parse(name.replaceAll("[^A-Za-z0-9.-]", "-"), word,
-                    SettingsText.read(file));
+            return ScenarioFileParser.parse(TomlFiles.label(file), word, TomlFiles.read(file));
         } catch (final ConfigException e) {
             throw new BadInputException("cannot read the scenario " + file + ": "
                     + e.getMessage(), e);

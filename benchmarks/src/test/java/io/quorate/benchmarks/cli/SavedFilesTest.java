@@ -26,6 +26,20 @@ class SavedFilesTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"\n", "\r", "\r\n"})
+    void theSuffixMayBeInCapitalsAndLinesMayEndInAnyWay(final String end) throws IOException {
+        final Path scenario = Files.writeString(folder.resolve("leader-lost.TOML"),
+                ScenarioFinder.text("leader-lost").replace("\n", end));
+        final Path preset = Files.writeString(folder.resolve("MINE.TOML"),
+                String.join(end, "# mine", "nodes = 5", "heartbeatMs = 10"));
+
+        assertEquals(ScenarioFinder.of("leader-lost"), ScenarioFinder.of(scenario.toString()));
+        assertEquals(
+                new ParameterPreset("MINE", ParameterPreset.of("nodes=5,heartbeatMs=10").params()),
+                ParameterPreset.of(preset.toString()));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
     void aScenarioMeansTheSameInAnyUnicodeEncoding(final String charset) throws IOException {
         assertEquals(ScenarioFinder.of("leader-lost"),
