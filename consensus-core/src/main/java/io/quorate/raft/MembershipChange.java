@@ -98,6 +98,7 @@ public record MembershipChange(long configurationIndex, List<Wanted> members) {
      *                                  how to {@link #move} or to replace it
      */
     public MembershipChange add(final int id, final MemberRole role, final String address) {
+        requireVisible(id, address);
         if (isWanted(id) && wanted(id).role == MemberRole.LEARNER
                 && wanted(id).address.equals(address)) {
             return role(id, role);
@@ -119,6 +120,7 @@ public record MembershipChange(long configurationIndex, List<Wanted> members) {
 
     /** Changes the address of a member, which keeps its storage, role and priority. */
     public MembershipChange move(final int id, final String address) {
+        requireVisible(id, address);
         final Wanted member = wanted(id);
         return with(new Wanted(id, member.role, member.priority, address));
     }
@@ -136,6 +138,14 @@ public record MembershipChange(long configurationIndex, List<Wanted> members) {
     public MembershipChange priority(final int id, final int priority) {
         final Wanted member = wanted(id);
         return with(new Wanted(id, member.role, priority, member.address));
+    }
+
+    /** Checks only new addresses, so that a bad one in an old log blocks no other change. */
+    private static void requireVisible(final int id, final String address) {
+        if (!address.matches("[^\\p{C}\\p{Z}]*")) {
+            throw new IllegalArgumentException("the address of member " + id + " contains a space,"
+                    + " a line break or another invisible character; give it as host:port");
+        }
     }
 
     /** Adds a member, in place of one with the same id. */

@@ -1,11 +1,14 @@
 package io.quorate.server;
 
 import io.quorate.client.QuorateClient;
+import io.quorate.node.NodeCounter;
 import io.quorate.server.ParallelMemberQuery.Said;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -18,14 +21,33 @@ import picocli.CommandLine.Command;
         an old build tells none.
         """)
 final class CountersCommand extends MemberInspectionVerb {
+    private static final Pattern WORD_START = Pattern.compile("_(.)");
+
     @Override
     void run(final ClusterAccess cluster, final CommandOutput out) {
         final ParallelMemberQuery<Map<String,
                 Long>> question = ask(cluster, QuorateClient::counters);
         out.set("counters", question.answers().stream()
-                .map(said -> said.source().with("values", said.answer())).toList());
+                .map(said -> said.source().with("values", said.answer())
+                        .with("byName", byName(said.answer()))).toList());
         tables(question.answers(), cluster.shards()).forEach(out::print);
         question.requireAll();
+    }
+
+    /** Returns the counters that this build knows, under identifiers instead of labels. */
+    private static Json byName(final Map<String, Long> byLabel) {
+        final Json counters = new Json();
+        for (final NodeCounter counter : NodeCounter.values()) {
+            if (byLabel.containsKey(counter.label())) {
+                counters.with(camelCase(counter.name()), byLabel.get(counter.label()));
+            }
+        }
+        return counters;
+    }
+
+    private static String camelCase(final String constant) {
+        return WORD_START.matcher(constant.toLowerCase(Locale.ROOT))
+                .replaceAll(start -> start.group(1).toUpperCase(Locale.ROOT));
     }
 
     /** A table for each shard, with a column for each member. */

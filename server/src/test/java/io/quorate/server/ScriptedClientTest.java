@@ -125,6 +125,27 @@ class ScriptedClientTest {
     }
 
     @Test
+    void eachCounterHasAnIdentifierBesideItsLabel() {
+        final JsonNode member = client("counters 1 --json").json().at("/counters/0");
+        final JsonNode byName = member.get("byName");
+
+        assertEquals(member.get("values").valueStream().toList(), byName.valueStream().toList());
+        assertEquals(member.at("/values/state: limit, bytes"), byName.get("stateLimit"));
+        fields(byName).forEach(name -> assertTrue(name.matches("[a-z][A-Za-z0-9]*"), name));
+    }
+
+    @Test
+    void anAddressWithAnInvisibleCharacterIsRefused() {
+        for (final String invisible : List.of("\n", " ", "\033", "\u200B")) {
+            for (final List<String> change : List.of(List.of("add", "4"), List.of("move", "3"))) {
+                final String said = Run.transcript(cluster.file(), " ", "members", change.get(0),
+                        change.get(1), invisible + cluster.address(4));
+                assertTrue(said.startsWith("2 ") && said.contains("invisible character"), said);
+            }
+        }
+    }
+
+    @Test
     void countersStandSideBySide() {
         final String leader = " +" + cluster.node(1).leaderId();
         final String table = client("counters").out();
