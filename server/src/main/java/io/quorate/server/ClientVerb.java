@@ -14,7 +14,7 @@ import picocli.CommandLine;
  * the exit codes from here.
  */
 @Command(mixinStandardHelpOptions = true, versionProvider = Version.class,
-        synopsisHeading = "%nUsage: ")
+        synopsisHeading = "%nUsage: ", preprocessor = DataArguments.Preprocessor.class)
 abstract class ClientVerb implements Callable<Integer> {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
 

@@ -79,7 +79,11 @@ final class ClusterAccess {
 
     /** Access to the shard that has this key. */
     ClusterAccess ofKey(final String key) {
-        return shard(ShardMap.shardOf(key.getBytes(StandardCharsets.UTF_8), shards()));
+        return ofKey(key.getBytes(StandardCharsets.UTF_8));
+    }
+
+    ClusterAccess ofKey(final byte[] key) {
+        return shard(ShardMap.shardOf(key, shards()));
     }
 
     /**

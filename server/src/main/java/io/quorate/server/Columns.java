@@ -8,7 +8,7 @@ import java.util.List;
 public final class Columns {
     private static final String GAP = "  ";
 
-    private final List<Object[]> rows = new ArrayList<>();
+    private final List<String[]> rows = new ArrayList<>();
     private final int[] widths;
 
     public Columns(final Object... heads) {
@@ -16,19 +16,23 @@ public final class Columns {
         row(heads);
     }
 
-    /** Adds a row with at most as many cells as there are headings. */
+    /** Adds a row with at most as many cells as there are headings; escapes control codes. */
     public void row(final Object... words) {
-        rows.add(words);
+        final String[] cells = new String[words.length];
         for (int i = 0; i < words.length; i++) {
-            widths[i] = Math.max(widths[i], words[i].toString().length());
+            final String text = words[i].toString();
+            cells[i] = text.codePoints().anyMatch(Printable::isUnsafe) ? Printable.line(text)
+                    : text;
+            widths[i] = Math.max(widths[i], cells[i].length());
         }
+        rows.add(cells);
     }
 
     public void print(final PrintWriter out) {
-        for (final Object[] row : rows) {
+        for (final String[] row : rows) {
             final StringBuilder line = new StringBuilder();
             for (int i = 0; i < row.length; i++) {
-                final String word = row[i].toString();
+                final String word = row[i];
                 line.append(word).append(" ".repeat(widths[i] - word.length())).append(GAP);
             }
             out.println(line.toString().stripTrailing());

@@ -1,5 +1,7 @@
 package io.quorate.server;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,7 +29,7 @@ final class CommandOutput {
     /** Prints a line of the answer for people, at once. */
     void print(final String text) {
         if (!isJson) {
-            out.println(text);
+            out.println(Printable.message(text));
             out.flush();
         }
     }
@@ -37,6 +39,23 @@ final class CommandOutput {
         if (!isJson) {
             table.print(out);
         }
+    }
+
+    /** Prints a stored value as the whole answer. */
+    void printValue(final byte[] value) {
+        if (isJson) {
+            return;
+        }
+        if (out instanceof StandardOutput binary) {
+            binary.printValue(value);
+        } else {
+            out.println(new String(value, UTF_8));
+        }
+    }
+
+    /** Sets a field of the JSON answer to stored bytes; see {@link Json#withBytes}. */
+    void setBytes(final String name, final byte[] bytes) {
+        answer.withBytes(name, bytes);
     }
 
     /** Sets a field of the JSON answer; {@link Json} lists the allowed values. */
@@ -70,7 +89,7 @@ final class CommandOutput {
     /** Prints a reason, a warning or progress. */
     void note(final String words) {
         out.flush();
-        err.println(words);
+        err.println(Printable.message(words));
         err.flush();
     }
 

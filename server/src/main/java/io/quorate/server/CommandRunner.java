@@ -1,16 +1,16 @@
 package io.quorate.server;
 
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.function.UnaryOperator;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
 import picocli.CommandLine;
 
 /** Runs commands, and turns each failure into one sentence and an {@link ExitCode}. */
 public final class CommandRunner {
     /** Columns of a help text. */
     public static final int HELP_WIDTH = 100;
-
-    /** What the JVM puts for each byte of an argument that it cannot decode. */
-    private static final char UNDECODABLE = 0xFFFD;
 
     private final PrintWriter out;
     private final PrintWriter err;
@@ -32,28 +32,46 @@ public final class CommandRunner {
 
     /** Runs the command that the arguments name, and returns its exit code. */
     public int run(final CommandLine commands, final String... arguments) {
-        for (final String word : arguments) {
-            if (word.indexOf(UNDECODABLE) >= 0) {
-                return report(new BadInputException("\"" + word + "\" has bytes that are no text in"
-                        + " this locale's character set, " + System.getProperty("native.encoding")
-                        + "; type it in UTF-8, with LC_ALL=C.UTF-8"));
-            }
+        final String[] recovered;
+        try {
+            recovered = RawArguments.recover(arguments);
+        } catch (final BadInputException e) {
+            return report(e);
         }
-        return commands.setOut(out).setErr(err).setUsageHelpWidth(HELP_WIDTH)
+        return takingArgumentsAsTyped(commands).setOut(out).setErr(err)
+                .setUsageHelpWidth(HELP_WIDTH)
                 .setExecutionExceptionHandler((failure, command, parsed) -> report(failure))
                 .setParameterExceptionHandler((wrong, words) -> {
-                    err.println("quorate: " + wrong.getMessage() + "; \""
+                    err.println("quorate: " + Printable.message(reason(wrong)) + "; \""
                             + wrong.getCommandLine().getCommandSpec().qualifiedName()
                             + " --help\" tells more");
                     return ExitCode.BAD_INPUT;
                 })
-                .execute(arguments);
+                .execute(recovered);
+    }
+
+    /** If an element of a list is not text, picocli itself only calls it unmatched. */
+    private static String reason(final ParameterException wrong) {
+        if (wrong instanceof UnmatchedArgumentException surplus) {
+            return surplus.getUnmatched().stream().limit(1)
+                    .filter(first -> !RawArguments.isText(first)).map(RawArguments::refusal)
+                    .findFirst().orElse(wrong.getMessage());
+        }
+        return wrong.getMessage();
+    }
+
+    /** Turns off picocli's rewriting of arguments, and has it keep or refuse binary ones. */
+    static CommandLine takingArgumentsAsTyped(final CommandLine commands) {
+        return commands.setExpandAtFiles(false).setTrimQuotes(false)
+                .registerConverter(BinaryArgument.class, BinaryArgument::new)
+                .registerConverter(String.class, RawArguments::requireText)
+                .registerConverter(Path.class, name -> Path.of(RawArguments.requireText(name)));
     }
 
     /** Prints one sentence for bad input; for any other failure, its cause as well. */
     public int report(final Throwable thrown) {
         final Throwable failure = explain.apply(thrown);
-        err.println("quorate: " + failure.getMessage());
+        err.println(Printable.message("quorate: " + failure.getMessage()));
         if (failure instanceof BadInputException) {
             return ExitCode.BAD_INPUT;
         }
@@ -61,7 +79,7 @@ public final class CommandRunner {
             return ExitCode.ADDRESS_UNAVAILABLE;
         }
         if (failure.getCause() != null) {
-            err.println("  because of " + failure.getCause());
+            err.println(Printable.message("  because of " + failure.getCause()));
         }
         return ExitCode.FAILED;
     }

@@ -1,10 +1,14 @@
 package io.quorate.server;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -24,6 +28,21 @@ final class Json {
         return this;
     }
 
+    /**
+     * Sets a field to bytes read as UTF-8, or to null. If they are not UTF-8, a second field, with
+     * "Base64" after the name, has them without loss.
+     */
+    Json withBytes(final String name, final byte[] bytes) {
+        with(name, bytes == null ? null : new String(bytes, UTF_8));
+        return bytes == null || isText(bytes) ? this
+                : with(name + "Base64", Base64.getEncoder().encodeToString(bytes));
+    }
+
+    /** Whether a JSON string can carry these bytes without loss. */
+    static boolean isText(final byte[] bytes) {
+        return Arrays.equals(new String(bytes, UTF_8).getBytes(UTF_8), bytes);
+    }
+
     /** Sets all fields of another object. */
     Json withAll(final Json other) {
         fields.putAll(other.fields);
@@ -39,7 +58,20 @@ final class Json {
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
-        return text.toString();
+        return escapeControls(text.toString());
+    }
+
+    /** JSON allows DEL and the control codes beyond ASCII in strings, but terminals obey them. */
+    private static String escapeControls(final String json) {
+        final StringBuilder escaped = new StringBuilder(json.length());
+        json.codePoints().forEach(next -> {
+            if (Printable.isUnsafe(next)) {
+                escaped.append(String.format(Locale.ROOT, "\\u%04X", next));
+            } else {
+                escaped.appendCodePoint(next);
+            }
+        });
+        return escaped.toString();
     }
 
     private static void write(final Object value, final JsonGenerator out) throws IOException {

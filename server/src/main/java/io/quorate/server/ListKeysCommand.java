@@ -9,9 +9,11 @@ import io.quorate.node.ReadLevel;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.function.Consumer;
 import org.agrona.CloseHelper;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -23,16 +25,17 @@ import picocli.CommandLine.Parameters;
         description = """
 
         Keys come in the order of their bytes. They are read in pages of up to 1000, each as
-        fresh as a get; a key that is put or deleted meanwhile may be listed or not.
+        fresh as a get; a key that is put or deleted meanwhile may be listed or not. A key with
+        control codes, or one that is not UTF-8, is quoted as in Bash: $'two\\nlines'.
         """)
-final class ListKeysCommand extends ClientVerb {
-    @Parameters(paramLabel = "PREFIX", arity = "0..1", defaultValue = "",
+final class ListKeysCommand extends StoreVerb {
+    @Parameters(paramLabel = "PREFIX", arity = "0..1",
             description = "What the keys begin with; all keys unless given.")
-    private String prefix;
+    private BinaryArgument prefix = BinaryArgument.EMPTY;
 
-    @Option(names = "--after", paramLabel = "KEY", defaultValue = "",
+    @Option(names = "--after", paramLabel = "KEY",
             description = "Begins behind this key, such as the last one that was printed.")
-    private String after;
+    private BinaryArgument after = BinaryArgument.EMPTY;
 
     @Option(names = "--limit", paramLabel = "N", description = "Prints that many keys at most.")
     private long limit = Long.MAX_VALUE;
@@ -42,27 +45,34 @@ final class ListKeysCommand extends ClientVerb {
         if (limit < 1) {
             throw new BadInputException("--limit " + limit + " lists nothing; say 1 or more");
         }
-        out.set("keys", List.of());
+        final List<byte[]> keys = new ArrayList<>();
         final List<QuorateClient> shards = new ArrayList<>();
         try {
             for (int shard = 0; shard < cluster.shards(); shard++) {
                 shards.add(cluster.shard(shard).connect(cluster.members(0)));
             }
-            print(shards, out);
+            forEachKey(shards,
+                    client().isJson() ? keys::add : key -> out.print(Printable.line(key)));
         } finally {
+            setJsonFields(keys, out);
             CloseHelper.closeAll(shards);
         }
     }
 
-    private void print(final List<QuorateClient> shards, final CommandOutput out) {
+    private static void setJsonFields(final List<byte[]> keys, final CommandOutput out) {
+        out.set("keys", keys.stream().map(key -> new String(key, UTF_8)).toList());
+        if (!keys.stream().allMatch(Json::isText)) {
+            out.set("keysBase64", keys.stream().map(Base64.getEncoder()::encodeToString).toList());
+        }
+    }
+
+    private void forEachKey(final List<QuorateClient> shards, final Consumer<byte[]> action) {
         final PriorityQueue<Cursor> next = new PriorityQueue<>((one, other) ->
                 Arrays.compareUnsigned(one.keys.peek(), other.keys.peek()));
         shards.stream().map(Cursor::new).filter(Cursor::hasKey).forEach(next::add);
         for (long printed = 0; printed < limit && !next.isEmpty(); printed++) {
             final Cursor cursor = next.remove();
-            final String key = new String(cursor.keys.remove(), UTF_8);
-            out.print(key);
-            out.add("keys", key);
+            action.accept(cursor.keys.remove());
             if (cursor.hasKey()) {
                 next.add(cursor);
             }
@@ -73,7 +83,7 @@ final class ListKeysCommand extends ClientVerb {
     private final class Cursor {
         private final QuorateClient shard;
         private final Deque<byte[]> keys = new ArrayDeque<>();
-        private byte[] last = after.getBytes(UTF_8);
+        private byte[] last = bytesOf(after);
         private boolean hasMore = true;
 
         Cursor(final QuorateClient shard) {
@@ -93,7 +103,7 @@ final class ListKeysCommand extends ClientVerb {
 
         private KeyPage read() {
             final byte[] reply = ClusterAccess.join(shard.read(ReadLevel.LINEARIZABLE,
-                    KeyValue.list(prefix.getBytes(UTF_8), last))).bytes();
+                    KeyValue.list(bytesOf(prefix), last))).bytes();
             return switch (KeyValue.status(reply)) {
                 case OK -> KeyPage.of(reply);
                 case TOO_LONG -> throw new IllegalStateException("the next key is longer than a"

@@ -44,7 +44,7 @@ public final class Main {
         System.getProperties().putIfAbsent("java.util.logging.SimpleFormatter.format",
                 "%4$s: %5$s%6$s%n");
         ClassArchiveCheck.run(err);
-        System.exit(run(new PrintWriter(System.out, true, StandardCharsets.UTF_8), err, arguments));
+        System.exit(run(new StandardOutput(System.out), err, arguments));
     }
 
     /** Runs the verb that the arguments begin with, and returns its exit code. */

@@ -7,8 +7,6 @@ import io.quorate.kv.KeyValue;
 import io.quorate.kv.KeyValueStore;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
-import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
@@ -17,32 +15,30 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The actions of {@code quorate client} on one key. A value is printed alone, for scripts. */
-abstract class SingleKeyCommand extends ClientVerb {
-    @Parameters(index = "0", paramLabel = "KEY", description = "Any text.")
-    String key;
+abstract class SingleKeyCommand extends StoreVerb {
+    @Parameters(index = "0", paramLabel = "KEY", description = "Any text or bytes.")
+    private BinaryArgument keyArgument;
 
     /** Sends the request to the shard of the key. */
-    abstract CompletableFuture<Reply> send(QuorateClient client);
+    abstract CompletableFuture<Reply> send(QuorateClient client, byte[] key);
 
     @Override
     final void run(final ClusterAccess cluster, final CommandOutput out) {
-        final byte[] reply = cluster.ofKey(key).ask(this::send).bytes();
-        final String value = KeyValue.text(reply);
-        out.set("key", key);
+        final byte[] key = bytesOf(keyArgument);
+        final byte[] reply = cluster.ofKey(key).ask(client -> send(client, key)).bytes();
+        final byte[] value = KeyValue.value(reply);
+        out.setBytes("key", key);
         if (value != null) {
-            out.set("value", value);
-            if (!Arrays.equals(value.getBytes(UTF_8), KeyValue.value(reply))) {
-                out.set("valueBase64", Base64.getEncoder().encodeToString(KeyValue.value(reply)));
-            }
+            out.setBytes("value", value);
         }
         switch (KeyValue.status(reply)) {
-            case OK -> out.print(value == null ? "ok" : value);
+            case OK -> out.printValue(value == null ? "ok".getBytes(UTF_8) : value);
             case NOT_FOUND ->
                 throw new CommandFailedException(CommandFailureCode.NO_SUCH_KEY,
                         "there is no such key");
             case MISMATCH -> throw new CommandFailedException(CommandFailureCode.MISMATCH,
-                    value == null
-                            ? "the value is another, or there is none" : "the value is " + value);
+                    value == null ? "the value is another, or there is none"
+                            : "the value is " + Printable.line(value));
             case FULL -> throw new IllegalStateException("the store is FULL: until the cluster is"
                     + " upgraded it holds " + KeyValueStore.OLD_KEYS_MAX + " keys, each with its"
                     + " value in " + KeyValueStore.OLD_BYTES_MAX + " bytes; run \"quorate client"
@@ -62,7 +58,7 @@ abstract class SingleKeyCommand extends ClientVerb {
         private String level;
 
         @Override
-        CompletableFuture<Reply> send(final QuorateClient client) {
+        CompletableFuture<Reply> send(final QuorateClient client, final byte[] key) {
             for (final ReadLevel wanted : ReadLevel.values()) {
                 if (wanted.name().toLowerCase(Locale.ROOT).equals(level)) {
                     return client.read(wanted, KeyValue.get(key));
@@ -76,12 +72,12 @@ abstract class SingleKeyCommand extends ClientVerb {
     /** {@code put}. */
     @Command(name = "put", header = "Sets the value of a key.")
     static final class Put extends SingleKeyCommand {
-        @Parameters(index = "1", paramLabel = "VALUE", description = "Any text.")
-        private String value;
+        @Parameters(index = "1", paramLabel = "VALUE", description = "Any text or bytes.")
+        private BinaryArgument value;
 
         @Override
-        CompletableFuture<Reply> send(final QuorateClient client) {
-            return client.submit(KeyValue.put(key, value));
+        CompletableFuture<Reply> send(final QuorateClient client, final byte[] key) {
+            return client.submit(KeyValue.put(key, bytesOf(value)));
         }
     }
 
@@ -91,12 +87,13 @@ abstract class SingleKeyCommand extends ClientVerb {
         @Parameters(index = "1..2", paramLabel = "[EXPECTED] VALUE", arity = "1..2",
                 hideParamSyntax = true,
                 description = "With VALUE alone, the key is expected not to be there.")
-        private List<String> values;
+        private List<BinaryArgument> values;
 
         @Override
-        CompletableFuture<Reply> send(final QuorateClient client) {
-            return client.submit(KeyValue.cas(key, values.size() == 1 ? null : values.get(0),
-                    values.get(values.size() - 1)));
+        CompletableFuture<Reply> send(final QuorateClient client, final byte[] key) {
+            final byte[] expected = values.size() == 1 ? null : bytesOf(values.get(0));
+            final byte[] value = bytesOf(values.get(values.size() - 1));
+            return client.submit(KeyValue.cas(key, expected, value));
         }
     }
 
@@ -104,7 +101,7 @@ abstract class SingleKeyCommand extends ClientVerb {
     @Command(name = "delete", header = "Removes a key.")
     static final class Delete extends SingleKeyCommand {
         @Override
-        CompletableFuture<Reply> send(final QuorateClient client) {
+        CompletableFuture<Reply> send(final QuorateClient client, final byte[] key) {
             return client.submit(KeyValue.delete(key));
         }
     }

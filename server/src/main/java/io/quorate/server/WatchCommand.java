@@ -1,13 +1,19 @@
 package io.quorate.server;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.quorate.client.ClientException;
 import io.quorate.client.QuorateClient;
 import io.quorate.locks.Change;
-import io.quorate.locks.Session;
 import io.quorate.locks.State;
+import io.quorate.locks.Store;
 import io.quorate.locks.Watcher;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.Deque;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.CloseHelper;
 import picocli.CommandLine.Command;
@@ -21,12 +27,13 @@ import picocli.CommandLine.Parameters;
         Each line begins with a version for --from. "VERSION state N" says that the next N lines
         are all keys there are; it comes first, and again if changes were missed. The others are
         "VERSION put KEY VALUE" and "VERSION delete KEY". With shards each line begins with
-        "shard N", and states and order hold within one shard.
+        "shard N", and states and order hold within one shard. Control codes, bytes that are not
+        UTF-8, and spaces in a key are quoted as in Bash: $'two\\nlines'.
         """)
-final class WatchCommand extends ClientVerb {
-    @Parameters(paramLabel = "PREFIX", arity = "0..1", defaultValue = "",
+final class WatchCommand extends StoreVerb {
+    @Parameters(paramLabel = "PREFIX", arity = "0..1",
             description = "What the keys begin with; all keys unless given.")
-    private String prefix;
+    private BinaryArgument prefixArgument = BinaryArgument.EMPTY;
 
     @Option(names = "--from", paramLabel = "VERSION",
             description = "Goes on behind that line of an earlier watch of the same prefix.")
@@ -46,14 +53,14 @@ final class WatchCommand extends ClientVerb {
             throw new BadInputException("--from takes one version, and each of the "
                     + cluster.shards() + " shards has its own; leave it out");
         }
+        final byte[] prefix = bytesOf(prefixArgument);
         final Deque<AutoCloseable> open = new ArrayDeque<>();
         try {
             for (int shard = 0; shard < cluster.shards(); shard++) {
                 final QuorateClient client = cluster.shard(shard).connect();
                 open.push(client);
-                final Session session = Session.builder(client, "watch").withoutListener().open();
-                open.push(session);
-                session.watch(prefix, from, new Printer(out, shard, cluster.shards() > 1));
+                open.push(Store.of(client).watch(leadingText(prefix), from,
+                        new Printer(out, prefix, shard, cluster.shards() > 1)));
             }
             if (failure.join() != null) {
                 throw new CommandFailedException(CommandFailureCode.FAILED, failure.join());
@@ -67,35 +74,59 @@ final class WatchCommand extends ClientVerb {
         }
     }
 
+    /** Returns the part before the first byte that is not UTF-8, because members watch text. */
+    private static String leadingText(final byte[] prefix) {
+        final CharBuffer text = CharBuffer.allocate(prefix.length);
+        UTF_8.newDecoder().decode(ByteBuffer.wrap(prefix), text, true);
+        return text.flip().toString();
+    }
+
     /** Prints the changes of one shard. */
     private final class Printer implements Watcher {
         private final CommandOutput out;
+        private final byte[] prefix;
         private final int shard;
         private final String lineStart;
 
-        Printer(final CommandOutput out, final int shard, final boolean hasShards) {
+        Printer(final CommandOutput out, final byte[] prefix, final int shard,
+                final boolean hasShards) {
             this.out = out;
+            this.prefix = prefix;
             this.shard = shard;
             lineStart = hasShards ? "shard " + shard + " " : "";
         }
 
         @Override
         public void onState(final State state) {
-            final int keys = state.entries().size();
+            final List<Change> entries = state.entries().stream().filter(this::hasPrefix).toList();
+            final int keys = entries.size();
             final long version = keys == 0 ? state.version() : 0;
             synchronized (out) {
                 print(version + " state " + keys, event("state", version).with("keys", keys));
-                state.entries().forEach(this::onChange);
+                for (int i = 0; i < keys; i++) {
+                    printChange(entries.get(i), i == keys - 1 ? state.version() : 0);
+                }
             }
         }
 
         @Override
         public void onChange(final Change change) {
+            if (hasPrefix(change)) {
+                printChange(change, change.version());
+            }
+        }
+
+        private boolean hasPrefix(final Change change) {
+            final int mismatch = Arrays.mismatch(prefix, change.keyBytes());
+            return mismatch < 0 || mismatch == prefix.length;
+        }
+
+        private void printChange(final Change change, final long version) {
             final String kind = change.isRemoval() ? "delete" : "put";
-            print(change.version() + " " + kind + " " + change.key()
-                    + (change.isRemoval() ? "" : " " + change.value()),
-                    event(kind, change.version()).with("key", change.key())
-                            .with("value", change.value()));
+            print(version + " " + kind + " " + Printable.field(change.keyBytes())
+                    + (change.isRemoval() ? "" : " " + Printable.line(change.bytes())),
+                    event(kind, version).withBytes("key", change.keyBytes())
+                            .withBytes("value", change.bytes()));
         }
 
         private Json event(final String kind, final long version) {

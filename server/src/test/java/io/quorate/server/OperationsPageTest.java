@@ -57,7 +57,7 @@ class OperationsPageTest {
                 .filter(command -> command.startsWith("quorate ")).toList();
 
         assertTrue(commands.size() > 15, commands.toString());
-        commands.forEach(command -> Main.commands()
+        commands.forEach(command -> CommandRunner.takingArgumentsAsTyped(Main.commands())
                 .parseArgs(command.substring("quorate ".length()).split(" ")));
     }
 

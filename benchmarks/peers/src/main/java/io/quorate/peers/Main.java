@@ -1,6 +1,7 @@
 package io.quorate.peers;
 
 import io.quorate.benchmarks.cli.Quorate;
+import io.quorate.server.StandardOutput;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 
@@ -11,7 +12,7 @@ public final class Main {
 
     /** Exits with 0 when all went well, 1 when something failed, and 2 for bad input. */
     public static void main(final String[] arguments) {
-        System.exit(new Quorate(new PrintWriter(System.out, true, StandardCharsets.UTF_8),
+        System.exit(new Quorate(new StandardOutput(System.out),
                 new PrintWriter(System.err, true, StandardCharsets.UTF_8), new PeersCommand())
                 .run(arguments));
     }
