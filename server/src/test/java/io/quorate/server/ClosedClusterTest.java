@@ -150,6 +150,7 @@ class ClosedClusterTest {
     void aKeyDoesOnlyWhatItsRightAllows() {
         cluster.run("shop", "put price 3");
         assertEquals("3\n", cluster.run("viewer", "get price").out());
+        assertTrue(cluster.run("viewer", "watch price --limit 2").out().endsWith(" put price 3\n"));
 
         for (final List<String> attempt : List.of(List.of("viewer", "put price 0", "write"),
                 List.of("shop", "members remove 3", "admin"),
