@@ -42,11 +42,11 @@ final class LockCommand extends LockHoldingVerb {
             return free.get();
         }
         if (limit == null) {
-            out.note("waiting for the lock '" + name + "'");
+            out.note("waiting for the lock " + quotedName());
             return session.lock(name);
         }
         return session.tryLock(name, limit).orElseThrow(() -> new CommandFailedException(
-                CommandFailureCode.NOT_LOCKED, "the lock '" + name + "' was not free within " + wait
-                        + ", and the command was not run"));
+                CommandFailureCode.NOT_LOCKED, "the lock " + quotedName() + " was not free within "
+                        + wait + ", and the command was not run"));
     }
 }

@@ -26,7 +26,7 @@ abstract class LockHoldingVerb extends ClientVerb {
 
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND",
             description = "What to run, behind --. It finds its token in QUORATE_TOKEN.")
-    private List<String> command;
+    private List<BinaryArgument> command;
 
     @Option(names = "--session", paramLabel = "TIME", defaultValue = "10s",
             description = "The silence after which the cluster frees the lock; 10s unless given.")
@@ -88,6 +88,11 @@ abstract class LockHoldingVerb extends ClientVerb {
                 "client", client().file().toAbsolutePath().toString(), "sessions",
                 "--shard=" + shard.shardNumber(), "--force", "--end="));
         return words;
+    }
+
+    /** The lock's name for a message. */
+    final String quotedName() {
+        return "'" + Printable.line(name) + "'";
     }
 
     private static String usualOwner() {

@@ -19,7 +19,7 @@ final class RunWhileLeaderCommand extends LockHoldingVerb {
     int hold(final Session session, final LockGuardedProcess child, final CommandOutput out)
             throws InterruptedException {
         final CompletableFuture<Integer> exitCode = new CompletableFuture<>();
-        out.note("waiting to lead '" + name + "'");
+        out.note("waiting to lead " + quotedName());
         session.lead(name, term -> {
             if (!exitCode.isDone()) {
                 lead(term, child, out, exitCode);
@@ -34,11 +34,11 @@ final class RunWhileLeaderCommand extends LockHoldingVerb {
 
     private void lead(final Term term, final LockGuardedProcess child, final CommandOutput out,
             final CompletableFuture<Integer> exitCode) {
-        out.note("leading '" + name + "' with token " + term.token());
+        out.note("leading " + quotedName() + " with token " + term.token());
         try {
             exitCode.complete(child.run(term.token(), new CompletableFuture<>()));
         } catch (final InterruptedException e) {
-            out.note("no longer leading '" + name + "'; the command was ended");
+            out.note("no longer leading " + quotedName() + "; the command was ended");
         } catch (final RuntimeException e) {
             exitCode.completeExceptionally(e);
         }

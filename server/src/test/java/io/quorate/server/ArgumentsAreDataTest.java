@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -139,7 +140,8 @@ class ArgumentsAreDataTest {
     void aGuardedCommandGetsItsArgumentsAndTheLocksName(final String verb) throws IOException {
         final AwkwardData random = new AwkwardData(verb.hashCode());
         final List<String> data = IntStream.range(0, 100)
-                .mapToObj(i -> random.next(text -> text.matches("\\p{ASCII}*"))).toList();
+                .mapToObj(i -> random.next(text -> text.matches("\\p{ASCII}*")
+                        || !Json.isText(bytes(text)))).toList();         // in any locale
         final Path seen = directory.resolve(verb);
         final String name = "-h\n@pom.xml";
 
@@ -147,7 +149,8 @@ class ArgumentsAreDataTest {
                 "printf '%s\\0' \"$QUORATE_LOCK\" \"$@\" > \"$0\"", seen.toString()), data.stream())
                 .toArray(String[]::new));
 
-        assertEquals(name + "\0" + String.join("\0", data) + "\0", Files.readString(seen));
+        assertEquals(name + "\0" + String.join("\0", data) + "\0",
+                Files.readString(seen, StandardCharsets.ISO_8859_1));
     }
 
     @Test

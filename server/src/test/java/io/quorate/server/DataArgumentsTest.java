@@ -97,8 +97,7 @@ class DataArgumentsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"lock a\377 -- ls", "lock a --owner a\377 -- ls", "report a\377",
-        "lock a -- ls a\377"})
+    @ValueSource(strings = {"lock a\377 -- ls", "lock a --owner a\377 -- ls", "report a\377"})
     void aNameThatIsNotTextIsRefused(final String typed) {
         final Run run = Run.of(AwkwardData.asArgument("client FILE " + typed).split(" "));
 
