@@ -39,7 +39,8 @@ public class ThreadJoiner {
         return !thread.isAlive();
     }
 
-    private static boolean isExiting(final Thread thread) {
+    /** Whether a thread is in {@link System#exit}, from which it never returns. */
+    public static boolean isExiting(final Thread thread) {
         for (final StackTraceElement frame : thread.getStackTrace()) {
             if (frame.getClassName().equals("java.lang.Shutdown")
                     && frame.getMethodName().equals("exit")) {

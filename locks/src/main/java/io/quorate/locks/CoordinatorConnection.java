@@ -9,6 +9,7 @@ import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
 import io.quorate.waits.WaitGuard;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -27,6 +28,7 @@ class CoordinatorConnection {
             + " \"quorate node\", or launch them with Coordinator.around(stateMachine)";
     static final String CLIENT_CLOSED = "the client is closed";
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long THREAD_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
     final Scheduler scheduler;
     final WaitGuard guard;
@@ -154,14 +156,29 @@ class CoordinatorConnection {
 
     /**
      * Runs {@code userCode} without this connection's monitor, and then runs {@code then} holding
-     * it.
+     * it, whatever {@code userCode} throws. If no thread can be started, it tries again later.
      */
     void deliver(final Runnable userCode, final Runnable then) {
-        scheduler.execute(() -> {
-            userCode.run();
-            synchronized (this) {
-                then.run();
+        execute(() -> {
+            try {
+                SystemScheduler.logged("a callback", userCode);
+            } finally {
+                synchronized (this) {
+                    then.run();
+                }
             }
-        });
+        }, true);
+    }
+
+    private void execute(final Runnable task, final boolean isFirstAttempt) {
+        try {
+            scheduler.execute(task);
+        } catch (final OutOfMemoryError | RejectedExecutionException e) {
+            after(THREAD_RETRY_NS, () -> execute(task, false));
+            if (isFirstAttempt) {
+                scheduler.warn("a callback is delayed until a thread can be started for it (" + e
+                        + "); raise the process's limit of threads or memory");
+            }
+        }
     }
 }

@@ -24,10 +24,10 @@ final class KeyChangePoller implements Registration {
     private final CoordinatorConnection connection;
     private final WatchedKeys keys;
     private final Watcher watcher;
+    private final CallbackGate gate;
     /** The keys that the watcher has. */
     private final Set<byte[]> reported = new TreeSet<>(Arrays::compareUnsigned);
     private long version;                                        // 0: it needs the state
-    private volatile boolean isClosed;
 
     KeyChangePoller(final CoordinatorConnection connection, final WatchedKeys keys,
             final long version, final Watcher watcher) {
@@ -35,6 +35,7 @@ final class KeyChangePoller implements Registration {
         this.keys = keys;
         this.version = version;
         this.watcher = watcher;
+        gate = new CallbackGate(connection, "the watcher of " + keys);
     }
 
     void start() {
@@ -47,7 +48,7 @@ final class KeyChangePoller implements Registration {
     }
 
     private boolean isOpen() {
-        return !isClosed;
+        return gate.isOpen();
     }
 
     private void register() {
@@ -68,7 +69,7 @@ final class KeyChangePoller implements Registration {
     }
 
     private void next() {
-        if (isClosed) {
+        if (!isOpen()) {
             return;
         }
         if (version == 0) {
@@ -96,7 +97,8 @@ final class KeyChangePoller implements Registration {
                 reported.add(key);
             }
         }
-        connection.deliver(() -> changes.forEach(change -> tell(() -> watcher.onChange(change))),
+        connection.deliver(
+                () -> changes.forEach(change -> gate.run(() -> watcher.onChange(change))),
                 this::next);
     }
 
@@ -117,13 +119,7 @@ final class KeyChangePoller implements Registration {
         reported.clear();
         reported.addAll(names);
         version = stateVersion;
-        connection.deliver(() -> tell(() -> watcher.onState(state)), this::next);
-    }
-
-    private void tell(final Runnable call) {
-        if (isOpen()) {
-            SystemScheduler.logged("the watcher of " + keys, call);
-        }
+        connection.deliver(() -> gate.run(() -> watcher.onState(state)), this::next);
     }
 
     private void onRefusal(final CoordinatorResponse response) {
@@ -133,13 +129,14 @@ final class KeyChangePoller implements Registration {
                 version = 0;
                 next();
             }
-            default -> connection.deliver(() -> tell(() -> watcher.onFailure(
+            default -> connection.deliver(() -> gate.run(() -> watcher.onFailure(
                     "the watch of " + keys + " has ended: " + response.text())), this::close);
         }
     }
 
     @Override
     public void close() {
-        isClosed = true;
+        gate.close();
+        gate.awaitIdle();
     }
 }

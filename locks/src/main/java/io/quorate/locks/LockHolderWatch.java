@@ -16,14 +16,15 @@ final class LockHolderWatch implements Registration {
     private final CoordinatorConnection connection;
     private final String name;
     private final Consumer<Optional<Holder>> observer;
+    private final CallbackGate gate;
     private long token = UNKNOWN;
-    private volatile boolean isClosed;
 
     LockHolderWatch(final CoordinatorConnection connection, final String name,
             final Consumer<Optional<Holder>> observer) {
         this.connection = connection;
         this.name = name;
         this.observer = observer;
+        gate = new CallbackGate(connection, "the observer of '" + name + "'");
     }
 
     static Optional<Holder> holderOf(final CoordinatorResponse response) {
@@ -32,10 +33,10 @@ final class LockHolderWatch implements Registration {
     }
 
     void start() {
-        if (!isClosed) {
+        if (gate.isOpen()) {
             connection.await(CoordinatorRequest.of(Opcode.HOLDER).withName(name)
                     .withNumber(token),
-                    response -> response.number() != token, () -> !isClosed, this::onResponse);
+                    response -> response.number() != token, gate::isOpen, this::onResponse);
         }
     }
 
@@ -46,12 +47,12 @@ final class LockHolderWatch implements Registration {
             return;
         }
         token = response.number();
-        connection.deliver(() -> SystemScheduler.logged("the observer of '" + name + "'",
-                () -> observer.accept(holderOf(response))), this::start);
+        connection.deliver(() -> gate.run(() -> observer.accept(holderOf(response))), this::start);
     }
 
     @Override
     public void close() {
-        isClosed = true;
+        gate.close();
+        gate.awaitIdle();
     }
 }

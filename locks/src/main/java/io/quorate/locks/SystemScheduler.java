@@ -56,7 +56,7 @@ final class SystemScheduler implements Scheduler {
     static void logged(final String what, final Runnable action) {
         try {
             action.run();
-        } catch (final RuntimeException | Error e) {
+        } catch (final Throwable e) {            // other JVM languages throw checked ones too
             LOGGER.log(System.Logger.Level.WARNING, what + " has failed", e);
         }
     }

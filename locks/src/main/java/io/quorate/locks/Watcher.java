@@ -3,7 +3,7 @@ package io.quorate.locks;
 import java.lang.System.Logger.Level;
 
 /**
- * Receives the changes of watched keys; see {@link Session#watch}. The calls come one at a time,
+ * Receives the changes of watched keys; see {@link Store#watch}. The calls come one at a time,
  * and may block. What they throw is logged, and the watch goes on.
  */
 @FunctionalInterface
@@ -18,8 +18,8 @@ public interface Watcher {
      * watcher keeps keys from an earlier watch, to drop those that are gone.
      */
     default void onState(final State state) {
-        state.removed().forEach(this::onChange);
-        state.entries().forEach(this::onChange);
+        state.removed().forEach(change -> CallbackGate.runPart(() -> onChange(change)));
+        state.entries().forEach(change -> CallbackGate.runPart(() -> onChange(change)));
     }
 
     /** Called when the watch has ended because its client was closed or the cluster refused it. */
