@@ -14,6 +14,7 @@ import io.quorate.locks.state.CoordinatorTables;
 import io.quorate.locks.state.SessionOwnerMonitor;
 import io.quorate.node.LaunchListener;
 import io.quorate.node.RaftNode;
+import io.quorate.node.reads.LoggedQueries;
 import io.quorate.port.CloseableStateMachine;
 import io.quorate.port.CommandValidator;
 import io.quorate.port.ForwardingStateMachine;
@@ -137,6 +138,11 @@ public final class Coordinator extends ForwardingStateMachine
         }
         return upgradeIndex == Long.MAX_VALUE ? NOT_UPGRADED.write(reply, 0)
                 : queries.answer(CoordinatorRequest.decode(query, offset, length), reply);
+    }
+
+    private boolean isLogged(final DirectBuffer query, final int offset, final int length) {
+        return CoordinatorRequest.isOne(query, offset, length)
+                && queries.isLogged(CoordinatorRequest.decode(query, offset, length));
     }
 
     @Override
@@ -265,6 +271,9 @@ public final class Coordinator extends ForwardingStateMachine
         }
         if (type == RecordOwner.class) {
             return type.cast(new CoordinatorRecords(tables));
+        }
+        if (type == LoggedQueries.class) {
+            return type.cast((LoggedQueries) this::isLogged);
         }
         final T found = super.ability(type);
         if (type == CommandValidator.class && found != null) {

@@ -49,8 +49,13 @@ class CoordinatorConnection {
      */
     void command(final CoordinatorRequest request, final BooleanSupplier isWanted,
             final Consumer<CoordinatorResponse> onResponse) {
-        final Consumer<Reply> onReply =
-                handler(isWanted, () -> command(request, isWanted, onResponse), onResponse);
+        command(request, isWanted, () -> command(request, isWanted, onResponse), onResponse);
+    }
+
+    /** Submits a command, and runs {@code again} if it gets no answer and is still wanted. */
+    void command(final CoordinatorRequest request, final BooleanSupplier isWanted,
+            final Runnable again, final Consumer<CoordinatorResponse> onResponse) {
+        final Consumer<Reply> onReply = handler(isWanted, again, onResponse);
         if (request.op() == Opcode.KEEP_ALIVE || request.op() == Opcode.OPEN) {
             client.submitUrgent(request.encode(), onReply);
         } else {                                 // a release must not overtake what its lock guards
@@ -137,7 +142,8 @@ class CoordinatorConnection {
         return response == null ? CoordinatorResponse.refused(NO_COORDINATOR) : response;
     }
 
-    private void retry(final BooleanSupplier isWanted, final Runnable again) {
+    /** Runs {@code again} after a short pause, if {@code isWanted} still holds. */
+    void retry(final BooleanSupplier isWanted, final Runnable again) {
         after(RETRY_NS, () -> {
             if (isWanted.getAsBoolean()) {
                 again.run();

@@ -11,20 +11,17 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Passes the changes of keys to a {@link Watcher}. It asks for those after its version, and asks
  * again only when the watcher has taken them, so it holds one reply at most. It needs no session.
  */
 final class KeyChangePoller implements Registration {
-    /** A third of the time for which the cluster keeps the changes. */
-    private static final long RENEW_NS = TimeUnit.SECONDS.toNanos(200);
-
     private final CoordinatorConnection connection;
     private final WatchedKeys keys;
     private final Watcher watcher;
     private final CallbackGate gate;
+    private final FeedSubscription subscription;
     /** The keys that the watcher has. */
     private final Set<byte[]> reported = new TreeSet<>(Arrays::compareUnsigned);
     private long version;                                        // 0: it needs the state
@@ -36,11 +33,12 @@ final class KeyChangePoller implements Registration {
         this.version = version;
         this.watcher = watcher;
         gate = new CallbackGate(connection, "the watcher of " + keys);
+        subscription = new FeedSubscription(connection, keys);
     }
 
     void start() {
         register();
-        connection.after(RENEW_NS, this::renew);
+        subscription.keepRenewing();
     }
 
     private CoordinatorRequest request(final Opcode op) {
@@ -52,20 +50,13 @@ final class KeyChangePoller implements Registration {
     }
 
     private void register() {
-        connection.command(request(Opcode.WATCH), this::isOpen, response -> {
+        subscription.subscribe(response -> {
             if (response.status() == ResponseStatus.OK) {
                 next();
             } else {
                 onRefusal(response);
             }
         });
-    }
-
-    private void renew() {
-        if (isOpen()) {
-            connection.command(request(Opcode.WATCH), this::isOpen,
-                    response -> connection.after(RENEW_NS, this::renew));
-        }
     }
 
     private void next() {
@@ -137,6 +128,10 @@ final class KeyChangePoller implements Registration {
     @Override
     public void close() {
         gate.close();
+        synchronized (connection) {
+            subscription.close();
+            reported.clear();
+        }
         gate.awaitIdle();
     }
 }

@@ -112,6 +112,11 @@ final class SimulatedProcess implements Scheduler, Channel {
     }
 
     @Override
+    public long uniqueId() {
+        return world.random.nextLong() | 1;
+    }
+
+    @Override
     public void warn(final String text) {
         // nobody reads the log of a simulated process
     }

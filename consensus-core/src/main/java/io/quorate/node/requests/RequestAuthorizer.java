@@ -144,6 +144,16 @@ public final class RequestAuthorizer implements AutoCloseable {
         } while (request.isInRun());
     }
 
+    /** Turns a permitted read into this member's own command, whose reply goes to the reader. */
+    void adoptAsCommand(final IncomingRequest read) {
+        sender = SenderListener.MEMBER;
+        read.kind = ClientRequest.COMMAND;
+        read.level = 0;
+        read.session = 0;
+        read.seq = 0;
+        read.firstOutstanding = 0;
+    }
+
     private String senderOf(final IncomingRequest request) {
         return RequesterIds.isSubmitter(request.requester) ? SenderListener.MEMBER : sender;
     }

@@ -8,6 +8,7 @@ import io.quorate.node.ReadLevel;
 import io.quorate.node.admission.AdmissionControl;
 import io.quorate.node.admission.StateSizeLimiter;
 import io.quorate.node.counters.CounterValues;
+import io.quorate.node.reads.LoggedQueries;
 import io.quorate.node.reads.PendingReads;
 import io.quorate.node.replies.RequesterIds;
 import io.quorate.node.replies.ResponseRouter;
@@ -33,6 +34,7 @@ public final class RequestDispatcher implements ClientHandler {
     private final Proposer proposer;
     private final LeaderAnnouncer announcer;
     private final PendingReads reads;
+    private final LoggedQueries loggedQueries;           // null if there are none
     private final ForwardedRequests forwarded;
     private final ResponseRouter router;
     private final RequestAuthorizer guard;
@@ -58,6 +60,7 @@ public final class RequestDispatcher implements ClientHandler {
         proposer = parts.proposer;
         announcer = parts.announcer;
         reads = parts.reads;
+        loggedQueries = parts.loggedQueries;
         forwarded = parts.forwarded;
         router = parts.router;
         guard = parts.guard;
@@ -165,6 +168,10 @@ public final class RequestDispatcher implements ClientHandler {
         } else if ((isRead || request.kind == ClientRequest.COMMAND)
                 && !admission.admits(request.bytes())) {
             refuse(request, Outcome.OVERLOADED, admission.refusal());
+        } else if (isRead && loggedQueries != null
+                && loggedQueries.isLogged(request.buffer, request.offset, request.length)) {
+            guard.adoptAsCommand(request);
+            write(request);
         } else if (isRead) {
             reads.onRead(request.requester, request.correlation,
                     ReadLevel.ofCode(request.level), request.buffer, request.offset,

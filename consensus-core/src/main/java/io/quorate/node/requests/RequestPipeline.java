@@ -10,6 +10,7 @@ import io.quorate.node.apply.TimeAndTimerDispatcher;
 import io.quorate.node.counters.CounterValues;
 import io.quorate.node.events.NodeLoggerFacade;
 import io.quorate.node.local.LocalSubmitters;
+import io.quorate.node.reads.LoggedQueries;
 import io.quorate.node.reads.PendingReads;
 import io.quorate.node.replies.PendingCommands;
 import io.quorate.node.replies.ResponseRouter;
@@ -63,6 +64,7 @@ public final class RequestPipeline {
     public final LocalIngress ingress;
     /** Null if the leader cannot validate commands. */
     public final CommandValidator validator;
+    final LoggedQueries loggedQueries;                   // null if there are none
     final Proposer proposer;
     final LeaderAnnouncer announcer;
     private final LogClock clock;
@@ -99,6 +101,7 @@ public final class RequestPipeline {
                 pending::uncommittedBytes, new UnappliedBytes(storage.log()), counters);
         room = new StateSizeLimiter(stateMachine, raft, raft.storedDamage().checkedLog());
         validator = CommandValidator.of(stateMachine);
+        loggedQueries = stateMachine.ability(LoggedQueries.class);
         proposer = new Proposer(raft, this, limits, clock, storage.log().maxPayloadLength());
         requests = new RequestDispatcher(raft, config.clusterId(), this, counters, limits);
         receiver = new MessageReceiver(config, raft, requests, forwarded, counters);

@@ -1,5 +1,6 @@
 package io.quorate.sim.cluster;
 
+import io.quorate.node.reads.LoggedQueries;
 import io.quorate.port.CommandValidator;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.GrowingStateMachine;
@@ -69,6 +70,9 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
      */
     @Override
     public <T> T ability(final Class<T> type) {
+        if (type == LoggedQueries.class) {
+            return null;                         // the checkers know only commands with their id
+        }
         if (type == GrowingStateMachine.class && sim.fullState.isOn()) {
             return type.cast(sim.fullState.sizeOf(node));
         }

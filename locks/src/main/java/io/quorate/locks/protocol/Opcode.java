@@ -37,7 +37,10 @@ public enum Opcode {
     READ,
     /** Applies {@code body} to the service, if {@code number} is the token of lock {@code name}. */
     GUARDED,
-    /** Has the changes of the {@link WatchedKeys} {@code name} kept, for ten minutes from now. */
+    /**
+     * Has the changes of the {@link WatchedKeys} {@code name} kept, for ten minutes from now. From
+     * wire version 6 on, {@code number} names the subscriber, and it may be sent as a query.
+     */
     WATCH,
     /** Query: the changes of keys {@code name} after version {@code number}; waits {@code ms}. */
     CHANGES,
@@ -59,5 +62,7 @@ public enum Opcode {
     /** Query: the next {@link SessionRow}s, from the id {@code session} on. */
     SESSIONS,
     /** Query: the next {@link QueueRow}s, from place {@code number} of lock {@code name} on. */
-    QUEUES
+    QUEUES,
+    /** Ends subscriber {@code number} of keys {@code name}; may be a query. From wire version 6. */
+    UNWATCH
 }

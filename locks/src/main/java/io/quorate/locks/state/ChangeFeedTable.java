@@ -13,21 +13,26 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Keeps the changes of watched keys. Members know nothing of single watchers, who ask for what
- * follows their version, so a slow one costs nothing. The feeds are part of the replicated state,
- * so that any member can answer, also after a restart. All share one budget, beyond which the
- * oldest changes go. Budget and lifetime belong to the log's format.
+ * Keeps the changes of watched keys. Watchers ask for what follows their version, so a slow one
+ * costs nothing. The feeds are part of the replicated state, so that any member can answer, also
+ * after a restart. All share one budget, beyond which the oldest changes go. Budget and lifetime
+ * belong to the log's format.
+ *
+ * <p>A feed whose last subscriber has left is idle. It stays so that a watch can resume, until it
+ * expires, newer idle feeds displace it, or it loses a change that such a watch would need.
  */
 final class ChangeFeedTable {
+    /** Stands for all subscribers that give no id. They never unsubscribe, but only expire. */
+    static final long ANONYMOUS = 0;
     static final long FEED_LIFETIME_MS = 600_000;
     static final long CHANGES_BYTES_MAX = 4 << 20;
     private static final int CHANGE_BYTES = 192;         // beside key and value
-    private static final int FEED_BYTES = 256;           // for each byte of its keys, and one more
 
     private record Kept(KeyChange change, List<KeyChangeFeed> feeds) {
         long bytes() {
@@ -47,19 +52,27 @@ final class ChangeFeedTable {
     private final VersionSequence versions;
     private final CoordinatorTimers deadlines;
     private final Consumer<Object> waker;
+    private final ChangeFeedBudget budget;
     private ChangeFeedTrie index = new ChangeFeedTrie();
     private long changesBytes;
-    private long feedsBytes;
 
     ChangeFeedTable(final VersionSequence versions, final CoordinatorTimers deadlines,
-            final Consumer<Object> waker) {
+            final Consumer<Object> waker, final BooleanSupplier hasVersion6) {
         this.versions = versions;
         this.deadlines = deadlines;
         this.waker = waker;
+        budget = new ChangeFeedBudget(hasVersion6);
     }
 
-    static long bytesOf(final WatchedKeys keys) {
-        return FEED_BYTES * (keys.bytes().length + 1L);
+    long addedBytes(final WatchedKeys keys) {
+        return budget.addedBytes(keys);
+    }
+
+    /** Whether {@link #watch} would only postpone an expiry, or give an anonymous one its id. */
+    boolean isRenewal(final WatchedKeys keys, final long subscriber) {
+        final KeyChangeFeed feed = feeds.get(keys);
+        return feed != null && (feed.isAnonymous() || feed.subscribers.containsKey(subscriber)
+                || subscriber == ANONYMOUS && feed.idleSince == 0);
     }
 
     /** The feed of these keys; null if they are not watched. */
@@ -67,22 +80,65 @@ final class ChangeFeedTable {
         return feeds.get(keys);
     }
 
-    /** Creates the feed of {@code keys}, or postpones its expiry if it exists. */
-    KeyChangeFeed watch(final WatchedKeys keys) {
-        if (!feeds.containsKey(keys)) {
+    /** Subscribes to the feed of {@code keys}, which is created if need be, or renews that. */
+    KeyChangeFeed watch(final WatchedKeys keys, final long subscriber) {
+        KeyChangeFeed feed = feeds.get(keys);
+        if (feed == null) {
             final long version = versions.next();
-            add(new KeyChangeFeed(keys, version, version));
+            feed = new KeyChangeFeed(keys, version, version);
+            add(feed);
+        } else if (feed.isAnonymous() && subscriber != ANONYMOUS) {
+            subscribe(feed, ANONYMOUS);
         }
-        final KeyChangeFeed feed = feeds.get(keys);
+        if (!feed.isAnonymous() || subscriber != ANONYMOUS) {
+            subscribe(feed, subscriber);
+        }
         deadlines.set(feed.deadline, FEED_LIFETIME_MS);
         return feed;
+    }
+
+    private void subscribe(final KeyChangeFeed feed, final long subscriber) {
+        if (!feed.subscribers.containsKey(subscriber)) {
+            budget.remove(feed);
+            feed.idleSince = 0;
+            feed.subscribers.put(subscriber, versions.next());
+            budget.add(feed);
+            feedRecords.onChanged(feed.keys);
+            registerExpiry(feed, subscriber);
+        }
+        deadlines.set(feed.subscribers.get(subscriber), FEED_LIFETIME_MS);
+    }
+
+    private void registerExpiry(final KeyChangeFeed feed, final long subscriber) {
+        deadlines.register(feed.subscribers.get(subscriber), () -> unsubscribe(feed, subscriber));
+    }
+
+    /** Ends a subscription; does nothing if there is none. */
+    void unwatch(final WatchedKeys keys, final long subscriber) {
+        final KeyChangeFeed feed = feeds.get(keys);
+        if (feed != null && subscriber != ANONYMOUS && feed.subscribers.containsKey(subscriber)) {
+            deadlines.set(feed.deadline, FEED_LIFETIME_MS);
+            unsubscribe(feed, subscriber);
+        }
+    }
+
+    private void unsubscribe(final KeyChangeFeed feed, final long subscriber) {
+        budget.remove(feed);
+        deadlines.cancel(feed.subscribers.remove(subscriber));
+        feed.idleSince = feed.subscribers.isEmpty() ? versions.next() : 0;
+        budget.add(feed);
+        feedRecords.onChanged(feed.keys);
+        while (budget.nextToEvict() != null) {
+            remove(budget.nextToEvict());
+        }
     }
 
     private void add(final KeyChangeFeed feed) {
         feeds.put(feed.keys, feed);
         feedRecords.onChanged(feed.keys);
         index.set(feed.keys, feed);
-        feedsBytes += bytesOf(feed.keys);
+        budget.add(feed);
+        feed.subscribers.keySet().forEach(subscriber -> registerExpiry(feed, subscriber));
         deadlines.register(feed.deadline, () -> remove(feed));
     }
 
@@ -90,7 +146,8 @@ final class ChangeFeedTable {
         feeds.remove(feed.keys);
         feedRecords.onRemoved(feed.keys);
         index.set(feed.keys, null);
-        feedsBytes -= bytesOf(feed.keys);
+        budget.remove(feed);
+        feed.subscribers.values().forEach(deadlines::cancel);
         deadlines.cancel(feed.deadline);
         waker.accept(feed);
     }
@@ -128,7 +185,12 @@ final class ChangeFeedTable {
         changesBytes -= oldest.bytes();
         for (final KeyChangeFeed feed : oldest.feeds) {
             feed.drop(oldest.change.version());
-            if (feedRecords.isTracking() && feeds.containsKey(feed.keys)) {      // not expired
+            if (!feed.equals(feeds.get(feed.keys))) {
+                continue;                                // it was removed
+            }
+            if (feed.idleSince != 0 && feed.idleSince < oldest.change.version()) {
+                remove(feed);
+            } else {
                 feedRecords.onChanged(feed.keys);
             }
         }
@@ -152,9 +214,9 @@ final class ChangeFeedTable {
         return feeds.isEmpty();
     }
 
-    /** Returns the bytes that the feeds use, excluding their changes, which have a fixed budget. */
+    /** Returns the bytes that the feeds use. Changes and idle feeds have budgets of their own. */
     long usedBytes() {
-        return feedsBytes;
+        return budget.usedBytes();
     }
 
     void clear() {
@@ -162,7 +224,7 @@ final class ChangeFeedTable {
         kept.clear();
         index = new ChangeFeedTrie();
         changesBytes = 0;
-        feedsBytes = 0;
+        budget.clear();
     }
 
     void write(final DataOutput out) throws IOException {
@@ -176,10 +238,7 @@ final class ChangeFeedTable {
     }
 
     private void writeFeed(final WatchedKeys keys, final DataOutput out) throws IOException {
-        final KeyChangeFeed feed = feeds.get(keys);
-        out.writeUTF(keys.encode());
-        out.writeLong(feed.deadline);
-        out.writeLong(feed.base());
+        feeds.get(keys).write(out);
     }
 
     void read(final DataInput in) throws IOException {
@@ -192,9 +251,9 @@ final class ChangeFeedTable {
     }
 
     private WatchedKeys restoreFeed(final DataInput in) throws IOException {
-        final WatchedKeys keys = WatchedKeys.decode(in.readUTF());
-        add(new KeyChangeFeed(keys, in.readLong(), in.readLong()));
-        return keys;
+        final KeyChangeFeed feed = KeyChangeFeed.read(in);
+        add(feed);
+        return feed.keys;
     }
 
     private KeyChange restoreChange(final KeyChange change) {

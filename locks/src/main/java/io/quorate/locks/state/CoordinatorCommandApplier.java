@@ -65,8 +65,10 @@ public final class CoordinatorCommandApplier {
             case GRACE_LEFT, END_GRACE, RAISE_TOKENS ->
                 tables.hasVersion6At(index) ? executeForOperator(request) : MALFORMED;
             case REVOKE -> tables.hasVersion6At(index) ? revoke(request) : MALFORMED;
-            case WATCH -> CoordinatorResponse.ok(
-                    tables.feeds.watch(WatchedKeys.decode(request.name())).version());
+            case WATCH -> CoordinatorResponse.ok(tables.feeds.watch(keysOf(request),
+                    tables.hasVersion6At(index) ? request.number() : ChangeFeedTable.ANONYMOUS)
+                    .version());
+            case UNWATCH -> tables.hasVersion6At(index) ? unwatch(request) : MALFORMED;
             case KEEP_ALIVE, CLOSE, OWNER_DIED, LOCK, TRY_LOCK, UNLOCK -> {
                 final SessionTable.Entry session = sessionOf(request, client);
                 yield session == null ? CoordinatorResponse.of(ResponseStatus.NO_SESSION)
@@ -75,6 +77,15 @@ public final class CoordinatorCommandApplier {
             }
             default -> MALFORMED;
         };
+    }
+
+    private static WatchedKeys keysOf(final CoordinatorRequest request) {
+        return WatchedKeys.decode(request.name());
+    }
+
+    private CoordinatorResponse unwatch(final CoordinatorRequest request) {
+        tables.feeds.unwatch(keysOf(request), request.number());
+        return CoordinatorResponse.ok(0);
     }
 
     private CoordinatorResponse executeForOperator(final CoordinatorRequest request) {
@@ -240,7 +251,7 @@ public final class CoordinatorCommandApplier {
         return switch (request.op()) {
             case OPEN -> SessionTable.SESSION_BYTES;
             case LOCK, TRY_LOCK -> LockTable.bytesOf(request.name());
-            case WATCH -> ChangeFeedTable.bytesOf(WatchedKeys.decode(request.name()));
+            case WATCH -> tables.feeds.addedBytes(keysOf(request));
             case WRITE -> tables.store.addedBytes(body, 0, body.capacity())
                     + (request.session() == 0 && request.ms() <= 0 ? 0
                             : EphemeralKeyTable.LIFETIME_BYTES + body.capacity());
@@ -257,8 +268,8 @@ public final class CoordinatorCommandApplier {
         }
         final UnsafeBuffer body = new UnsafeBuffer(request.body());
         return switch (request.op()) {
-            case WATCH -> tables.feeds.find(WatchedKeys.decode(request.name())) == null ? 0
-                    : addedBytes(request);
+            case WATCH -> tables.feeds.isRenewal(keysOf(request), request.number())
+                    ? addedBytes(request) : 0;
             case WRITE -> tables.store.replacedBytes(body, 0, body.capacity());
             case GUARDED -> growingService == null ? 0
                     : growingService.replacedBytes(body, 0, body.capacity());

@@ -13,6 +13,7 @@ import io.quorate.port.WaitingStateMachine.Wait;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -20,6 +21,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class CoordinatorQueryHandler {
     /** A reply takes no further change beyond this, so that it delays nobody else. */
     private static final int BATCH_BYTES = 32 << 10;
+    /** Queries add no watch beyond this, so that the right to read cannot fill the state. */
+    private static final int READERS_WATCHES_MIB = 16;
 
     private final CoordinatorTables tables;
 
@@ -31,6 +34,29 @@ public final class CoordinatorQueryHandler {
     public Wait waitOf(final CoordinatorRequest query) {
         final Object topic = query == null || isBehind(query) ? null : topicOf(query);
         return topic == null ? null : new Wait(topic, query.ms());
+    }
+
+    /** Whether a query is to be applied as a command. Null stands for a malformed query. */
+    public boolean isLogged(final CoordinatorRequest query) {
+        return query != null && (query.op() == Opcode.WATCH || query.op() == Opcode.UNWATCH)
+                && refusalToLog(query) == null;
+    }
+
+    private CoordinatorResponse refusalToLog(final CoordinatorRequest query) {
+        if (query.body().length > 0 || query.number() == ChangeFeedTable.ANONYMOUS
+                || query.name().length() > CoordinatorCommandApplier.NAME_LENGTH_MAX + 1) {
+            return CoordinatorCommandApplier.MALFORMED;
+        }
+        if (!tables.hasVersion6At(Long.MAX_VALUE)) {
+            return CoordinatorResponse.refused("a watch needs the right write until you run"
+                    + " \"quorate client FILE upgrade\"");
+        }
+        if (query.op() == Opcode.WATCH && tables.feeds.usedBytes() >= READERS_WATCHES_MIB << 20
+                && !tables.feeds.isRenewal(WatchedKeys.decode(query.name()), query.number())) {
+            return CoordinatorResponse.refused("open watches take " + READERS_WATCHES_MIB
+                    + " MiB, so a further one needs the right write");
+        }
+        return null;
     }
 
     private boolean isBehind(final CoordinatorRequest query) {
@@ -78,6 +104,9 @@ public final class CoordinatorQueryHandler {
             case QUEUES -> new ListingPage(tables, room).ofQueues(query.name(), query.number());
             case TURN -> turn(query);
             case HOLDER -> holder(query.name());
+            // Without a refusal, this member has caught up since the query arrived.
+            case WATCH, UNWATCH -> Objects.requireNonNullElse(refusalToLog(query),
+                    CoordinatorResponse.of(ResponseStatus.BEHIND));
             case CHANGES, PAGE -> {
                 final KeyChangeFeed feed = tables.feeds.find(WatchedKeys.decode(query.name()));
                 yield feed == null ? CoordinatorResponse.of(ResponseStatus.NOT_WATCHED)

@@ -39,7 +39,8 @@ public final class CoordinatorTables implements KeyValueStore.Listener {
         grace = new GracePeriod(deadlines, this::onGraceEnded);
         locks = new LockTable(versions, this::wake, grace::delaysGrant);
         lifetimes = new EphemeralKeyTable(versions, deadlines, this::delete);
-        feeds = new ChangeFeedTable(versions, deadlines, this::wake);
+        feeds = new ChangeFeedTable(versions, deadlines, this::wake,
+                () -> hasVersion6At(Long.MAX_VALUE));
         useHistory(FirstHistory.INSTANCE);
     }
 
