@@ -8,6 +8,7 @@ import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
 import io.quorate.port.UpgradeListener;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.function.BiPredicate;
 import org.agrona.DirectBuffer;
@@ -197,6 +198,22 @@ public final class KeyValueStore
             }
         }
         return true;
+    }
+
+    /** Returns the last key that starts with {@code text}; null if there is none. */
+    @Internal
+    public byte[] lastKey(final String text) {
+        final byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
+        prefix.set(new UnsafeBuffer(bytes), 0, bytes.length);
+        final StoredKey last;
+        if (bytes.length == 0) {
+            last = table.size() == 0 ? null : table.keys().last();
+        } else {
+            bytes[bytes.length - 1]++;                   // no carry, as UTF-8 has no byte 0xFF
+            last = table.keys().lower(after.set(new UnsafeBuffer(bytes), 0, bytes.length));
+        }
+        return last == null || !last.startsWith(prefix) ? null
+                : Arrays.copyOf(last.bytes(), last.length());
     }
 
     /** How many keys there are. */

@@ -1,5 +1,7 @@
 package io.quorate.locks;
 
+import io.quorate.client.ClientException;
+import io.quorate.client.NobodyAnsweredException;
 import io.quorate.client.QuorateClient;
 import io.quorate.locks.protocol.CoordinatorRequest;
 import io.quorate.locks.protocol.CoordinatorResponse;
@@ -9,6 +11,7 @@ import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
 import io.quorate.waits.WaitGuard;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -27,6 +30,8 @@ class CoordinatorConnection {
     static final String NO_COORDINATOR = "the members know no sessions and locks; run this build's"
             + " \"quorate node\", or launch them with Coordinator.around(stateMachine)";
     static final String CLIENT_CLOSED = "the client is closed";
+    static final String REPLACED = "only another cluster answers at the members' addresses, as"
+            + " after a restore from a backup; connect a new client";
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long THREAD_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(250);
 
@@ -67,13 +72,39 @@ class CoordinatorConnection {
     void query(final CoordinatorRequest request, final BooleanSupplier isWanted,
             final Consumer<CoordinatorResponse> onResponse) {
         client.read(ReadLevel.BOUNDED, request.withSeen(seen).encode(),
-                handler(isWanted, () -> query(request, isWanted, onResponse), response -> {
-                    if (response.status() == ResponseStatus.BEHIND) {
-                        catchUp(request, isWanted, onResponse);
-                    } else {
-                        onResponse.accept(response);
-                    }
-                }));
+                queryHandler(request, isWanted, onResponse));
+    }
+
+    private Consumer<Reply> queryHandler(final CoordinatorRequest request,
+            final BooleanSupplier isWanted, final Consumer<CoordinatorResponse> onResponse) {
+        return handler(isWanted, () -> queryAgain(request, isWanted, onResponse), response -> {
+            if (response.status() == ResponseStatus.BEHIND) {
+                catchUp(request, isWanted, onResponse);
+            } else {
+                onResponse.accept(response);
+            }
+        });
+    }
+
+    /**
+     * Repeats a query by a call that says why it fails. A client stays with its first cluster, so
+     * it would ask a restored one for ever.
+     */
+    @SuppressWarnings("FutureReturnValueIgnored")
+    private void queryAgain(final CoordinatorRequest request, final BooleanSupplier isWanted,
+            final Consumer<CoordinatorResponse> onResponse) {
+        final Consumer<Reply> onReply = queryHandler(request, isWanted, onResponse);
+        client.readUncopied(ReadLevel.BOUNDED, request.withSeen(seen).encode())
+                .whenComplete((reply, failure) -> SystemScheduler.logged("a query's handler",
+                        () -> onReply.accept(reply != null ? reply
+                                : replyOf((ClientException) failure))));
+    }
+
+    private static Reply replyOf(final ClientException failure) {
+        final boolean isReplaced = failure instanceof NobodyAnsweredException
+                && failure.getMessage().contains("belongs to another cluster");
+        return Reply.wrap(isReplaced ? Outcome.REFUSED : failure.outcome(), 0, 0,
+                (isReplaced ? REPLACED : failure.getMessage()).getBytes(StandardCharsets.UTF_8));
     }
 
     private void catchUp(final CoordinatorRequest request, final BooleanSupplier isWanted,

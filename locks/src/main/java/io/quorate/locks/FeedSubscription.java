@@ -54,7 +54,8 @@ final class FeedSubscription {
 
     private void send(final Consumer<CoordinatorResponse> onResponse) {
         connection.query(request(Opcode.WATCH), this::isWanted, ofQuery -> {
-            if (ofQuery.status() == ResponseStatus.OK) {
+            if (ofQuery.status() == ResponseStatus.OK
+                    || ofQuery.text().equals(CoordinatorConnection.REPLACED)) {
                 onResponse.accept(ofQuery);
             } else {
                 // Check first, as an unknown command could stop another state machine.

@@ -11,12 +11,19 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Passes the changes of keys to a {@link Watcher}. It asks for those after its version, and asks
  * again only when the watcher has taken them, so it holds one reply at most. It needs no session.
  */
 final class KeyChangePoller implements Registration {
+    /** Writers may outrun the reading of a state this often, and for this long, as in a burst. */
+    private static final int OVERRUNS_MAX = 3;
+    private static final long OVERRUN_NS = TimeUnit.SECONDS.toNanos(20);
+    private static final String OVERRUN = "its keys change faster than this client can read them;"
+            + " watch a longer prefix, or write less";
+
     private final CoordinatorConnection connection;
     private final WatchedKeys keys;
     private final Watcher watcher;
@@ -25,6 +32,9 @@ final class KeyChangePoller implements Registration {
     /** The keys that the watcher has. */
     private final Set<byte[]> reported = new TreeSet<>(Arrays::compareUnsigned);
     private long version;                                        // 0: it needs the state
+    private boolean hasBegun;                                    // the watcher was called
+    private int overruns;                                        // since the last state
+    private long firstOverrunNs;
 
     KeyChangePoller(final CoordinatorConnection connection, final WatchedKeys keys,
             final long version, final Watcher watcher) {
@@ -77,6 +87,7 @@ final class KeyChangePoller implements Registration {
             onRefusal(response);
             return;
         }
+        hasBegun = true;
         final List<Change> changes = new ArrayList<>();
         for (final KeyChange change : KeyChange.decode(response.body())) {
             final byte[] key = change.key();
@@ -110,19 +121,44 @@ final class KeyChangePoller implements Registration {
         reported.clear();
         reported.addAll(names);
         version = stateVersion;
+        hasBegun = true;
+        overruns = 0;
         connection.deliver(() -> gate.run(() -> watcher.onState(state)), this::next);
     }
 
     private void onRefusal(final CoordinatorResponse response) {
         switch (response.status()) {
             case NOT_WATCHED -> register();
-            case UNKNOWN_VERSION -> {
-                version = 0;
-                next();
-            }
-            default -> connection.deliver(() -> gate.run(() -> watcher.onFailure(
-                    "the watch of " + keys + " has ended: " + response.text())), this::close);
+            case UNKNOWN_VERSION -> onChangesLost();
+            default -> fail(response.text());
         }
+    }
+
+    /** Starts to read the state again. A watch that has begun outlasts any burst of writes. */
+    private void onChangesLost() {
+        if (version == 0 && countOverrun()) {
+            if (!hasBegun) {
+                fail(OVERRUN);
+                return;
+            }
+            overruns = 0;
+            connection.scheduler.warn("the watch of " + keys + " is behind: " + OVERRUN);
+        }
+        version = 0;
+        next();
+    }
+
+    /** Returns whether this is more than a burst. */
+    private boolean countOverrun() {
+        final long nowNs = connection.scheduler.nanoTime();
+        firstOverrunNs = overruns == 0 ? nowNs : firstOverrunNs;
+        return ++overruns > OVERRUNS_MAX && nowNs - firstOverrunNs > OVERRUN_NS;
+    }
+
+    private void fail(final String reason) {
+        connection.deliver(() -> gate.run(
+                () -> watcher.onFailure("the watch of " + keys + " has ended: " + reason)),
+                this::close);
     }
 
     @Override

@@ -15,9 +15,10 @@ import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 
 /**
- * Reads watched keys as they were at one moment, however many there are. Each page is of a later
- * version than the one before. The changes from the first page's version to the last one's are then
- * applied to all, so members need no view of the past.
+ * Reads watched keys as they were at one moment, however many there are. After each page it applies
+ * the changes up to that page's version. So members need no view of the past, and need to keep
+ * changes only while one page is read. Keys that are added behind the last one arrive as changes,
+ * so the pages end although a writer keeps appending.
  */
 final class WatchedKeysReader {
     private final CoordinatorConnection connection;
@@ -28,6 +29,9 @@ final class WatchedKeysReader {
     private final NavigableMap<byte[], KeyChange> entries = new TreeMap<>(Arrays::compareUnsigned);
     private long version;                        // all changes up to it are in the entries
     private long lastPageVersion;
+    private byte[] cursor = {};                  // the last key of the last page
+    private byte[] endKey;                       // null until a member has named it
+    private boolean hasAllPages;
 
     WatchedKeysReader(final CoordinatorConnection connection, final WatchedKeys keys,
             final BooleanSupplier isWanted,
@@ -41,7 +45,12 @@ final class WatchedKeysReader {
     }
 
     void start() {
-        ask(CoordinatorRequest.of(Opcode.PAGE), this::onPage);
+        askForPage();
+    }
+
+    private void askForPage() {
+        ask(CoordinatorRequest.of(Opcode.PAGE).withNumber(endKey == null ? 1 : 0).withBody(cursor),
+                this::onPage);
     }
 
     private void ask(final CoordinatorRequest request,
@@ -59,13 +68,17 @@ final class WatchedKeysReader {
     private void onPage(final CoordinatorResponse page) {
         version = version == 0 ? page.number() : version;
         lastPageVersion = page.number();
-        KeyChange.decode(page.body()).forEach(entry -> entries.put(entry.key(), entry));
-        if (page.status() == ResponseStatus.MORE) {
-            ask(CoordinatorRequest.of(Opcode.PAGE).withBody(entries.lastKey()),
-                    this::onPage);
-        } else {
-            finishIf(version == lastPageVersion);
+        for (final KeyChange entry : KeyChange.decode(page.body())) {
+            if (entry.value() == null) {
+                endKey = entry.key();
+            } else {
+                cursor = entry.key();
+                entries.put(cursor, entry);
+            }
         }
+        hasAllPages = page.status() != ResponseStatus.MORE
+                || endKey != null && Arrays.compareUnsigned(cursor, endKey) >= 0;
+        proceed(version == lastPageVersion);
     }
 
     private void onChanges(final CoordinatorResponse response) {
@@ -77,15 +90,16 @@ final class WatchedKeysReader {
                 entries.put(change.key(), change);
             }
         }
-        finishIf(version >= lastPageVersion);
+        proceed(version >= lastPageVersion);
     }
 
-    private void finishIf(final boolean isOfOneMoment) {
-        if (isOfOneMoment) {
+    private void proceed(final boolean isOfOneMoment) {
+        if (!isOfOneMoment) {
+            ask(CoordinatorRequest.of(Opcode.CHANGES).withNumber(version), this::onChanges);
+        } else if (hasAllPages) {
             onState.accept(List.copyOf(entries.values()), version);
         } else {
-            ask(CoordinatorRequest.of(Opcode.CHANGES).withNumber(version),
-                    this::onChanges);
+            askForPage();
         }
     }
 }

@@ -22,7 +22,10 @@ public interface Watcher {
         state.entries().forEach(change -> CallbackGate.runPart(() -> onChange(change)));
     }
 
-    /** Called when the watch has ended because its client was closed or the cluster refused it. */
+    /**
+     * Called when the watch has ended: its client was closed, the cluster refused it or was
+     * replaced by a restore, or the keys change faster than their first state can be read.
+     */
     default void onFailure(final String reason) {
         SystemScheduler.LOGGER.log(Level.WARNING, reason);
     }

@@ -44,7 +44,10 @@ public enum Opcode {
     WATCH,
     /** Query: the changes of keys {@code name} after version {@code number}; waits {@code ms}. */
     CHANGES,
-    /** Query: the next keys and values of the keys {@code name}, behind the key {@code body}. */
+    /**
+     * Query: the next keys and values of the keys {@code name}, behind the key {@code body}. If
+     * {@code number} is 1 and more follow, the page may end with the last of all, without a value.
+     */
     PAGE,
     /** Tells for how many more milliseconds a new history grants no lock. From wire version 6. */
     GRACE_LEFT,

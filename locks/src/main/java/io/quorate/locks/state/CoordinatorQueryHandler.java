@@ -19,8 +19,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Answers the coordinator's queries from its tables, and tells which of them wait. */
 public final class CoordinatorQueryHandler {
-    /** A reply takes no further change beyond this, so that it delays nobody else. */
-    private static final int BATCH_BYTES = 32 << 10;
+    /** A reply takes no further key beyond this, so that it delays nobody else. */
+    private static final int PAGE_BYTES = 32 << 10;
+    /** The same for changes. It is more, so that a watcher gains on the writers. */
+    private static final int CHANGES_BYTES = 128 << 10;
     /** Queries add no watch beyond this, so that the right to read cannot fill the state. */
     private static final int READERS_WATCHES_MIB = 16;
 
@@ -111,8 +113,8 @@ public final class CoordinatorQueryHandler {
                 final KeyChangeFeed feed = tables.feeds.find(WatchedKeys.decode(query.name()));
                 yield feed == null ? CoordinatorResponse.of(ResponseStatus.NOT_WATCHED)
                         : query.op() == Opcode.PAGE
-                                ? page(feed, query.body(), new Batch(room))
-                        : changes(feed, query.number(), new Batch(room));
+                                ? page(feed, query, new Batch(room, PAGE_BYTES))
+                        : changes(feed, query.number(), new Batch(room, CHANGES_BYTES));
             }
             default -> CoordinatorCommandApplier.MALFORMED;
         };
@@ -153,34 +155,48 @@ public final class CoordinatorQueryHandler {
         return batch.response(ResponseStatus.OK, feed);
     }
 
-    private CoordinatorResponse page(final KeyChangeFeed feed, final byte[] after,
+    private CoordinatorResponse page(final KeyChangeFeed feed, final CoordinatorRequest query,
             final Batch batch) {
         final byte[] prefix = feed.keys.bytes();
-        final boolean isWhole = tables.store.scan(prefix, after,
+        final boolean isWhole = tables.store.scan(prefix, query.body(),
                 (key, value) -> (feed.keys.isPrefix() || Arrays.equals(key, prefix))
                         && batch.add(new KeyChange(0, key, value)));
-        return batch.response(isWhole || !feed.keys.isPrefix() ? ResponseStatus.OK
-                : ResponseStatus.MORE, feed);
+        if (isWhole || !feed.keys.isPrefix()) {
+            return batch.response(ResponseStatus.OK, feed);
+        }
+        if (query.number() == 1) {
+            batch.endWith(new KeyChange(0, tables.store.lastKey(feed.keys.text()), null));
+        }
+        return batch.response(ResponseStatus.MORE, feed);
     }
 
     /** The changes of one reply. */
     private static final class Batch {
         private final List<KeyChange> changes = new ArrayList<>();
         private final int room;
+        private final int enough;
         private int length;
         private int refusedLength;
 
-        Batch(final int room) {
+        Batch(final int room, final int enough) {
             this.room = room;
+            this.enough = enough;
         }
 
         boolean add(final KeyChange change) {
-            if (length >= BATCH_BYTES || length + change.length() > room) {
+            if (length >= enough || length + change.length() > room) {
                 refusedLength = change.length();
                 return false;
             }
             length += change.length();
             return changes.add(change);
+        }
+
+        /** Adds a last entry after the others, if there is room. */
+        void endWith(final KeyChange last) {
+            if (!changes.isEmpty() && length + last.length() <= room) {
+                changes.add(last);
+            }
         }
 
         CoordinatorResponse response(final ResponseStatus status, final KeyChangeFeed feed) {
