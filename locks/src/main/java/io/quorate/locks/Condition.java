@@ -7,6 +7,7 @@ import io.quorate.locks.protocol.Opcode;
 import io.quorate.locks.protocol.ResponseStatus;
 import io.quorate.typed.CommandWrapper;
 import java.util.concurrent.CompletableFuture;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * That a lock is held with a token. The cluster checks it when it applies a write, so no pause of
@@ -35,8 +36,17 @@ public record Condition(String lock, long token) implements CommandWrapper {
         return client.submitUncopied(wrap(command)).thenApply(reply -> unwrap(reply.bytes()));
     }
 
+    /**
+     * Returns the bytes that execute {@code command} if the condition holds.
+     *
+     * @throws IllegalArgumentException if the command has a condition already
+     */
     @Override
     public byte[] wrap(final byte[] command) {
+        if (CoordinatorRequest.isOne(new UnsafeBuffer(command), 0, command.length)) {
+            throw new IllegalArgumentException("conditions cannot be nested: the command for the"
+                    + " lock '" + lock + "' has one already; guard it with one lock only");
+        }
         return guard(CoordinatorRequest.of(Opcode.GUARDED).withBody(command))
                 .encode();
     }
