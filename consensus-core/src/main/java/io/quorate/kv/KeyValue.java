@@ -2,6 +2,7 @@ package io.quorate.kv;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.quorate.Internal;
 import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -213,6 +214,12 @@ public final class KeyValue {
         reply.putByte(0, status.code());
         reply.putByte(1, (byte) 0);
         return REPLY_HEAD;
+    }
+
+    /** Removes the value from a reply that reports a mismatch; returns the reply's length. */
+    @Internal
+    public static int shortenMismatch(final MutableDirectBuffer reply, final int length) {
+        return reply.getByte(0) == Status.MISMATCH.code() ? answer(Status.MISMATCH, reply) : length;
     }
 
     static int op(final DirectBuffer command, final int at) {

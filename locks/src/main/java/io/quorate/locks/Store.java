@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.client.ClientException;
 import io.quorate.client.QuorateClient;
+import io.quorate.kv.KeyPage;
 import io.quorate.kv.KeyValue;
 import io.quorate.locks.protocol.CoordinatorRequest;
 import io.quorate.locks.protocol.CoordinatorResponse;
@@ -13,6 +14,9 @@ import io.quorate.locks.protocol.WatchedKeys;
 import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -21,6 +25,11 @@ import java.util.Optional;
  *
  * <p>Calls wait for the answer. They throw a {@link ClientException} as the
  * client does, and an {@link IllegalStateException} if the cluster has no coordinator.
+ *
+ * <p>A write is applied once at most, even through a failover, so a result of false means that this
+ * call wrote nothing. If the outcome is unknown, the call throws an
+ * {@link io.quorate.client.InDoubtException}, and the write may still be applied later. To find
+ * out, use a value that only you write: repeat the compare-and-set, and then read the key.
  */
 public final class Store {
     private final QuorateClient client;
@@ -85,10 +94,101 @@ public final class Store {
 
     /** Puts a key with a binary value, which expires after {@code timeToLive}. */
     public void put(final String key, final byte[] value, final Duration timeToLive) {
+        replyOf(write(putOf(key, value).withMs(millisOf(timeToLive))));
+    }
+
+    private static long millisOf(final Duration timeToLive) {
         if (timeToLive.toMillis() < 1) {
             throw new IllegalArgumentException("a time to live is 1 ms or more, not " + timeToLive);
         }
-        replyOf(write(putOf(key, value).withMs(timeToLive.toMillis())));
+        return timeToLive.toMillis();
+    }
+
+    /**
+     * Sets the value of a key if it has the expected one, and returns whether it did. Like a put,
+     * this ends the key's earlier lifetime.
+     *
+     * @param expected null if the key must be absent
+     */
+    public boolean compareAndSet(final String key, final String expected, final String value) {
+        return compareAndSet(key, bytesOrNull(expected), value.getBytes(UTF_8));
+    }
+
+    /** As {@link #compareAndSet(String, String, String)}, for binary values. */
+    public boolean compareAndSet(final String key, final byte[] expected, final byte[] value) {
+        return isSet(write(casOf(key, expected, value)));
+    }
+
+    /**
+     * As {@link #compareAndSet(String, String, String)}, if a lock is still held.
+     *
+     * @throws LockLostException if it is not; nothing was written
+     */
+    public boolean compareAndSet(final String key, final String expected, final String value,
+            final Condition condition) {
+        return compareAndSet(key, bytesOrNull(expected), value.getBytes(UTF_8), condition);
+    }
+
+    /** As {@link #compareAndSet(String, String, String, Condition)}, for binary values. */
+    public boolean compareAndSet(final String key, final byte[] expected, final byte[] value,
+            final Condition condition) {
+        return isSet(condition.check(write(condition.guard(casOf(key, expected, value)))));
+    }
+
+    /** Puts a key unless it exists, and returns whether it did. */
+    public boolean putIfAbsent(final String key, final String value) {
+        return compareAndSet(key, null, value);
+    }
+
+    /** As {@link #putIfAbsent(String, String)}, for a binary value. */
+    public boolean putIfAbsent(final String key, final byte[] value) {
+        return compareAndSet(key, null, value);
+    }
+
+    /**
+     * As {@link #putIfAbsent(String, String)}, if a lock is still held.
+     *
+     * @throws LockLostException if it is not; nothing was written
+     */
+    public boolean putIfAbsent(final String key, final String value, final Condition condition) {
+        return compareAndSet(key, null, value, condition);
+    }
+
+    /** As {@link #putIfAbsent(String, String, Condition)}, for a binary value. */
+    public boolean putIfAbsent(final String key, final byte[] value, final Condition condition) {
+        return compareAndSet(key, null, value, condition);
+    }
+
+    /** Puts a key that expires, and returns true. An existing key keeps its value and lifetime. */
+    public boolean putIfAbsent(final String key, final String value, final Duration timeToLive) {
+        return putIfAbsent(key, value.getBytes(UTF_8), timeToLive);
+    }
+
+    /** As {@link #putIfAbsent(String, String, Duration)}, for a binary value. */
+    public boolean putIfAbsent(final String key, final byte[] value, final Duration timeToLive) {
+        return isSet(write(casOf(key, null, value).withMs(millisOf(timeToLive))));
+    }
+
+    /**
+     * Returns all keys with {@code prefix}, in the order of their bytes. It reads up to 1,000 at a
+     * time, so a key that is added or removed during the call may or may not be listed. All others
+     * are listed once. For keys and values as of one moment, use a watch's {@link State}.
+     */
+    public List<String> list(final String prefix) {
+        return listBytes(prefix).stream().map(key -> new String(key, UTF_8)).toList();
+    }
+
+    /** As {@link #list}, for keys that may not be UTF-8. */
+    public List<byte[]> listBytes(final String prefix) {
+        final List<byte[]> keys = new ArrayList<>();
+        KeyPage page;
+        do {
+            final byte[] after = keys.isEmpty() ? new byte[0] : keys.get(keys.size() - 1);
+            page = KeyPage.of(replyOf(read(CoordinatorRequest.of(Opcode.READ)
+                    .withBody(KeyValue.list(prefix.getBytes(UTF_8), after)))));
+            keys.addAll(page.keys());
+        } while (page.hasMore());
+        return Collections.unmodifiableList(keys);
     }
 
     /** Removes a key; returns false if there was none. */
@@ -156,11 +256,31 @@ public final class Store {
     }
 
     static CoordinatorRequest putOf(final String key, final byte[] value) {
+        return CoordinatorRequest.of(Opcode.WRITE).withBody(KeyValue.put(keyOf(key), value));
+    }
+
+    private static CoordinatorRequest casOf(final String key, final byte[] expected,
+            final byte[] value) {
+        return CoordinatorRequest.of(Opcode.WRITE)
+                .withBody(KeyValue.cas(keyOf(key), expected, value));
+    }
+
+    private static byte[] keyOf(final String key) {
         if (key.isEmpty()) {
             throw new IllegalArgumentException("a key must not be empty");
         }
-        return CoordinatorRequest.of(Opcode.WRITE)
-                .withBody(KeyValue.put(key.getBytes(UTF_8), value));
+        return key.getBytes(UTF_8);
+    }
+
+    private static byte[] bytesOrNull(final String text) {
+        return text == null ? null : text.getBytes(UTF_8);
+    }
+
+    /** Whether a compare-and-set has written. Only a mismatch has a value that can be too long. */
+    private static boolean isSet(final CoordinatorResponse response) {
+        final KeyValue.Status status = KeyValue.status(bodyOf(response));
+        return status != KeyValue.Status.MISMATCH && status != KeyValue.Status.TOO_LONG
+                && KeyValue.status(replyOf(response)) == KeyValue.Status.OK;
     }
 
     private static CoordinatorRequest deleteOf(final String key) {
@@ -217,7 +337,9 @@ public final class Store {
         final byte[] reply = bodyOf(response);
         final KeyValue.Status status = KeyValue.status(reply);
         if (status != KeyValue.Status.OK && status != KeyValue.Status.NOT_FOUND) {
-            throw new IllegalStateException("the store answers " + status);
+            throw new IllegalStateException("the store answers " + status
+                    + (status == KeyValue.Status.TOO_LONG
+                            ? "; raise max-reply in the members' files" : ""));
         }
         return reply;
     }

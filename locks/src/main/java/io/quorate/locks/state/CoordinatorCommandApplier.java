@@ -1,5 +1,6 @@
 package io.quorate.locks.state;
 
+import io.quorate.kv.KeyValue;
 import io.quorate.locks.protocol.CoordinatorRequest;
 import io.quorate.locks.protocol.CoordinatorResponse;
 import io.quorate.locks.protocol.Opcode;
@@ -49,7 +50,7 @@ public final class CoordinatorCommandApplier {
         }
         final int length = switch (request.op()) {
             case WRITE -> write(index, request, client, reply);
-            case GUARDED -> isHeld(request) ? pass(service, index, request, reply)
+            case GUARDED -> isHeld(request) ? passToService(index, request, reply)
                     : CoordinatorResponse.of(ResponseStatus.NOT_HELD)
                             .write(reply, tables.version());
             default -> execute(index, request, client).write(reply, tables.version());
@@ -229,14 +230,18 @@ public final class CoordinatorCommandApplier {
             tables.onPut = key -> tables.lifetimes.expireAfter(key, request.ms());
         }
         tables.listenIfNeeded();
-        final int length = pass(tables.store, index, request, reply);
+        final int length = tables.store.apply(index, new UnsafeBuffer(request.body()), 0,
+                request.body().length, reply);
         tables.onPut = null;
-        return length;
+        // A long value and the tail could exceed max-reply, which would hide the result.
+        return CoordinatorResponse.ok(0).writeTail(reply,
+                tables.hasVersion6At(index) ? KeyValue.shortenMismatch(reply, length) : length,
+                tables.version());
     }
 
-    private int pass(final StateMachine target, final long index, final CoordinatorRequest request,
+    private int passToService(final long index, final CoordinatorRequest request,
             final MutableDirectBuffer reply) {
-        final int length = target.apply(index, new UnsafeBuffer(request.body()), 0,
+        final int length = service.apply(index, new UnsafeBuffer(request.body()), 0,
                 request.body().length, reply);
         return length < 0 ? length : CoordinatorResponse.ok(0)
                 .writeTail(reply, length, tables.version());

@@ -2,6 +2,7 @@ package io.quorate.locks.state;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.kv.KeyValue;
 import io.quorate.locks.protocol.CoordinatorRequest;
 import io.quorate.locks.protocol.CoordinatorResponse;
 import io.quorate.locks.protocol.KeyChange;
@@ -88,8 +89,7 @@ public final class CoordinatorQueryHandler {
      */
     public int answer(final CoordinatorRequest query, final MutableDirectBuffer reply) {
         if (query != null && query.op() == Opcode.READ) {
-            final int length = tables.store.query(new UnsafeBuffer(query.body()), 0,
-                    query.body().length, reply);
+            final int length = read(new UnsafeBuffer(query.body()), reply);
             return CoordinatorResponse.ok(0).writeTail(reply, length, tables.version());
         }
         final CoordinatorResponse response = query == null ? CoordinatorCommandApplier.MALFORMED
@@ -124,6 +124,22 @@ public final class CoordinatorQueryHandler {
         final SessionTable.Entry session = tables.sessions.find(query.session());
         return session == null ? CoordinatorResponse.of(ResponseStatus.NO_SESSION)
                 : session.isRevoked() ? CoordinatorResponse.REVOKED : CoordinatorResponse.ok(0);
+    }
+
+    /** Asks the store. A page of keys that leaves no room for the tail is made shorter. */
+    private int read(final UnsafeBuffer query, final MutableDirectBuffer reply) {
+        final int room = reply.capacity() - CoordinatorResponse.TAIL_LENGTH;
+        final int length = tables.store.query(query, 0, query.capacity(), reply);
+        if (length <= room || room < Long.BYTES) {
+            return length;
+        }
+        final byte[] shorter = new byte[room];
+        final int cut = tables.store.query(query, 0, query.capacity(), new UnsafeBuffer(shorter));
+        if (KeyValue.status(shorter) != KeyValue.Status.OK) {
+            return length;                       // the node refuses it, and names max-reply
+        }
+        reply.putBytes(0, shorter, 0, cut);
+        return cut;
     }
 
     private CoordinatorResponse turn(final CoordinatorRequest query) {
