@@ -77,14 +77,15 @@ class CoordinatorRecordsTest {
     private void applyAny(final SplittableRandom random, final int step) {
         final int owner = random.nextInt(sessions.length);
         final String name = "k".repeat(random.nextInt(1, 3)) + "x".repeat(random.nextInt(3));
-        switch (random.nextInt(16)) {
+        switch (random.nextInt(19)) {
             case 0, 1 -> sessions[owner] = apply(CoordinatorRequest.of(Opcode.OPEN)
                     .withName(name).withMs(random.nextInt(100, 900_000)));
             case 2 -> apply(put(name, "v".repeat(step % 3)));
             case 3 -> apply(put(name, "s" + step).withSession(sessions[owner]));
             case 4 -> apply(put(name, "t" + step).withMs(random.nextInt(1, 200_000)));
             case 5 -> apply(CoordinatorRequest.of(Opcode.WRITE).withBody(KeyValue.delete(name)));
-            case 6 -> apply(CoordinatorRequest.of(Opcode.WATCH)
+            case 6, 16, 17, 18 -> apply(CoordinatorRequest
+                    .of(random.nextBoolean() ? Opcode.WATCH : Opcode.UNWATCH).withNumber(owner / 2)
                     .withName((random.nextBoolean() ? "*" : "=") + name));
             case 7 -> pass(random.nextInt(200_000));
             default -> apply(CoordinatorRequest

@@ -56,6 +56,7 @@ final class LockSimulation {
     String run() {
         world.after(2_000 * MS, this::strikeMembers);
         world.after(2_000 * MS, this::strikeOwner);
+        world.after(2_000 * MS, this::reopenWatch);
         world.pass(FAULTS_NS, this::step);
         isCalm = true;
         world.pass(losesHistory ? LOSS_NS : 0, this::step);
@@ -112,6 +113,16 @@ final class LockSimulation {
             default -> restart(place);
         }
         world.after(world.someMs(100, 2_000), this::strikeOwner);
+    }
+
+    private void reopenWatch() {
+        final int place = world.random.nextInt(OWNERS);
+        if (owners.get(place).process.isRunning()) {
+            watchers.get(place).reopenIn(owners.get(place).connection());
+        }
+        if (!isCalm) {
+            world.after(world.someMs(10, 3_000), this::reopenWatch);
+        }
     }
 
     private void restart(final int place) {

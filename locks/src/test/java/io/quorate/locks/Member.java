@@ -3,6 +3,7 @@ package io.quorate.locks;
 import io.quorate.locks.protocol.CoordinatorRequest;
 import io.quorate.locks.protocol.CoordinatorResponse;
 import io.quorate.locks.protocol.Opcode;
+import io.quorate.node.reads.LoggedQueries;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Timers;
@@ -61,6 +62,14 @@ final class Member implements Timers {
         final byte[] query = request.encode();
         return CoordinatorResponse.decode(Arrays.copyOf(reply.byteArray(),
                 coordinator.query(new UnsafeBuffer(query), 0, query.length, reply)));
+    }
+
+    /** Handles a client's read, which the coordinator may want to have in the log. */
+    CoordinatorResponse read(final CoordinatorRequest request) {
+        final byte[] query = request.encode();
+        return coordinator.ability(LoggedQueries.class)
+                .isLogged(new UnsafeBuffer(query), 0, query.length) ? apply(request)
+                        : query(request);
     }
 
     /** The topic for which a query waits. */

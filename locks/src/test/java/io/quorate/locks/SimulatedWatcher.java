@@ -8,6 +8,7 @@ import java.util.TreeMap;
 /** Holds what a watch tells against the log. It keeps its version over its process's deaths. */
 final class SimulatedWatcher implements Watcher {
     private final LockRules rules;
+    private KeyChangePoller watch;
     private long version;
     /** For each history that it may be following: how many of its writes it was told. */
     private final SortedMap<Integer, Integer> told = new TreeMap<>();
@@ -21,7 +22,14 @@ final class SimulatedWatcher implements Watcher {
     void startIn(final CoordinatorConnection connection, final boolean isAnew) {
         version = isAnew ? 0 : version;
         mayGetState = version == 0;
-        new KeyChangePoller(connection, new WatchedKeys("k/", true), version, this).start();
+        watch = new KeyChangePoller(connection, new WatchedKeys("k/", true), version, this);
+        watch.start();
+    }
+
+    /** Closes the watch and resumes it. A late call of the closed one would repeat a change. */
+    void reopenIn(final CoordinatorConnection connection) {
+        watch.close();
+        startIn(connection, false);
     }
 
     @Override
