@@ -145,6 +145,7 @@ public final class ParameterRanges {
     private void checkInOneJvm() {
         parse(Links.KEY, Links::ofOneJvm);
         checkLoad(false);
+        range("window", 1, name.startsWith("Shards.") ? 65_536 : ANY);
         range("shards", 1, ShardCountFile.MAX);
     }
 

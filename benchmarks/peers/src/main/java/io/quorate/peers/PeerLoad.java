@@ -68,7 +68,7 @@ final class PeerLoad {
         members = new RunningMembers(peer.nodeProcesses());
         before = ResourceUsage.of(peer);
         completedBefore = loop.completed();
-        loop.rampUp();
+        loop.rampUp(CHUNK);
         loop.beginInterval();
     }
 

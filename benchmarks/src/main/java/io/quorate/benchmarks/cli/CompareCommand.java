@@ -365,9 +365,9 @@ final class CompareCommand extends Verb {
         return new ParameterPreset(side.name(), params);
     }
 
-    /** Where messages go. JSON stands alone on the standard output. */
+    /** Where messages go. JSON and CSV stand alone on the standard output. */
     private PrintWriter words() {
-        return isJson ? new PrintWriter(System.err, true, StandardCharsets.UTF_8) : out();
+        return isJson || isCsv ? new PrintWriter(System.err, true, StandardCharsets.UTF_8) : out();
     }
 
     private List<Path> run(final MeasurementPlan plan) {
@@ -376,16 +376,14 @@ final class CompareCommand extends Verb {
             words.println("Interleaved, " + forks + " forks each, about " + plan.seconds()
                     + " s, at most about " + budget + ".");
             words.flush();
-            runner.measure(new ProgressLine(isJson ? System.err : System.out,
-                    !isJson && QuickCommand.isTerminal(), runner.forksLeft()));
+            runner.measure(new ProgressLine(isJson || isCsv ? System.err : System.out,
+                    !isJson && !isCsv && QuickCommand.isTerminal(), runner.forksLeft()));
             if (runner.forksLeft() > 0) {
                 words.println("--budget " + budget + " left no time for " + runner.forksLeft()
                         + " of " + plan.turns().size() + " forks");
             }
             final List<Path> runs = runner.finish();
-            if (!isCsv) {
-                runs.forEach(run -> words.println("recorded in " + run));
-            }
+            runs.forEach(run -> words.println("recorded in " + run));
             return runs;
         }
     }

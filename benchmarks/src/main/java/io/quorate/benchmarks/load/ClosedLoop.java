@@ -45,11 +45,16 @@ public final class ClosedLoop extends TimedLoadLoop {
         }
     }
 
-    /** Completes one window, because its commands find an empty queue and so are too fast. */
+    /**
+     * Completes one window, because its commands find an empty queue and so are too fast. Then it
+     * stops within the next batch of answers, as the interval will. The rest of that batch makes up
+     * for the rest of the last one, which nobody counts.
+     */
     @Override
-    public void rampUp() {
+    public void rampUp(final int commandsPerCall) {
         complete(window);
         goal = completed;
+        complete((Math.min(window, commandsPerCall) + 1) / 2);
     }
 
     @Override

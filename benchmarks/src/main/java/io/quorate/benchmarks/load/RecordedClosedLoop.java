@@ -14,12 +14,14 @@ public final class RecordedClosedLoop implements AutoCloseable {
     private final RunPart part = RunPart.ofThisJvm();
     private final String name;
     private final TimedLoadLoop loop;
+    private final int commandsPerCall;
 
     /** Records latencies under the name {@code histogram}, followed by the parameters. */
     public RecordedClosedLoop(final String histogram, final BenchmarkParams params,
             final TimedLoadLoop loop) {
         name = JmhParamsConverter.name(histogram, JmhParamsConverter.of(params));
         this.loop = loop;
+        commandsPerCall = params.getOpsPerInvocation();
     }
 
     /** Records the latencies of a new {@link ClosedLoop}. */
@@ -30,7 +32,7 @@ public final class RecordedClosedLoop implements AutoCloseable {
 
     /** Begins an iteration, once the load is steady. */
     public void begin() {
-        loop.rampUp();
+        loop.rampUp(commandsPerCall);
         loop.beginInterval();
     }
 

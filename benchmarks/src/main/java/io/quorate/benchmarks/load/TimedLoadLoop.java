@@ -55,7 +55,7 @@ public abstract class TimedLoadLoop {
     }
 
     /** Brings a drained loop to its steady load. Call it right before {@link #beginInterval}. */
-    public void rampUp() {
+    public void rampUp(final int commandsPerCall) {
     }
 
     /** How many commands are completed. */

@@ -68,19 +68,36 @@ class ClosedLoopTest {
     void anIntervalBeginsAfterTheCommandsThatFoundAnEmptyQueue() {
         final ClosedLoop client = new ClosedLoop(target, 29, 16);
 
-        client.rampUp();
+        client.rampUp(1);
         client.beginInterval();
-        client.complete(1);
+        client.complete(3);
 
-        assertEquals(33, target.completed());
+        assertEquals(36, target.completed());
         assertEquals(3, client.latencyNs().getTotalCount());
     }
 
-    /** Completes at most three commands in a turn. */
+    @Test
+    void anIntervalThatEndsWithinABatchCountsAsManyCommandsAsItHasCompleted() {
+        target.batch = 64;
+        final ClosedLoop client = new ClosedLoop(target, 64, 16);
+        client.rampUp(8);
+        final long before = target.completed();
+        long counted = 0;
+
+        while (target.completed() - before < 5 * 64) {   // time passes only in the wait for a batch
+            client.complete(8);
+            counted += 8;
+        }
+
+        assertEquals(5 * 64, counted);
+    }
+
+    /** Completes at most one batch of commands in a turn. */
     private static final class Delay implements LoadTarget {
         private final List<Long> numbers = new ArrayList<>();
         private int room = Integer.MAX_VALUE;
         private long completed;
+        private int batch = 3;
         private long mostOutstanding;
 
         @Override
@@ -95,7 +112,7 @@ class ClosedLoopTest {
 
         @Override
         public void turn() {
-            completed = Math.min(numbers.size(), completed + 3);
+            completed = Math.min(numbers.size(), completed + batch);
         }
 
         @Override

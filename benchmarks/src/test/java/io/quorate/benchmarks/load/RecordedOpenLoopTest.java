@@ -162,6 +162,21 @@ class RecordedOpenLoopTest {
         assertEquals(achieved, open.achievedPerSecond(), 0.009 * achieved);
     }
 
+    @ParameterizedTest
+    @CsvSource({"70, 68", "200, 190", "300, 270", "500, 450"})
+    void aBacklogOfLessThanOneBatchMissesTheRate(final int everyMs, final int batch) {
+        final Batches target = new Batches(everyMs, batch);
+        final RecordedOpenLoop open =
+                new RecordedOpenLoop(target, 1000, 1024, 32, () -> target.ms * 1_000_000);
+        open.beginInterval();
+
+        open.complete(1900);
+        open.drain();
+
+        final double capacity = 1000.0 * batch / everyMs;
+        assertEquals(capacity, open.achievedPerSecond(), (1000 - capacity) / 2);
+    }
+
     /** Answers a batch of commands at fixed times. Each turn is a virtual millisecond. */
     private static final class Batches implements LoadTarget {
         private final int everyMs;
