@@ -14,6 +14,7 @@ import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
@@ -42,6 +43,7 @@ public final class TcpLiveness implements Liveness {
             new OneToOneConcurrentArrayQueue<>(QUEUE);
     private final PeerLink.Callbacks callbacks;
     private final AtomicInteger timesUnwatched = new AtomicInteger();
+    private final CompletableFuture<Void> accepting = new CompletableFuture<>();
     private final Thread thread;
     private List<Peer> followed = List.of();         // what the thread has followed so far
     private InboundLinkThread server;                // one of these two accepts a member's watchers
@@ -179,6 +181,11 @@ public final class TcpLiveness implements Liveness {
         return link != null && link.isUp();
     }
 
+    /** Waits until an open listener answers watchers. Before that, they cannot notice a kill. */
+    public void awaitAccepting() {
+        accepting.join();
+    }
+
     /**
      * Returns how often the last connection of those that watch this process has ended. They may
      * have taken that for its end. Any thread may call it.
@@ -226,7 +233,11 @@ public final class TcpLiveness implements Liveness {
 
     private void doWork() throws IOException {
         if (listener != null && server == null && watchers == null) {
-            startServer();
+            try {
+                startServer();
+            } finally {
+                accepting.complete(null);
+            }
         }
         selector.select(waitMs());
         if (isBreakRequested) {

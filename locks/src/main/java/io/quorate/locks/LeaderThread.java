@@ -87,7 +87,9 @@ final class LeaderThread implements LeadershipCampaign.Callbacks {
         }
         if (!Thread.currentThread().equals(last)) {
             UninterruptibleWaits.forEnd(last, returnByNs, connection.guard);
-            UninterruptibleWaits.forRelease(closed, connection.guard);
+            if (last == null || !last.isAlive()) {
+                UninterruptibleWaits.forRelease(closed, connection.guard);
+            }
         }
     }
 }

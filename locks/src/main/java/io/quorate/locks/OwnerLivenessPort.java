@@ -38,6 +38,7 @@ final class OwnerLivenessPort implements AutoCloseable {
         address = place.address.getPort() != 0 ? place.address : freePort(place.address);
         link = TcpLiveness.open(SessionOwnerMonitor.LINK_ID, id, 0, textOf(address),
                 place.isUnshared);
+        link.awaitAccepting();
     }
 
     /** Returns how often the last connection of the members has ended. */

@@ -104,7 +104,7 @@ public final class Session implements AutoCloseable {
             lease.onEnd(() -> {
                 final String reason = lease.endReason();
                 if (!scope.isClosed()) {
-                    connection.scheduler.execute(() -> handler.accept(reason));
+                    connection.deliver(() -> handler.accept(reason), () -> {});
                 }
             });
         }

@@ -1,5 +1,6 @@
 package io.quorate.locks;
 
+import io.quorate.ThreadJoiner;
 import io.quorate.Uninterrupted;
 import io.quorate.waits.WaitGuard;
 import java.util.concurrent.CompletableFuture;
@@ -32,11 +33,12 @@ final class UninterruptibleWaits {
      */
     static void forEnd(final Thread thread, final long deadlineNs, final WaitGuard guard) {
         final long checkNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(RELEASE_SECONDS);
-        while (thread != null && thread.isAlive() && System.nanoTime() - deadlineNs < 0) {
+        while (thread != null && thread.isAlive() && System.nanoTime() - deadlineNs < 0
+                && !ThreadJoiner.isExiting(thread)) {
             if (System.nanoTime() - checkNs > 0 && guard.conflict(false) != null) {
                 guard.check(() -> !thread.isAlive());
             }
-            Uninterrupted.run(() -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1)));
+            Uninterrupted.run(() -> LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(5)));
         }
     }
 
