@@ -44,6 +44,9 @@ final class LockSimulation {
             watchers.add(new SimulatedWatcher(rules));
             start(i);
         }
+        if (losesHistory && world.random.nextInt(3) == 0) {      // the first loss takes all claims
+            owners.forEach(owner -> owner.process.pause(2_001 * MS, false));
+        }
     }
 
     private void start(final int place) {
