@@ -280,6 +280,10 @@ final class ClientAgent implements Agent {
         waker = next;
     }
 
+    boolean hearsOnlyAnotherCluster() {
+        return asked.hearsOnlyAnotherCluster();
+    }
+
     ClientEffort effort() {
         return connection.effort();
     }

@@ -51,6 +51,10 @@ final class LastAnswerByMember {
         return clock.nanoTime() - answeredNs < settings.callNs();
     }
 
+    boolean hearsOnlyAnotherCluster() {
+        return channel.foreignMember() != 0 && !hasAnyAnswered();
+    }
+
     long clusterId() {
         return settings.clusterId();
     }

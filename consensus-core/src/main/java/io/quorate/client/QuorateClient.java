@@ -302,6 +302,15 @@ public final class QuorateClient implements AutoCloseable {
         return agent.startTimeout();
     }
 
+    /**
+     * Whether no member has answered for a call's timeout, but one of another cluster has, as after
+     * a restore. For the handlers of replies.
+     */
+    @Internal
+    public boolean hearsOnlyAnotherCluster() {
+        return agent.hearsOnlyAnotherCluster();
+    }
+
     /** Returns the executor that completes this client's futures. */
     @Internal
     public Executor callbacks() {

@@ -1,7 +1,5 @@
 package io.quorate.locks;
 
-import io.quorate.client.ClientException;
-import io.quorate.client.NobodyAnsweredException;
 import io.quorate.client.QuorateClient;
 import io.quorate.locks.protocol.CoordinatorRequest;
 import io.quorate.locks.protocol.CoordinatorResponse;
@@ -11,7 +9,6 @@ import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
 import io.quorate.waits.WaitGuard;
-import java.nio.charset.StandardCharsets;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -72,39 +69,13 @@ class CoordinatorConnection {
     void query(final CoordinatorRequest request, final BooleanSupplier isWanted,
             final Consumer<CoordinatorResponse> onResponse) {
         client.read(ReadLevel.BOUNDED, request.withSeen(seen).encode(),
-                queryHandler(request, isWanted, onResponse));
-    }
-
-    private Consumer<Reply> queryHandler(final CoordinatorRequest request,
-            final BooleanSupplier isWanted, final Consumer<CoordinatorResponse> onResponse) {
-        return handler(isWanted, () -> queryAgain(request, isWanted, onResponse), response -> {
-            if (response.status() == ResponseStatus.BEHIND) {
-                catchUp(request, isWanted, onResponse);
-            } else {
-                onResponse.accept(response);
-            }
-        });
-    }
-
-    /**
-     * Repeats a query by a call that says why it fails. A client stays with its first cluster, so
-     * it would ask a restored one for ever.
-     */
-    @SuppressWarnings("FutureReturnValueIgnored")
-    private void queryAgain(final CoordinatorRequest request, final BooleanSupplier isWanted,
-            final Consumer<CoordinatorResponse> onResponse) {
-        final Consumer<Reply> onReply = queryHandler(request, isWanted, onResponse);
-        client.readUncopied(ReadLevel.BOUNDED, request.withSeen(seen).encode())
-                .whenComplete((reply, failure) -> SystemScheduler.logged("a query's handler",
-                        () -> onReply.accept(reply != null ? reply
-                                : replyOf((ClientException) failure))));
-    }
-
-    private static Reply replyOf(final ClientException failure) {
-        final boolean isReplaced = failure instanceof NobodyAnsweredException
-                && failure.getMessage().contains("belongs to another cluster");
-        return Reply.wrap(isReplaced ? Outcome.REFUSED : failure.outcome(), 0, 0,
-                (isReplaced ? REPLACED : failure.getMessage()).getBytes(StandardCharsets.UTF_8));
+                handler(isWanted, () -> query(request, isWanted, onResponse), response -> {
+                    if (response.status() == ResponseStatus.BEHIND) {
+                        catchUp(request, isWanted, onResponse);
+                    } else {
+                        onResponse.accept(response);
+                    }
+                }));
     }
 
     private void catchUp(final CoordinatorRequest request, final BooleanSupplier isWanted,
@@ -151,13 +122,15 @@ class CoordinatorConnection {
     }
 
     /** Returns the response in a reply; null if the request should be retried. */
-    private static CoordinatorResponse responseOf(final Reply reply) {
+    private CoordinatorResponse responseOf(final Reply reply) {
         return switch (reply.outcome()) {
             case COMMITTED, ANSWERED -> decode(reply.bytes());
             case STOPPED -> CoordinatorResponse.refused(CLIENT_CLOSED);
             case UNSUPPORTED -> CoordinatorResponse.refused(NO_COORDINATOR);
             case TOO_LARGE, REFUSED,
                     ANSWER_TOO_LONG -> CoordinatorResponse.refused(reasonOf(reply));
+            case NOT_LEADER, INDETERMINATE ->
+                client.hearsOnlyAnotherCluster() ? CoordinatorResponse.refused(REPLACED) : null;
             default -> null;
         };
     }

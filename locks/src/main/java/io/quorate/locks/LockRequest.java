@@ -104,8 +104,12 @@ final class LockRequest {
         }
         isReleased = true;
         if (isInCluster) {
-            lease.connection.command(request(Opcode.UNLOCK), () -> true,
-                    response -> onReleased.run());
+            lease.connection.command(request(Opcode.UNLOCK), () -> true, response -> {
+                if (response.status() == ResponseStatus.REFUSED) {
+                    lease.onRefusal(response);           // so that its timeout frees the lock
+                }
+                onReleased.run();
+            });
         } else {
             onReleased.run();
         }
