@@ -3,6 +3,8 @@ package io.quorate.sealing;
 import io.quorate.security.KeyList;
 import io.quorate.security.TrustedKey;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -26,7 +28,6 @@ public final class SealedStreamInitiator {
     static final long HELLO_LIFE_MAX_NS = TimeUnit.SECONDS.toNanos(40);
     // How long replies under the keys before may still come.
     private static final long LATE_REPLIES_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final int KEYS_TRIED_MAX = 4;
     private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
 
     private final SealingContext sealing;
@@ -120,13 +121,12 @@ public final class SealedStreamInitiator {
             beginAtNs = nowNs + helloLifeNs;
             helloLifeNs = Math.min(2 * helloLifeNs, HELLO_LIFE_MAX_NS);
             final List<TrustedKey> candidates = list.ofMember(route.to());
-            beginning = sealing.compute(route, () -> candidates.stream().limit(KEYS_TRIED_MAX)
-                    .map(key -> new InitiatorHello(route, sealing.keyring().own(), key, payload))
-                    .toList());
+            beginning = sealing.compute(route, () -> hellosFor(candidates));
         }
         if (beginning != null && beginning.isDone()) {
             onBegun(nowNs);
         } else if (sent == hellos.size() && nowNs - repeatAtNs >= 0) {
+            reorderHellos();
             sent = 0;
             repeatNs = Math.min(2 * repeatNs, REPEAT_MAX_NS);
             repeatAtNs = nowNs + repeatNs;
@@ -134,6 +134,34 @@ public final class SealedStreamInitiator {
         while (sent < hellos.size() && toResponder.offer(hellos.get(sent).frame(),
                 hellos.get(sent).frame().capacity())) {
             sent++;
+        }
+    }
+
+    /** Computes a HELLO for each usable key. Throws only if there are keys and none is usable. */
+    private List<InitiatorHello> hellosFor(final List<TrustedKey> candidates) {
+        final List<InitiatorHello> usable = new ArrayList<>();
+        IllegalArgumentException unusable = null;
+        for (final TrustedKey key : candidates) {
+            try {
+                usable.add(new InitiatorHello(route, sealing.keyring().own(), key, payload));
+            } catch (final IllegalArgumentException e) {
+                unusable = e;
+            }
+        }
+        if (usable.isEmpty() && unusable != null) {
+            throw unusable;
+        }
+        return usable;
+    }
+
+    /**
+     * Puts other HELLOs first for the next round. Of one burst, a responder refuses only the first
+     * few, and computes only the first whose hint fits its key.
+     */
+    private void reorderHellos() {
+        if (hellos.size() > 1) {
+            Collections.rotate(hellos, -1);
+            hellos.sort(Comparator.comparing(hello -> !unrefused.contains(hello)));
         }
     }
 

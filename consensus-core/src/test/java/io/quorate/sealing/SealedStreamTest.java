@@ -11,9 +11,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.security.ClusterKeys;
 import io.quorate.security.Keyring;
 import io.quorate.security.OwnKey;
+import io.quorate.security.PeerKey;
 import io.quorate.security.TrustedKey;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -245,5 +248,54 @@ class SealedStreamTest {
         ends.run(100).send("again");
 
         assertEquals(List.of("again"), ends.received);
+    }
+
+    private List<OwnKey> listMoreKeysOfMemberTwo(final int count) {
+        final List<OwnKey> more = IntStream.range(0, count).mapToObj(this::seededKey).toList();
+        more.forEach(key -> listForMemberTwo(key.publicKey()));
+        return more;
+    }
+
+    private OwnKey seededKey(final int seed) {
+        final byte[] secret = new byte[32];
+        new Random(seed).nextBytes(secret);
+        return OwnKey.of(secret);
+    }
+
+    private void listForMemberTwo(final PeerKey key) {
+        one.replace(one.list().with(TrustedKey.member(key, "member2", 2)));
+    }
+
+    private SealedStreamInitiator callHolderOf(final OwnKey key, final long millis) {
+        return new StreamEnds(one, Keyring.of(REQUIRED, key, one.list()), ROUTE)
+                .run(millis).initiator;
+    }
+
+    @Test
+    void everyListedKeyIsTriedEvenBehindOneThatIsUnusable() {
+        listForMemberTwo(PeerKey.of(new byte[32]));
+
+        for (final OwnKey key : listMoreKeysOfMemberTwo(6)) {
+            assertEquals(key.publicKey(), callHolderOf(key, 1_000).peer().key());
+        }
+    }
+
+    @Test
+    void aMemberWithNoneOfManyListedKeysIsKnownToHaveAnother() {
+        listMoreKeysOfMemberTwo(12);
+
+        assertEquals("its key is not the one that security.keys has for it",
+                callHolderOf(seededKey(-1), 4_000).whyNoKeys());
+    }
+
+    @Test
+    void aKeyIsTriedBehindAnotherWithTheSameHint() {
+        final OwnKey key = seededKey(1);
+        final byte[] similar = key.publicKey().bytes();
+        similar[9] ^= 1;
+        listForMemberTwo(PeerKey.of(similar));
+        listForMemberTwo(key.publicKey());
+
+        assertEquals(key.publicKey(), callHolderOf(key, 4_000).peer().key());
     }
 }
