@@ -89,6 +89,11 @@ public abstract class ForwardingTransport implements Transport {
     }
 
     @Override
+    public boolean isReachable(final int memberId) {
+        return transport.isReachable(memberId);
+    }
+
+    @Override
     public TrustedKey memberKey(final int memberId) {
         return transport.memberKey(memberId);
     }

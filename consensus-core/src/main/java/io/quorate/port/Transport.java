@@ -106,6 +106,11 @@ public interface Transport extends Outbound, Wakeable, AutoCloseable {
         return null;
     }
 
+    /** Whether messages pass to and from a member now; true if this transport cannot tell. */
+    default boolean isReachable(final int memberId) {
+        return true;
+    }
+
     /** The members and clients that are connected in clear text although security is on. */
     default List<ClearText> clearText() {
         return List.of();

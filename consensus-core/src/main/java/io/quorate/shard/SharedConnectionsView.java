@@ -41,6 +41,11 @@ abstract class SharedConnectionsView implements Transport {
     }
 
     @Override
+    public boolean isReachable(final int memberId) {
+        return locked(() -> shared.isReachable(memberId));
+    }
+
+    @Override
     public TrustedKey memberKey(final int memberId) {
         return locked(() -> shared.memberKey(memberId));
     }

@@ -55,6 +55,7 @@ final class KeyedCluster implements TransportFactory, AutoCloseable {
     final Map<Integer, SenderMachine> machines = new TreeMap<>();
     /** What each member's transport reports. */
     List<ClearText> clearText = List.of();
+    List<Integer> unreachable = List.of();
     private final LoopbackTransportFactory loopback = new LoopbackTransportFactory();
     private final Map<Long, TrustedKey> clientKeys = new HashMap<>();
     private final List<QuorateClient> clients = new ArrayList<>();
@@ -219,6 +220,11 @@ final class KeyedCluster implements TransportFactory, AutoCloseable {
             @Override
             public TrustedKey memberKey(final int memberId) {
                 return memberId == settings.self() ? null : LIST.ofMember(memberId).get(0);
+            }
+
+            @Override
+            public boolean isReachable(final int memberId) {
+                return !unreachable.contains(memberId);
             }
 
             @Override

@@ -100,4 +100,30 @@ class MemberSecurityTest {
                 + " docs/SECURITY.md"), log.of(cluster.clusterId).stream()
                         .filter(line -> line.startsWith("member 1")).toList());
     }
+
+    private void reportAsDown(final Integer... members) {
+        cluster.unreachable = List.of(members);
+        cluster.run(Duration.ofSeconds(1));
+    }
+
+    @Test
+    void aVoterCountsForTheMajorityOnlyWhileItIsUp() {
+        reportAsDown(3);
+        final String reason =
+                assertThrows(KeyException.class, () -> keys.replace(without(2))).getMessage();
+        assertTrue(reason.contains("members [2] use, while members [3] are down"), reason);
+        assertThrows(KeyException.class, () -> cluster.keyrings.get(2).replace(without(2)));
+
+        reportAsDown();
+        keys.replace(without(2));
+    }
+
+    @Test
+    void anOutageLetsNoRefusedListInButTheKeyOfAVoterThatWasDownCanBeReplaced() {
+        reportAsDown(3);
+        reportAsDown(2, 3);
+
+        assertThrows(KeyException.class, () -> keys.replace(without(2)));
+        keys.replace(without(3).with(nextKey(3)).with(nextKey(2)));
+    }
 }

@@ -159,6 +159,11 @@ public final class AeronTransport implements Transport {
     }
 
     @Override
+    public boolean isReachable(final int memberId) {
+        return connections != null && connections.isReachable(memberId);
+    }
+
+    @Override
     public TrustedKey memberKey(final int memberId) {
         return connections == null ? null : connections.keyOf(memberId);
     }

@@ -164,6 +164,12 @@ final class MemberConnections implements AeronResources {
         return link == null ? 0 : link.bulkPieces();
     }
 
+    /** Implements {@link io.quorate.port.Transport#isReachable}. */
+    boolean isReachable(final int member) {
+        final PeerConnection link = linkByPeer.get(member);
+        return link != null && link.isReachable();
+    }
+
     /** Implements {@link io.quorate.port.Transport#memberKey}. */
     TrustedKey keyOf(final int member) {
         final PeerConnection link = linkByPeer.get(member);

@@ -170,6 +170,11 @@ final class PeerConnection {
         return controlPublication.isConnected();
     }
 
+    /** Whether messages pass in both directions, and the peer is not known to refuse the keys. */
+    boolean isReachable() {
+        return isConnected() && isReceiving() && (sealing == null || !sealing.isRefused());
+    }
+
     /** Whether the peer's datagrams arrive, whether or not its keys are accepted. */
     boolean isReached() {
         return control.hasImage() || bulk.hasImage();

@@ -115,6 +115,17 @@ final class PeerHandshakes {
                 answersIn.streamId());
     }
 
+    /** Whether the newest handshake of a lane was refused, with no clear text in its place. */
+    boolean isRefused() {
+        for (final Lane lane : lanes) {
+            if (lane.keys != null && !lane.keys.isClear()
+                    && lane.keys.initiator.whyNoKeys() != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     Lane sending(final int lane) {
         return lanes[lane];
     }

@@ -157,4 +157,19 @@ class SealedMembersTest {
             return net.received.contains("I have moved");
         });
     }
+
+    @Test
+    void aMemberIsReachableOnlyWhileItRunsAndAcceptsTheKey() {
+        final Transport one = net.member(1, KEYS.ofMember(1, REQUIRED));
+        assertFalse(one.isReachable(2));
+        final Keyring ofTwo = KEYS.ofMember(2, REQUIRED);
+        net.member(2, ofTwo);
+        net.await("a connection without any message", () -> one.isReachable(2));
+
+        ofTwo.replace(KEYS.list().without(KEYS.member(1).publicKey()));
+        net.await("the refusal", () -> {
+            net.send(1, 1, "heartbeat");
+            return !one.isReachable(2);
+        });
+    }
 }
