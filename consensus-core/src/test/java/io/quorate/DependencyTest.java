@@ -89,7 +89,8 @@ class DependencyTest {
     void keysKnowNeitherPortsNorNodeNorAdapter() {
         hold(noClasses().that().resideInAnyPackage(packages("security"))
                 .should().dependOnClassesThat(ourOwnBut("security")
-                        .and(not(belongToAnyOf(FileErrorMessages.class, ThreadJoiner.class)))));
+                        .and(not(belongToAnyOf(FileErrorMessages.class, ThreadJoiner.class,
+                                CharsetDetector.class)))));
     }
 
     @Test

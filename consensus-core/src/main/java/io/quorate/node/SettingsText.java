@@ -1,11 +1,11 @@
 package io.quorate.node;
 
+import io.quorate.CharsetDetector;
 import io.quorate.Internal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -42,7 +42,7 @@ public final class SettingsText {
     }
 
     private static String decode(final Path file, final byte[] bytes) {
-        final Charset charset = charset(bytes);
+        final Charset charset = CharsetDetector.detect(bytes);
         final CharBuffer chars = CharBuffer.allocate(bytes.length + 1);
         final boolean isWrong = charset.newDecoder().decode(ByteBuffer.wrap(bytes), chars, true)
                 .isError();
@@ -61,28 +61,5 @@ public final class SettingsText {
 
     private static long lineAt(final String text, final int place) {
         return (text.substring(0, place) + '.').lines().count();
-    }
-
-    /**
-     * Detects the charset from the byte-order mark or, without one, from zero bytes next to the
-     * first character.
-     */
-    private static Charset charset(final byte[] bytes) {
-        final int first = at(bytes, 0) << 8 | at(bytes, 1);
-        final int second = at(bytes, 2) << 8 | at(bytes, 3);
-        if (first == 0xFFFE && second == 0 && bytes.length >= 4) {
-            return Charset.forName("UTF-32LE");
-        } else if (first == 0 && second == BYTE_ORDER_MARK) {
-            return Charset.forName("UTF-32BE");
-        } else if (first == 0xFFFE || at(bytes, 0) != 0 && bytes.length > 1 && bytes[1] == 0) {
-            return StandardCharsets.UTF_16LE;
-        } else if (first == BYTE_ORDER_MARK || bytes.length > 1 && bytes[0] == 0 && first != 0) {
-            return StandardCharsets.UTF_16BE;
-        }
-        return StandardCharsets.UTF_8;
-    }
-
-    private static int at(final byte[] bytes, final int place) {
-        return place < bytes.length ? bytes[place] & 0xFF : 0;
     }
 }

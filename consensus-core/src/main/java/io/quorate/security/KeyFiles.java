@@ -8,6 +8,7 @@ import static java.nio.file.attribute.PosixFilePermission.OTHERS_WRITE;
 import static java.nio.file.attribute.PosixFilePermission.OWNER_READ;
 import static java.nio.file.attribute.PosixFilePermission.OWNER_WRITE;
 
+import io.quorate.CharsetDetector;
 import io.quorate.FileErrorMessages;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,6 +16,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -31,7 +33,9 @@ final class KeyFiles {
 
     static String readSecret(final Path file) {
         return read(file, Set.of(OTHERS_READ, OTHERS_WRITE), "is a private key that everybody may"
-                + " read or write; run chmod 600 on it, and make a new one if others have seen it");
+                + " read or write; run chmod 600 on it (in Kubernetes, give the Secret's volume"
+                + " defaultMode: 0440 and the pod an fsGroup), and make a new one if others have"
+                + " seen it");
     }
 
     static String readList(final Path file) {
@@ -53,7 +57,8 @@ final class KeyFiles {
                     && !Collections.disjoint(Files.getPosixFilePermissions(file), forbidden)) {
                 throw new KeyException(file + " " + otherwise);
             }
-            return new String(Files.readAllBytes(file), UTF_8).replace(BYTE_ORDER_MARK, "");
+            final byte[] bytes = Files.readAllBytes(file);
+            return new String(bytes, CharsetDetector.detect(bytes)).replace(BYTE_ORDER_MARK, "");
         } catch (final IOException e) {
             throw new KeyException(FileErrorMessages.describe(FileErrorMessages.naming(file, e))
                     + "; name a file of keys that this user may read", e);
@@ -80,6 +85,15 @@ final class KeyFiles {
         } catch (final IOException e) {
             throw new KeyException(FileErrorMessages.describe(FileErrorMessages.naming(file, e))
                     + "; name a file that this user may create", e);
+        }
+    }
+
+    /** Returns what changes when another file takes this one's name; null if that is unknown. */
+    static Object identity(final Path file) {
+        try {
+            return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
+        } catch (final IOException reportedByReading) {
+            return null;
         }
     }
 

@@ -12,32 +12,27 @@ import java.util.stream.Collectors;
 
 /**
  * The list of keys that is in force, and its replacement. While a member or a client uses a list
- * that came from a file, a thread reads the file five times a second. It compares the text, since
- * times of files can be coarse or preserved. A new text counts once it was read twice in a row, so
- * that a file is not taken while it is being written.
+ * that came from a file, a thread reads the file five times a second.
  */
 final class KeyListReloader {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final Logger LOGGER = System.getLogger(KeyListReloader.class.getPackageName());
 
-    private final Path file;                             // null: the list is set in code
+    private final KeyListFile file;                      // null: the list is set in code
     private final List<KeyListChangeGuard> guards = new CopyOnWriteArrayList<>();
     private volatile KeyList list;
     private volatile String refusal;                     // null: the file's list is in force
     private volatile long refusals;
     private volatile Thread reader;                      // null while nobody uses the list
-    private String textInForce;
-    private String lastText;
 
     KeyListReloader(final KeyList list) {
         file = null;
         this.list = requireMembers("the list of keys", list);
     }
 
-    KeyListReloader(final Path file) {
-        this.file = file;
-        textInForce = KeyFiles.readList(file);
-        list = requireMembers(file.toString(), KeyList.parse(file, textInForce));
+    KeyListReloader(final Path path) {
+        file = new KeyListFile(path);
+        list = requireMembers(file.toString(), file.list());
     }
 
     private static KeyList requireMembers(final String what, final KeyList list) {
@@ -135,14 +130,12 @@ final class KeyListReloader {
      */
     synchronized void read(final boolean isAtOnce) {
         try {
-            final String text = KeyFiles.readList(file);
-            final boolean isSteady = isAtOnce || text.equals(lastText);
-            lastText = text;
-            if (isSteady && !text.equals(textInForce)) {
-                adopt(file.toString(), KeyList.parse(file, text));
-                textInForce = text;
+            file.poll();
+            if (!file.isInForce() && (isAtOnce || file.isFinished(list))) {
+                adopt(file.toString(), file.list());
+                file.onAdopted();
             }
-            if (text.equals(textInForce)) {
+            if (file.isInForce()) {
                 refusal = null;
             }
         } catch (final KeyException e) {

@@ -3,12 +3,18 @@ package io.quorate.security;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,6 +27,8 @@ class ListFileTest {
     private static final TrustedKey MEMBER = TrustedKey.member(OWN.publicKey(), "alpha", 1);
     private static final TrustedKey SHOP =
             TrustedKey.client(OwnKey.generate().publicKey(), "shop", Right.WRITE);
+    private static final TrustedKey MILL =
+            TrustedKey.client(OwnKey.generate().publicKey(), "mill", Right.READ);
 
     @TempDir
     private Path directory;
@@ -88,5 +96,65 @@ class ListFileTest {
         } finally {
             end.run();
         }
+    }
+
+    private static void poll(final KeyListReloader current, final int times) {
+        for (int i = 0; i < times; i++) {
+            current.read(false);
+        }
+    }
+
+    @Test
+    void aListThatIsRewrittenLineByLineWithdrawsNoKey() throws IOException {
+        final KeyListReloader current = new KeyListReloader(write(KeyList.of(MEMBER, SHOP, MILL)));
+        final List<TrustedKey> lines = List.of(MEMBER, MILL, SHOP);
+        for (int written = 1; written <= lines.size(); written++) {
+            write(KeyList.of(lines.subList(0, written)));
+            poll(current, KeyListFile.SLOW_WRITER_POLLS);
+            assertEquals(3, current.list().keys().size());
+        }
+        assertEquals(lines, current.list().keys());
+    }
+
+    @Test
+    void severalKeysAreWithdrawnInPlaceOnceTheFileHasSettled() throws IOException {
+        final KeyListReloader current = new KeyListReloader(write(KeyList.of(MEMBER, SHOP, MILL)));
+        write(MEMBER);
+        poll(current, KeyListFile.SLOW_WRITER_POLLS + 1);
+
+        assertEquals(List.of(MEMBER), current.list().keys());
+    }
+
+    @Test
+    void aFileThatIsRenamedIntoPlaceWithdrawsSeveralKeysAtOnce() throws IOException {
+        final Path file = write(KeyList.of(MEMBER, SHOP, MILL));
+        final KeyListReloader current = new KeyListReloader(file);
+        Files.move(Files.writeString(directory.resolve("next"), MEMBER.toString()), file,
+                StandardCopyOption.ATOMIC_MOVE);
+        poll(current, 2);
+
+        assertEquals(List.of(MEMBER), current.list().keys());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-16", "x-UTF-16LE-BOM", "UTF-16LE", "UTF-16BE", "X-UTF-32LE-BOM", "ISO-8859-1"})
+    void keysAndListsAreReadAsEditorsSaveThem(final Charset charset) throws IOException {
+        final Path key = directory.resolve("own.key");
+        OWN.store(key);
+        Files.writeString(key, Files.readString(key), charset);
+        final Path list = Files.writeString(directory.resolve("keys"),
+                MEMBER + " # Zürich\r\n" + SHOP + "\r\n", charset);
+
+        assertEquals(OWN.publicKey(), OwnKey.load(key).publicKey());
+        assertEquals(List.of(MEMBER, SHOP), KeyList.load(list).keys());
+    }
+
+    @Test
+    void aLineThatWasAppendedInAnotherEncodingIsNamed() throws IOException {
+        final Path list = Files.writeString(write(MEMBER + "\n"), SHOP + "\r\n",
+                StandardCharsets.UTF_16LE, StandardOpenOption.APPEND);
+
+        assertTrue(assertThrows(KeyException.class, () -> KeyList.load(list)).getMessage()
+                .contains("line 2: its encoding differs"));
     }
 }
