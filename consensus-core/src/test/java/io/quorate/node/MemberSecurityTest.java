@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.client.QuorateClient;
+import io.quorate.raft.MemberRole;
 import io.quorate.security.ClearText;
 import io.quorate.security.KeyException;
 import io.quorate.security.KeyList;
@@ -125,5 +126,15 @@ class MemberSecurityTest {
 
         assertThrows(KeyException.class, () -> keys.replace(without(2)));
         keys.replace(without(3).with(nextKey(3)).with(nextKey(2)));
+    }
+
+    @Test
+    void aChangeOfTheMembersIsLoggedWithTheirRoles() {
+        cluster.join(cluster.connect("root", 1)
+                .change(cluster.nodes.get(1).membership().change().role(3, MemberRole.LEARNER)));
+
+        assertEquals(List.of("member 1 is asked by root at host:1 to change the members to [voter 1"
+                + " with priority 1, voter 2 with priority 0, learner 3 with priority 0]"),
+                log.of(cluster.clusterId).stream().distinct().toList());
     }
 }

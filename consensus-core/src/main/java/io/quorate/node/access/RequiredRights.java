@@ -7,6 +7,7 @@ import io.quorate.node.health.ExplanationCodec;
 import io.quorate.raft.MembershipChange;
 import io.quorate.security.Right;
 import io.quorate.wire.ClientRequest;
+import java.util.Locale;
 import org.agrona.DirectBuffer;
 
 /**
@@ -76,9 +77,17 @@ final class RequiredRights {
     private static String wantedMembers(final DirectBuffer body, final int at, final int length) {
         try {
             return " to " + MembershipChange.decode(body, at, length).members().stream()
-                    .map(MembershipChange.Wanted::id).toList();
+                    .map(RequiredRights::describeMember).toList();
         } catch (final IllegalArgumentException | IllegalStateException malformed) {
             return "";                                   // the request itself is refused for it
         }
+    }
+
+    /** Names all that a change can alter. The address is a client's text, so it is masked. */
+    private static String describeMember(final MembershipChange.Wanted member) {
+        return member.role().name().toLowerCase(Locale.ROOT) + " " + member.id()
+                + (member.address().isEmpty() ? ""
+                        : " at " + member.address().replaceAll("[^!-~]", "?"))
+                + " with priority " + member.priority();
     }
 }
