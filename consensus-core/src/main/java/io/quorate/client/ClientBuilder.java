@@ -241,6 +241,8 @@ public final class ClientBuilder {
                 transports == null ? Adapters.transport(transport) : transports;
         final TransportFactory.Settings wire = new TransportFactory.Settings(transport, clusterId,
                 0, peers, options, TransportFactory.Settings.BODY_MAX, keyring);
+        keyring.warnOfUnusedKeys(text -> System.getLogger(Keyring.class.getPackageName())
+                .log(System.Logger.Level.WARNING, "this client " + text));
         final Liveness processes = links(wire);
         try {
             final ClientTransport opened = factory.openClient(wire);

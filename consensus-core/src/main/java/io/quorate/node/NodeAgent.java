@@ -115,6 +115,11 @@ public final class NodeAgent implements Agent {
         cycle.pipeline.guard.turnOn(security);
     }
 
+    /** Makes the security status show that the settings name keys but do not turn them on. */
+    public void reportUnusedKeys() {
+        cycle.pipeline.guard.reportUnusedKeys();
+    }
+
     /** Sets {@code max-state}. Call it before the first cycle; without it there is no limit. */
     public void limitState(final long bytes) {
         cycle.pipeline.room.limit(bytes);

@@ -179,7 +179,11 @@ public enum NodeCounter {
      * When its failure detector last began to suspect a leader, in nanoseconds of its own clock; 0
      * for never. The election follows at {@link #SUSPECTED_NS}.
      */
-    LEADER_SUSPECTED_NS("leader: suspected last at, ns");
+    LEADER_SUSPECTED_NS("leader: suspected last at, ns"),
+    /** 1 while it keeps an old list of keys because it has refused the newest one. */
+    KEY_LIST_OUTDATED("security: list is outdated"),
+    /** 1 if its settings name keys but lack {@code security}, so that nothing is protected. */
+    KEYS_UNUSED("security: keys are unused");
 
     private final String label;
 

@@ -21,7 +21,7 @@ final class KeyListReloader {
     private final KeyListFile file;                      // null: the list is set in code
     private final List<KeyListChangeGuard> guards = new CopyOnWriteArrayList<>();
     private volatile KeyList list;
-    private volatile String refusal;                     // null: the file's list is in force
+    private volatile String refusal;                     // null: the newest list is in force
     private volatile long refusals;
     private volatile Thread reader;                      // null while nobody uses the list
 
@@ -62,7 +62,9 @@ final class KeyListReloader {
         }
         try {
             adopt("the new list of keys", next);
+            refusal = null;
         } catch (final KeyException e) {
+            refusal = e.getMessage();
             refusals = refusals + 1;
             throw e;
         }

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 
 /**
  * The security of one member or client: its modes, its own key, and the keys that it trusts. The
@@ -23,6 +24,7 @@ public final class Keyring {
     private final OwnKey own;                            // null if off
     private final KeyListReloader current;                   // null if off
     private final LivenessLinkTokens linkNumbers = new LivenessLinkTokens();
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     private Keyring(final SecurityMode members, final SecurityMode clients, final OwnKey own,
             final KeyListReloader current) {
@@ -69,6 +71,26 @@ public final class Keyring {
                     + " security = required and security.clients = accepted");
         }
         return new Keyring(members, mode, own, current);
+    }
+
+    /** Creates a keyring that is off because its settings name keys but lack {@code security}. */
+    @Internal
+    public static Keyring ofUnusedKeys() {
+        return new Keyring(SecurityMode.OFF, SecurityMode.OFF, null, null);
+    }
+
+    /** Whether this keyring comes from {@link #ofUnusedKeys}. */
+    @Internal
+    public boolean hasUnusedKeys() {
+        return !isOn() && !equals(OFF);
+    }
+
+    /** Warns of unused keys, once for all shards and connections. The text lacks its subject. */
+    @Internal
+    public void warnOfUnusedKeys(final Consumer<String> log) {
+        if (hasUnusedKeys() && !hasWarned.getAndSet(true)) {
+            log.accept("does not use its keys: " + SecurityStatus.KEYS_UNUSED.refusal());
+        }
     }
 
     /** Whether keys are used at all. */
@@ -125,7 +147,7 @@ public final class Keyring {
         }
     }
 
-    /** Returns why the list in the file was refused; empty if that list is in use. */
+    /** Returns why the newest list was refused; empty if it is in use. */
     public Optional<String> refusal() {
         return Optional.ofNullable(current == null ? null : current.refusal());
     }

@@ -11,13 +11,19 @@ import java.util.List;
  * @param clearTextCount how many of its connections are in clear text although security is on
  * @param clearText      the first of those, members before clients
  * @param unproved       the other members that it has no connection with, by key or in clear text
- * @param refusal        why the list in its file is not in force; empty if it is
+ * @param refusal        why its newest list of keys is not in force; empty if it is
  */
 public record SecurityStatus(SecurityMode members, SecurityMode clients, String key,
         int clearTextCount, List<ClearText> clearText, List<Integer> unproved, String refusal) {
     /** The status of a member without keys. */
     public static final SecurityStatus OFF =
             new SecurityStatus(SecurityMode.OFF, SecurityMode.OFF, "", 0, List.of(), List.of(), "");
+
+    /** The status of a member whose settings name keys but lack {@code security}. */
+    public static final SecurityStatus KEYS_UNUSED = new SecurityStatus(SecurityMode.OFF,
+            SecurityMode.OFF, "", 0, List.of(), List.of(), "security is not set, so nothing is"
+                    + " protected; set security = required as docs/SECURITY.md describes, or"
+                    + " security = off if you mean that");
 
     /** Keeps copies. */
     public SecurityStatus {
@@ -29,5 +35,15 @@ public record SecurityStatus(SecurityMode members, SecurityMode clients, String 
     public boolean hasAllMembersSealed() {
         return members != SecurityMode.OFF && unproved.isEmpty()
                 && clearText.stream().allMatch(other -> other.memberId() == 0);
+    }
+
+    /** Whether its settings name keys but lack {@code security}, so that nothing is protected. */
+    public boolean hasUnusedKeys() {
+        return members == SecurityMode.OFF && !refusal.isEmpty();
+    }
+
+    /** Whether it keeps an old list of keys because it has refused the newest one. */
+    public boolean hasRefusedList() {
+        return members != SecurityMode.OFF && !refusal.isEmpty();
     }
 }

@@ -53,6 +53,10 @@ class MemberSecurityTest {
             assertEquals(KeyedCluster.LIST.keys(), keys.list().keys());
         }
         cluster.runUntil(() -> cluster.count(1, NodeCounter.KEY_LISTS_REFUSED) == 2);
+        assertEquals(1, cluster.count(1, NodeCounter.KEY_LIST_OUTDATED));
+
+        keys.replace(keys.list());
+        cluster.runUntil(() -> cluster.count(1, NodeCounter.KEY_LIST_OUTDATED) == 0);
     }
 
     @Test

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.LogLines;
 import io.quorate.client.QuorateClient;
+import io.quorate.node.events.SecurityLog;
 import io.quorate.security.KeyList;
 import io.quorate.security.Keyring;
 import io.quorate.security.OwnKey;
@@ -55,7 +57,33 @@ class SecuritySettingsTest {
 
     @Test
     void withSecurityOffNoFileIsRead() throws IOException {
-        assertEquals(Keyring.OFF, load("security.key = DIR/none").keyring());
+        assertEquals(Keyring.OFF, load("security = off;security.key = DIR/none").keyring());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"FILES, 1", "security.key = DIR/none, 1", "security.keys = DIR/none, 1",
+        "FILES security = off, 0", "'', 0"})
+    void keysWithoutSecurityStartWithAWarning(final String lines, final int warnings)
+            throws IOException {
+        try (SecurityLines log = new SecurityLines();
+                RaftNode node = RaftNode.launch(load(lines), InlineCluster.ECHO)) {
+            assertEquals(warnings, log.of(4101).stream()
+                    .filter(line -> line.contains("nothing is protected")).count());
+            assertEquals(warnings, node.counters().get(NodeCounter.KEYS_UNUSED));
+        }
+    }
+
+    @Test
+    void clientsWithKeysButWithoutSecurityWarnOnce() throws IOException {
+        final Keyring keys = load("FILES").keyring();
+        try (LogLines log = LogLines.of(SecurityLog.NAME)) {
+            for (int shard = 0; shard < 2; shard++) {
+                QuorateClient.builder(4101).member(1, "").transport("loopback").security(keys)
+                        .connect().close();
+            }
+            assertEquals(1, log.lines().stream()
+                    .filter(line -> line.contains("this client does not use its keys")).count());
+        }
     }
 
     @ParameterizedTest

@@ -41,7 +41,7 @@ import picocli.CommandLine.ScopeType;
             Exit codes: 0 done; 1 not done; 2 what was typed, or FILE, is wrong. With --json or
             --exit-codes also: 4 no such key; 5 no leader; 6 a member is down; 7 the value is not
             the expected one; 8 it may or may not be done; 9 a lock was lost, or not free;
-            10 the key lacks the right.""")
+            10 the key lacks the right; 11 a member refuses its list of keys.""")
 public final class ClientCommand extends Verb {
     @Parameters(index = "0", paramLabel = "FILE", description = "Names the members.")
     private Path file;

@@ -90,4 +90,16 @@ record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
             throw ParallelMemberQuery.silenceOf(silent());
         }
     }
+
+    /** Throws if a member has refused its newest list of keys. */
+    void requireCurrentKeyLists() {
+        final List<Integer> outdated = answers.stream()
+                .filter(answer -> answer.security() != null && answer.security().hasRefusedList())
+                .map(answer -> answer.member().id()).toList();
+        if (!outdated.isEmpty()) {
+            throw new CommandFailedException(CommandFailureCode.LIST_REFUSED, "members " + outdated
+                    + " have refused their new list of keys, so the keys that it withdraws still"
+                    + " work; correct the list");
+        }
+    }
 }

@@ -23,7 +23,9 @@ enum CommandFailureCode {
     /** A lock was lost, or not granted in time. */
     NOT_LOCKED(9),
     /** The key of the file lacks the right; nothing was done. */
-    MISSING_RIGHT(10);
+    MISSING_RIGHT(10),
+    /** A member keeps its old list of keys because it has refused the newest one. */
+    LIST_REFUSED(11);
 
     private final int code;
 

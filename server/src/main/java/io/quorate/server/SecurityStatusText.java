@@ -22,10 +22,13 @@ final class SecurityStatusText {
     static List<String> of(final List<MemberShardStatuses> answers) {
         final List<MemberShardStatuses> told =
                 answers.stream().filter(answer -> answer.security() != null).toList();
-        if (told.stream().allMatch(answer -> answer.security().members() == SecurityMode.OFF)) {
-            return List.of();
-        }
         final List<String> lines = new ArrayList<>();
+        told.stream().filter(answer -> answer.security().hasUnusedKeys())
+                .forEach(answer -> lines.add("WARNING: member " + answer.member().id()
+                        + " does not use its keys: " + answer.security().refusal()));
+        if (told.stream().allMatch(answer -> answer.security().members() == SecurityMode.OFF)) {
+            return lines;
+        }
         told.stream().collect(Collectors.groupingBy(answer -> modes(answer.security()),
                 LinkedHashMap::new,
                 Collectors.mapping(answer -> answer.member().id(), Collectors.toList())))
@@ -58,7 +61,7 @@ final class SecurityStatusText {
             lines.add(member + " has no proof of the keys of members " + security.unproved()
                     + ": they are down, or do not list each other's keys with it");
         }
-        if (!security.refusal().isEmpty()) {
+        if (security.hasRefusedList()) {
             lines.add(member + " keeps its old list of keys: " + security.refusal());
         }
     }

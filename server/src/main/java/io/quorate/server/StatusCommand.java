@@ -17,8 +17,8 @@ import picocli.CommandLine.Command;
         last-term is the term of the log's last entry. Without a leader, standard error names the
         member with the most complete log, for each shard, and the recover command for it.
 
-        Ends with 1 while there is no leader or a member does not answer; with --json or
-        --exit-codes, with 5 or 6.
+        Exits with code 1 while there is no leader, a member does not answer, or a member refuses
+        its list of keys; with --json or --exit-codes, with 5, 6 or 11.
         """)
 final class StatusCommand extends ClientVerb {
     /** With the start of a JVM and of a media driver, the command ends within two seconds. */
@@ -38,5 +38,6 @@ final class StatusCommand extends ClientVerb {
                     + " other's keys; its log tells");
         }
         status.requireLeadersAndMembers();
+        status.requireCurrentKeyLists();
     }
 }

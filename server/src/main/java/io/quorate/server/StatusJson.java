@@ -45,7 +45,8 @@ final class StatusJson {
                         .with("member", other.memberId() == 0 ? null : other.memberId())
                         .with("address", other.address()).with("reason", other.reason())).toList())
                 .with("unproved", security.unproved())
-                .with("listRefused", security.refusal().isEmpty() ? null : security.refusal());
+                .with("listRefused", security.hasRefusedList() ? security.refusal() : null)
+                .with("keysUnused", security.hasUnusedKeys());
     }
 
     private static Json of(final MemberStatus.Loading loading) {

@@ -75,6 +75,7 @@ public final class MemberSecurity implements AutoCloseable {
         final List<ClearText> clear = transport.clearText();
         counters.set(NodeCounter.CLEAR_TEXT, clear.size());
         counters.set(NodeCounter.KEY_LISTS_REFUSED, keyring.refusals());
+        counters.set(NodeCounter.KEY_LIST_OUTDATED, keyring.refusal().isPresent() ? 1 : 0);
         if (!clear.isEmpty() && nowNs - warningDueNs >= 0) {
             warningDueNs = nowNs + WARNING_INTERVAL_NS;
             log.accept(Level.WARNING, "talks in clear text, which anybody can read and forge, with "

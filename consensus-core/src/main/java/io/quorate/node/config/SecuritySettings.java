@@ -21,7 +21,7 @@ public final class SecuritySettings {
             new SecurityMode[] {SecurityMode.ACCEPTED, SecurityMode.REQUIRED}, SecurityMode::label,
             null, "The same for a member's clients; by default as `security`, and never stricter.");
     static final Setting<String> KEY = Setting.text("security.key", "a path", null,
-            "The own private key, from `quorate keygen`.");
+            "The own private key, from `quorate keygen`. It is unused until you set `security`.");
     static final Setting<String> KEYS = Setting.text("security.keys", "a path", null,
             "The list of trusted keys; read again when it changes.");
 
@@ -53,13 +53,18 @@ public final class SecuritySettings {
     public static Keyring read(final Map<String, String> given) {
         final SecurityMode mode = MODE.parse(given.getOrDefault(MODE.key(), MODE.defaultText()));
         try {
-            final Keyring keyring = mode == SecurityMode.OFF ? Keyring.OFF
+            final Keyring keyring = mode == SecurityMode.OFF ? off(given)
                     : Keyring.load(mode, path(KEY, given, mode), path(KEYS, given, mode));
             return given.containsKey(CLIENTS.key())
                     ? keyring.withClients(CLIENTS.parse(given.get(CLIENTS.key()))) : keyring;
         } catch (final KeyException e) {
             throw new ConfigException(e.getMessage(), e);
         }
+    }
+
+    private static Keyring off(final Map<String, String> given) {
+        final boolean namesKeys = given.containsKey(KEY.key()) || given.containsKey(KEYS.key());
+        return namesKeys && !given.containsKey(MODE.key()) ? Keyring.ofUnusedKeys() : Keyring.OFF;
     }
 
     /** Creates the error for a transport that cannot use the configured keys. */

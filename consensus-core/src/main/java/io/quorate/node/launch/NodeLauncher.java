@@ -8,6 +8,7 @@ import io.quorate.node.FileProbe;
 import io.quorate.node.HeapGauge;
 import io.quorate.node.NodeAgent;
 import io.quorate.node.NodeConfig;
+import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.NodeParts;
 import io.quorate.node.Threading;
@@ -148,6 +149,10 @@ public final class NodeLauncher {
         if (config.keyring().isOn()) {
             agent.secure(new MemberSecurity(config.keyring(), config.memberId(), agent.raft(),
                     transport, counters.values(), parts.clocks().monotonic(), log));
+        } else if (config.keyring().hasUnusedKeys()) {
+            config.keyring().warnOfUnusedKeys(text -> log.accept(Level.WARNING, text));
+            counters.values().set(NodeCounter.KEYS_UNUSED, 1);
+            agent.reportUnusedKeys();
         }
     }
 

@@ -36,6 +36,7 @@ public final class MetricCatalog {
         catalog.addLeadership(sampler);
         catalog.addLog(sampler);
         catalog.addRequests();
+        catalog.addSecurity();
         catalog.addDamage("log", NodeCounter.DAMAGE_IN_LOG);
         catalog.addDamage("snapshot", NodeCounter.DAMAGE_IN_SNAPSHOTS);
         catalog.addDamage("received", NodeCounter.DAMAGE_RECEIVED);
@@ -96,6 +97,21 @@ public final class MetricCatalog {
             add(Kind.COUNTER, "breaker.trips", NO_UNIT, "Requests that a circuit breaker refused.",
                     tag, of(breaker.trips()));
         }
+    }
+
+    private void addSecurity() {
+        add(Kind.COUNTER, "security.denied.requests", NO_UNIT, "Requests that were refused because"
+                + " their key lacks the right.", Map.of(), of(NodeCounter.DENIED));
+        add(Kind.COUNTER, "security.rejected.frames", NO_UNIT, "Frames without a listed key,"
+                + " repeated or damaged.", Map.of(), of(NodeCounter.TRANSPORT_REJECTED));
+        add(Kind.COUNTER, "security.refused.lists", NO_UNIT, "New lists of keys that were refused.",
+                Map.of(), of(NodeCounter.KEY_LISTS_REFUSED));
+        gauge("security.list.outdated", "1 while the newest list of keys is refused, else 0.",
+                of(NodeCounter.KEY_LIST_OUTDATED));
+        gauge("security.keys.unused", "1 if the settings name keys but do not set security.",
+                of(NodeCounter.KEYS_UNUSED));
+        gauge("security.cleartext.connections", "Connections in clear text although security is"
+                + " on.", of(NodeCounter.CLEAR_TEXT));
     }
 
     private void addDamage(final String place, final NodeCounter counter) {
