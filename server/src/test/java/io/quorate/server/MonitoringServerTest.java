@@ -17,8 +17,12 @@ import io.quorate.node.Threading;
 import io.quorate.port.Durability;
 import io.quorate.server.monitoring.MonitoringServer;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
+import java.net.Proxy;
 import java.net.Socket;
+import java.net.URI;
+import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -34,6 +38,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code /metrics}, {@code /live} and {@code /ready} of members whose loops this test runs. */
 @Timeout(180)
@@ -164,9 +170,9 @@ class MonitoringServerTest {
     void thePageListsEachMetric() throws IOException {
         launch(2);
         final String page = Files.readString(OperationsPage.FILE);
-        final List<String> names = Pattern.compile("# TYPE quorate_(\\w+) (counter)?")
+        final List<String> names = Pattern.compile("# TYPE quorate_(\\w+) ")
                 .matcher(Http.get(port, "/metrics").body()).results()
-                .map(type -> type.group(1) + (type.group(2) == null ? "" : "_total")).toList();
+                .map(type -> type.group(1)).toList();
 
         assertTrue(names.size() > 20, names.toString());
         assertEquals(List.of(),
@@ -184,5 +190,28 @@ class MonitoringServerTest {
         assertTrue(names.size() > 20, names.toString());
         assertEquals(List.of(),
                 names.stream().filter(name -> !page.contains("\n" + name + "{")).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            */*                                                         | false
+            text/plain                                                  | false
+            application/openmetrics-text;q=0.2, text/plain              | false
+            application/openmetrics-text; q=0                           | false
+            application/openmetrics-text;version=1.0.0,text/plain;q=0.5 | true
+            """)
+    void countersHaveHelpInTheFormatThatIsAskedFor(final String accept, final boolean isOpenMetrics)
+            throws IOException {
+        launch(2);
+        final URLConnection call = URI.create("http://127.0.0.1:" + port + "/metrics").toURL()
+                .openConnection(Proxy.NO_PROXY);
+        call.setRequestProperty("Accept", accept);
+
+        try (InputStream body = call.getInputStream()) {
+            assertTrue(call.getContentType()
+                    .startsWith(isOpenMetrics ? "application/openmetrics-text;" : "text/plain;"));
+            assertTrue(new String(body.readAllBytes(), UTF_8)
+                    .contains("# HELP quorate_commits" + (isOpenMetrics ? " " : "_total ")));
+        }
     }
 }

@@ -31,8 +31,8 @@ final class MemberMetrics {
     }
 
     /** All metrics as they are now. */
-    String text() {
-        final OpenMetrics page = new OpenMetrics();
+    String text(final MetricsFormat format) {
+        final MetricsPage page = new MetricsPage(format);
         final DiskUse use = disk.newest();
         addProcess(page, use);
         for (int shard = 0; shard < groups.size(); shard++) {
@@ -41,7 +41,7 @@ final class MemberMetrics {
         return page.toString();
     }
 
-    private void addProcess(final OpenMetrics page, final DiskUse use) {
+    private void addProcess(final MetricsPage page, final DiskUse use) {
         final Map<String, String> build = new LinkedHashMap<>(ofProcess);
         build.put("version", version);
         page.gauge("quorate_build_info", "1, with the version of Quorate as a label.", build, 1);
@@ -58,7 +58,7 @@ final class MemberMetrics {
      *
      * @param snapshotMs when the newest snapshot was written; null if there is none
      */
-    private static void addGroup(final OpenMetrics page, final RaftNode group,
+    private static void addGroup(final MetricsPage page, final RaftNode group,
             final Long snapshotMs) {
         final NodeMetrics metrics = group.metrics();
         final Map<String, String> labels = metrics.tags();

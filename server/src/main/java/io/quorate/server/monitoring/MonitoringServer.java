@@ -89,11 +89,18 @@ public final class MonitoringServer implements AutoCloseable {
 
     private void answer(final HttpExchange exchange) throws IOException {
         switch (exchange.getRequestURI().getPath()) {
-            case "/metrics" -> send(exchange, OK, OpenMetrics.CONTENT_TYPE, member.metrics.text());
+            case "/metrics" -> sendMetrics(exchange);
             case "/live" -> judge(exchange, member.probes.whyNotLive());
             case "/ready" -> judge(exchange, member.probes.whyNotReady());
             default -> send(exchange, NOT_FOUND, TEXT, "ask for /metrics, /live or /ready\n");
         }
+    }
+
+    private void sendMetrics(final HttpExchange exchange) throws IOException {
+        final MetricsFormat format = MetricsFormat
+                .acceptedBy(exchange.getRequestHeaders().getOrDefault("Accept", List.of()));
+        exchange.getResponseHeaders().set("Vary", "Accept");
+        send(exchange, OK, format.contentType(), member.metrics.text(format));
     }
 
     private static void judge(final HttpExchange exchange, final Optional<String> whyNot)

@@ -6,14 +6,17 @@ import java.util.Map;
 import java.util.StringJoiner;
 
 /**
- * Collects samples, and writes them in the text format of OpenMetrics 1.0. A {@link Metric} gets
+ * Collects samples, and writes them in a {@link MetricsFormat}. A {@link Metric} gets
  * the name that Micrometer's registry for Prometheus gives it, so one dashboard serves both.
  */
-final class OpenMetrics {
-    static final String CONTENT_TYPE = "application/openmetrics-text; version=1.0.0; charset=utf-8";
-
+final class MetricsPage {
+    private final MetricsFormat format;
     /** By name, as the samples of one family must stand together. */
     private final Map<String, StringBuilder> families = new LinkedHashMap<>();
+
+    MetricsPage(final MetricsFormat format) {
+        this.format = format;
+    }
 
     /** Adds a metric, with the labels {@code ofMember} that identify its member. */
     void add(final Metric metric, final Map<String, String> ofMember) {
@@ -21,9 +24,10 @@ final class OpenMetrics {
                 + (metric.unit().isEmpty() ? "" : "_" + metric.unit());
         final Map<String, String> labels = new LinkedHashMap<>(ofMember);
         labels.putAll(metric.tags());
+        final String ofCounter = format == MetricsFormat.OPEN_METRICS ? name : name + "_total";
         switch (metric.kind()) {
             case GAUGE -> gauge(name, metric.description(), labels, metric.value());
-            case COUNTER -> family(name, "counter", metric.description())
+            case COUNTER -> family(ofCounter, "counter", metric.description())
                     .append(sample(name + "_total", labels, metric.value()));
             case TIMER -> family(name, "summary", metric.description())
                     .append(sample(name + "_count", labels, (double) metric.count()))
@@ -55,6 +59,6 @@ final class OpenMetrics {
 
     @Override
     public String toString() {
-        return String.join("", families.values()) + "# EOF\n";
+        return String.join("", families.values()) + "# EOF\n";   // a comment in plain text
     }
 }
