@@ -23,6 +23,17 @@
 #   4. client ... members add 3 quorate-2:9001
 #   5. put bootstrap = false back, and apply
 #
+# KEYS: without them, all who reach port 9001 can read and write. Before the first start, run this
+# and uncomment security = required below. For a running cluster, see docs/SECURITY.md.
+#
+#   for n in 1 2 3; do quorate keygen member$n.key member $n; done > keys
+#   kubectl create secret generic quorate-keys --from-file=keys \
+#       --from-file=member1.key --from-file=member2.key --from-file=member3.key
+#
+# In a member's pod, then give status and client the file /tmp/member.properties, which names its
+# key. Give each client a Secret of its own, because a member's key may do everything. A changed
+# list takes effect without a restart, once the kubelet has updated the volume.
+#
 # ADDRESSES: a pod's address is known late, and is another one after each update. So each member has
 # a Service of the very name of its pod, with an address that is there first and stays; in its own
 # pod the same name means the pod itself, by /etc/hosts, and there it listens. If a node forgets its
@@ -51,6 +62,9 @@ data:
 
     # True for the first start of the cluster and for no other: see above.
     bootstrap = true
+
+    # Needs the Secret quorate-keys: see above.
+    # security = required
 
     durability = fsync
     heartbeat = 50ms
@@ -212,7 +226,12 @@ spec:
           args:
             - |
               file=/tmp/member.properties
-              echo "member.id = $((${POD_NAME##*-} + 1))" > $file
+              id=$((${POD_NAME##*-} + 1))
+              echo "member.id = $id" > $file
+              if [ -e /etc/quorate-keys/keys ]; then
+                echo "security.key = /etc/quorate-keys/member$id.key" >> $file
+                echo "security.keys = /etc/quorate-keys/keys" >> $file
+              fi
               cat /etc/quorate/cluster.properties >> $file
               exec /opt/quorate/bin/quorate node $file
           ports:
@@ -261,6 +280,10 @@ spec:
             - name: cluster
               mountPath: /etc/quorate
               readOnly: true
+            # No subPath: such a mount never gets a changed list.
+            - name: keys
+              mountPath: /etc/quorate-keys
+              readOnly: true
             - name: member
               mountPath: /var/lib/quorate
             - name: shm
@@ -269,6 +292,12 @@ spec:
         - name: cluster
           configMap:
             name: quorate
+        - name: keys
+          secret:
+            secretName: quorate-keys
+            optional: true
+            # 0440, so the member reads it through fsGroup. A key with the default, 0644, is refused.
+            defaultMode: 288
         # The media driver's buffers: docs/OPERATIONS.md, "Memory for the network", sums them. With
         # less than 512 MiB free it would take /tmp instead. A container has 64 MiB by itself.
         - name: shm

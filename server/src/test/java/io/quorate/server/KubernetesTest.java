@@ -20,14 +20,17 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.config.ConfigFileReader;
 import io.quorate.node.config.Settings;
+import io.quorate.security.Keyring;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -232,6 +235,28 @@ class KubernetesTest {
                 pod.getSecurityContext().getFsGroup());
     }
 
+    @Test
+    void eachPodUsesItsKeyFromTheSecretAndDoesNotStartWithoutIt() throws Exception {
+        manifest = new Manifest(text.replace("# security = required", "security = required"));
+        assertThrows(ConfigException.class, () -> NodeConfig.load(started(0).file()));
+        final int mode = pod.getVolumes().stream().filter(volume -> volume.getName().equals("keys"))
+                .findFirst().orElseThrow().getSecret().getDefaultMode();
+
+        for (int id = 1; id <= 3; id++) {
+            final Path key = temp.resolve("member" + id + ".key");
+            Files.writeString(temp.resolve("keys"),
+                    Run.of("keygen", key.toString(), "member", "" + id).out());
+            final Path file = started(id - 1).file();
+            Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-r--r--"));
+            assertTrue(assertThrows(ConfigException.class, () -> NodeConfig.load(file)).getMessage()
+                    .contains("defaultMode: 0" + Integer.toOctalString(mode)));
+
+            Files.setAttribute(key, "unix:mode", mode);
+            final Keyring keys = NodeConfig.load(file).keyring();
+            assertEquals(id, keys.list().find(keys.own().publicKey()).memberId());
+        }
+    }
+
     // ---- what the container's command does ------------------------------------------------------
 
     private record Start(Path file, List<String> command) {
@@ -245,6 +270,7 @@ class KubernetesTest {
         final String script = String.join("\n", node.getArgs())
                 .replace("/opt/quorate/bin/", bin + "/")
                 .replace(mount("cluster").getMountPath() + "/", temp + "/")
+                .replace(mount("keys").getMountPath() + "/", temp + "/")
                 .replace("/tmp/member", temp + "/member-" + ordinal);
         final List<String> words = new ArrayList<>(node.getCommand());
         words.add(script);
