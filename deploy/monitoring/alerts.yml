@@ -1,4 +1,5 @@
 # Alert rules for Prometheus; prometheus.yml beside it loads them. They expect the job "quorate".
+# After a change, run: promtool test rules alerts.test.yml
 groups:
   - name: quorate
     rules:
@@ -28,6 +29,15 @@ groups:
         annotations:
           summary: '{{ $labels.group }} has no leader and takes no writes'
           description: 'Bring a majority of the voters back. "quorate client FILE explain" says who is missed.'
+
+      - alert: QuorateMemberCutOff
+        expr: quorate_leader == 0 and quorate_running == 1 and on (job, group) quorate_leading == 1
+        for: 2m
+        labels:
+          severity: critical
+        annotations:
+          summary: 'Member {{ $labels.member }} of {{ $labels.group }} runs, but does not reach the leader'
+          description: 'Check its network and the lists of keys, and that it is a member. Stop no other member.'
 
       - alert: QuorateMemberHangs
         expr: quorate_cycle_age_seconds > 10
@@ -90,6 +100,24 @@ groups:
         annotations:
           summary: 'Member {{ $labels.member }} of {{ $labels.group }} keeps receiving damaged messages'
           description: 'Its log names the sender. Check the network, and the disk of that member.'
+
+      - alert: QuorateKeyListRefused
+        expr: quorate_security_list_outdated == 1
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Member {{ $labels.member }} of {{ $labels.group }} has refused its new list of keys'
+          description: 'Withdrawn keys still work, and new ones do not. "quorate client FILE status" says why. Correct the list before you restart the member.'
+
+      - alert: QuorateKeysUnused
+        expr: quorate_security_keys_unused == 1
+        for: 1m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Member {{ $labels.member }} of {{ $labels.group }} has keys, but nothing is protected'
+          description: 'Its settings lack "security". See SECURITY.md.'
 
       - alert: QuorateDiskNearlyFull
         expr: quorate_disk_free_bytes / quorate_disk_size_bytes < 0.1

@@ -65,7 +65,9 @@ public final class QuorateMetrics implements MeterBinder, AutoCloseable {
         metric.tags().forEach((key, value) -> tags.add(Tag.of(key, value)));
         final String unit = metric.unit().isEmpty() ? null : metric.unit();
         return switch (metric.kind()) {
+            // Held weakly, the gauges of a failed node would turn NaN and so end its alert.
             case GAUGE -> Gauge.builder(metric.name(), metric, Metric::value).baseUnit(unit)
+                    .strongReference(true)
                     .description(metric.description()).tags(tags).register(registry);
             case COUNTER -> FunctionCounter.builder(metric.name(), metric, Metric::value)
                     .baseUnit(unit).description(metric.description()).tags(tags).register(registry);
