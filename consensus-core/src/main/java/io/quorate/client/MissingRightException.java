@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import io.quorate.Internal;
 import io.quorate.node.Outcome;
 import io.quorate.security.Right;
 
@@ -12,7 +13,8 @@ public final class MissingRightException extends ClientException {
 
     private final Right right;
 
-    MissingRightException(final Right right, final String explanation) {
+    @Internal
+    public MissingRightException(final Right right, final String explanation) {
         super(Outcome.REFUSED, explanation);
         this.right = right;
     }

@@ -50,7 +50,8 @@ public record MembershipChange(long configurationIndex, List<Wanted> members) {
         Configuration.of(members.stream()
                 .map(w -> w.as(Configuration.UNBOUND, w.role, w.role)).toList());
         if (members.stream().noneMatch(wanted -> wanted.role == MemberRole.VOTER)) {
-            throw new IllegalArgumentException("at least one member must be a voter: " + members);
+            throw new IllegalArgumentException("at least one member must be a voter; promote"
+                    + " or add another one first");
         }
     }
 
@@ -158,7 +159,8 @@ public record MembershipChange(long configurationIndex, List<Wanted> members) {
 
     private Wanted wanted(final int id) {
         return members.stream().filter(wanted -> wanted.id == id).findFirst().orElseThrow(() ->
-                new IllegalArgumentException("there is no member " + id + " among " + members));
+                new IllegalArgumentException("there is no member " + id + " among "
+                + members.stream().map(Wanted::id).toList()));
     }
 
     /** The ids of future voters that are not voters yet. */

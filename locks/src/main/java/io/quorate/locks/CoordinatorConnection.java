@@ -8,6 +8,7 @@ import io.quorate.locks.protocol.ResponseStatus;
 import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
+import io.quorate.security.Right;
 import io.quorate.waits.WaitGuard;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +38,7 @@ class CoordinatorConnection {
     private final QuorateClient client;
     private final long waitMs;
     private long seen;
+    private Right missingRight;
 
     CoordinatorConnection(final QuorateClient client, final Scheduler scheduler) {
         this.client = client;
@@ -114,11 +116,18 @@ class CoordinatorConnection {
                 if (response == null) {
                     retry(isWanted, again);
                 } else if (isWanted.getAsBoolean()) {
+                    missingRight =
+                            reply.outcome() == Outcome.REFUSED ? Right.ofCode(reply.index()) : null;
                     seen = Math.max(seen, response.version());
                     onResponse.accept(response);
                 }
             }
         };
+    }
+
+    /** The right for whose lack the newest response was a refusal; else null. */
+    synchronized Right missingRight() {
+        return missingRight;
     }
 
     /** Returns the response in a reply; null if the request should be retried. */

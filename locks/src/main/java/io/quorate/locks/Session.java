@@ -2,11 +2,13 @@ package io.quorate.locks;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.client.MissingRightException;
 import io.quorate.client.QuorateClient;
 import io.quorate.locks.protocol.CoordinatorResponse;
 import io.quorate.locks.protocol.Opcode;
 import io.quorate.locks.protocol.ResponseStatus;
 import io.quorate.locks.protocol.WatchedKeys;
+import io.quorate.security.Right;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -75,8 +77,11 @@ public final class Session implements AutoCloseable {
         final String reason = failure.completeOnTimeout("the cluster has not answered within half"
                 + " its timeout for " + OPEN_SECONDS + " s", OPEN_SECONDS, TimeUnit.SECONDS).join();
         if (reason != null) {
+            final Right missing = connection.missingRight();
             close();
-            throw new IllegalStateException(lease + " was not opened: " + reason);
+            final String message = lease + " was not opened: " + reason;
+            throw missing == null ? new IllegalStateException(message)
+                    : new MissingRightException(missing, message);
         }
         return this;
     }

@@ -61,7 +61,7 @@ public final class CommandRunner {
     }
 
     /** Turns off picocli's rewriting of arguments, and has it keep or refuse binary ones. */
-    static CommandLine takingArgumentsAsTyped(final CommandLine commands) {
+    public static CommandLine takingArgumentsAsTyped(final CommandLine commands) {
         return commands.setExpandAtFiles(false).setTrimQuotes(false)
                 .registerConverter(BinaryArgument.class, BinaryArgument::new)
                 .registerConverter(String.class, RawArguments::requireText)

@@ -54,6 +54,7 @@ class SecurityRefusalsTest {
 
     @ParameterizedTest
     @CsvSource({"read, put a 1", "read, cas a 1 2", "read, delete a", "read, locks --end-wait",
+        "read, lock a -- true", "read, lead a -- true",
         "write, sessions --end ID", "write, sessions --end ID --force", "write, transfer",
         "write, members add 2 127.0.0.1:PORT", "write, snapshot", "write, backup save HOME/backup",
         "write, report HOME/report.zip", "write, upgrade", "write, skip 1"})
@@ -78,6 +79,7 @@ class SecurityRefusalsTest {
                     () -> Store.of(reader).put("a", "1", Duration.ofMinutes(1)),
                     () -> Store.of(reader).delete("a"),
                     () -> Store.of(reader).putIfAbsent("a", "1"),
+                    () -> Session.open(reader, "reader").close(),
                     () -> LockAdmin.of(writer).endSession(session.id()),
                     () -> LockAdmin.of(writer).forceEndSession(session.id()),
                     () -> LockRecovery.of(reader).endWait())) {

@@ -3,6 +3,7 @@ package io.quorate.benchmarks.cli;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.server.CommandRunner;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -61,7 +62,8 @@ class DocsCommandsTest {
         final CommandLine commands = new Quorate(nowhere, nowhere).commands(verb::equals);
         assertTrue(commands.getSubcommands().containsKey(verb), "there is no verb " + verb);
         if (words.size() > 1) {                          // a verb alone is a mention of it
-            assertDoesNotThrow(() -> commands.parseArgs(words.toArray(new String[0])));
+            assertDoesNotThrow(() -> CommandRunner.takingArgumentsAsTyped(commands)
+                    .parseArgs(words.toArray(new String[0])));
         }
     }
 
