@@ -33,7 +33,6 @@ final class ClientAgent implements Agent {
             new ManyToOneConcurrentArrayQueue<>(QUEUE);
     private final ArrayDeque<Call> offered = new ArrayDeque<>();
     private final Deque<Call> pool;              // free calls to offer; null without a listener
-    private final LastAnswerByMember asked;
     private final ClusterConnection connection;
     private final Consumer<Call> take;
     private final String name;
@@ -43,6 +42,7 @@ final class ClientAgent implements Agent {
     private final WaitingIdleStrategy idle;
     final Executor callbacks;
     final ClientThread thread;
+    final LastAnswerByMember asked;
     private long workedNs;
     private boolean isInCycle;                   // of an inline client
     private boolean isCloseDue;                  // a callback has closed the client
@@ -278,10 +278,6 @@ final class ClientAgent implements Agent {
 
     void wakeBy(final Runnable next) {
         waker = next;
-    }
-
-    boolean hearsOnlyAnotherCluster() {
-        return asked.hearsOnlyAnotherCluster();
     }
 
     ClientEffort effort() {

@@ -66,8 +66,7 @@ final class ClusterConnection {
         window = new CommandWindow(settings.window());
         session = new ClientSession(requestOf(settings), channel, window,
                 new CommandSender(requestOf(settings), channel, window, effort), nowNs);
-        sessionless = new SessionlessCalls(requestOf(settings), channel,
-                settings.retriesOverload(), nowNs);
+        sessionless = new SessionlessCalls(requestOf(settings), channel, settings, nowNs);
         broadcasts = new BroadcastQueries(requestOf(settings), channel, settings.responseNs());
     }
 

@@ -59,7 +59,7 @@ final class LastAnswerByMember {
         return settings.clusterId();
     }
 
-    private Map<Integer, String> members() {
+    Map<Integer, String> members() {
         return channel.members().isEmpty() ? settings.members() : channel.members();
     }
 

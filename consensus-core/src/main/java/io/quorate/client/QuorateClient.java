@@ -175,6 +175,13 @@ public final class QuorateClient implements AutoCloseable {
         return agent.future(CallKind.READ, level.code(), query);
     }
 
+    /** Runs a query that may wait for news, ahead of a backlog of reads. Keeps its array. */
+    @Internal
+    public void readWaiting(final ReadLevel level, final byte[] query,
+            final Consumer<Reply> onReply) {
+        agent.begin(CallKind.WAITING_READ, level.code(), query, onReply);
+    }
+
     /** Runs a query; the client's thread passes the reply to the handler, whatever the outcome. */
     public void read(final ReadLevel level, final byte[] query, final Consumer<Reply> onReply) {
         agent.begin(CallKind.READ, level.code(), query.clone(), onReply);
@@ -304,11 +311,17 @@ public final class QuorateClient implements AutoCloseable {
 
     /**
      * Whether no member has answered for a call's timeout, but one of another cluster has, as after
-     * a restore. For the handlers of replies.
+     * a restore. Other threads than the client's may see the answer of a moment ago.
      */
     @Internal
     public boolean hearsOnlyAnotherCluster() {
-        return agent.hearsOnlyAnotherCluster();
+        return agent.asked.hearsOnlyAnotherCluster();
+    }
+
+    /** Returns how many members this client can ask now. */
+    @Internal
+    public int memberCount() {
+        return agent.asked.members().size();
     }
 
     /** Returns the executor that completes this client's futures. */

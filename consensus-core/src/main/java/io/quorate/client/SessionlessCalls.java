@@ -20,16 +20,19 @@ final class SessionlessCalls {
     private final ClientRequest request;
     private final Channel channel;
     private final boolean retriesOverload;
-    private final Deque<Call> due = new ArrayDeque<>();
+    private final ReadWindow window;
+    private final Deque<Call> dueReads = new ArrayDeque<>();     // those that the window limits
+    private final Deque<Call> due = new ArrayDeque<>();          // all others
     private final Long2ObjectHashMap<Call> unanswered = new Long2ObjectHashMap<>();
     private long number = MARK;
     private long oldest = MARK + 1;      // no repeatable call with a lower number is unanswered
     private long repliedNs;              // of the newest reply that overtook no repeatable call
 
     SessionlessCalls(final ClientRequest request, final Channel channel,
-            final boolean retriesOverload, final long nowNs) {
+            final ClientSettings settings, final long nowNs) {
         repliedNs = nowNs;
-        this.retriesOverload = retriesOverload;
+        retriesOverload = settings.retriesOverload();
+        window = new ReadWindow(settings.window());
         this.request = request;
         this.channel = channel;
     }
@@ -40,7 +43,7 @@ final class SessionlessCalls {
 
     /** Queues a call; {@link #sendDue} sends it. */
     void add(final Call call) {
-        due.add(call);
+        (ReadWindow.limits(call) ? dueReads : due).add(call);
     }
 
     /** Whether a call still waits for the reply with that correlation id. */
@@ -50,12 +53,12 @@ final class SessionlessCalls {
 
     /** Calls without an answer, sent or not. */
     int size() {
-        return due.size() + unanswered.size();
+        return due.size() + dueReads.size() + unanswered.size();
     }
 
     /** Whether a call waits to be sent. */
     boolean hasDue() {
-        return !due.isEmpty();
+        return !due.isEmpty() || !dueReads.isEmpty() && window.hasRoom();
     }
 
     /** Whether all unanswered calls are reads, which any member can answer. */
@@ -73,6 +76,10 @@ final class SessionlessCalls {
             due.remove();
             sent++;
         }
+        while (!dueReads.isEmpty() && window.hasRoom() && send(target, dueReads.peek(), nowNs)) {
+            dueReads.remove();
+            sent++;
+        }
         return sent;
     }
 
@@ -84,6 +91,7 @@ final class SessionlessCalls {
             return false;
         }
         call.sent(nowNs);
+        window.onSent(call);
         unanswered.put(number, call);
         return true;
     }
@@ -96,6 +104,10 @@ final class SessionlessCalls {
         final Call call = unanswered.remove(reply.correlation());
         if (call == null) {
             return true;
+        }
+        window.onEnded(call);
+        if (outcome == Outcome.ANSWERED) {
+            window.onAnswer(call, reply.bodyLength());
         }
         final boolean isFailed = outcome == Outcome.OVERLOADED && !retriesOverload;
         if (isFailed || !isRetried(call, outcome)) {
@@ -126,7 +138,7 @@ final class SessionlessCalls {
         if (call.kind.isRepeatable) {
             call.forgetAttempts();
         }
-        due.add(call);
+        add(call);
     }
 
     /**
@@ -149,6 +161,7 @@ final class SessionlessCalls {
         }
         unanswered.values().stream().filter(call -> call.kind.isRepeatable).toList()
                 .forEach(this::requeue);
+        unanswered.values().forEach(window::onEnded);
         unanswered.values().removeIf(call -> call.kind.isRepeatable);
     }
 
@@ -179,7 +192,14 @@ final class SessionlessCalls {
             return 0;
         }
         final int before = size();
-        unanswered.values().removeIf(call -> hasExpired(call, nowNs));
+        unanswered.values().removeIf(call -> {
+            final boolean isOver = hasExpired(call, nowNs);
+            if (isOver) {
+                window.onEnded(call);
+            }
+            return isOver;
+        });
+        dueReads.removeIf(call -> hasExpired(call, nowNs));
         due.removeIf(call -> hasExpired(call, nowNs));
         return before - size();
     }
@@ -196,7 +216,9 @@ final class SessionlessCalls {
     void close() {
         final List<Call> all = new ArrayList<>(due);
         all.addAll(unanswered.values());
+        all.addAll(dueReads);
         due.clear();
+        dueReads.clear();
         unanswered.clear();
         all.forEach(call -> call.giveUp(Outcome.STOPPED));
     }
