@@ -58,14 +58,7 @@ final class FeedSubscription {
                     || ofQuery.text().equals(CoordinatorConnection.REPLACED)) {
                 onResponse.accept(ofQuery);
             } else {
-                // Check first, as an unknown command could stop another state machine.
-                connection.query(CoordinatorRequest.of(Opcode.CHECK), this::isWanted, check -> {
-                    if (check.status() == ResponseStatus.OK) {
-                        sendAsCommand(ofQuery, onResponse);
-                    } else {
-                        onResponse.accept(check);
-                    }
-                });
+                sendAsCommand(ofQuery, onResponse);
             }
         });
     }

@@ -14,6 +14,7 @@ final class LeaderThread implements LeadershipCampaign.Callbacks {
     private final LeadershipCampaign campaign;
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private Thread thread;                               // of the last term
+    private Runnable onLeft;
     private boolean isClosing;
     private long returnByNs;
 
@@ -27,7 +28,16 @@ final class LeaderThread implements LeadershipCampaign.Callbacks {
         campaign = new LeadershipCampaign(sessions, name, this);
     }
 
-    void compete() {
+    /** Whether the calling thread runs the leader's callback. */
+    boolean isCurrent() {
+        synchronized (connection) {
+            return Thread.currentThread().equals(thread);
+        }
+    }
+
+    /** {@code left} runs when it is closed and its claim is released. */
+    void compete(final Runnable left) {
+        onLeft = left;
         campaign.start();
     }
 
@@ -70,7 +80,10 @@ final class LeaderThread implements LeadershipCampaign.Callbacks {
             if (!isClosing) {
                 isClosing = true;
                 returnByNs = System.nanoTime() + timeoutNs;
-                campaign.close(() -> closed.complete(null));
+                campaign.close(() -> {
+                    onLeft.run();
+                    closed.complete(null);
+                });
             }
         }
     }

@@ -93,6 +93,11 @@ public final class Session implements AutoCloseable {
         }
     }
 
+    /** Returns the timeout in effect, which the members' limit may have cut. */
+    public Duration timeout() {
+        return Duration.ofNanos(lease.timeoutNs);
+    }
+
     /** Whether the session is still open. It may be lost at any moment after this returns. */
     public boolean isOpen() {
         synchronized (connection) {
@@ -189,7 +194,6 @@ public final class Session implements AutoCloseable {
             requireOpen();
             final LeaderThread thread = new LeaderThread(scope.sessions, name, leader,
                     held -> held.equals(lease) ? this : new Session(held, store, scope));
-            thread.compete();
             return scope.addLeader(thread);
         }
     }
@@ -285,7 +289,8 @@ public final class Session implements AutoCloseable {
 
     /**
      * Ends all watches and terms, and then frees the session's locks and keys. It waits for the
-     * leaders to return, for one session timeout at most. Idempotent.
+     * leaders to return, for one session timeout at most. If a leader calls it, the locks and keys
+     * are freed when that leader has returned. Idempotent.
      */
     @Override
     public void close() {

@@ -103,9 +103,7 @@ public final class SessionBuilder {
     public Session open() {
         final Store store = Store.of(client);
         final long allowedMs = allowedTimeoutMs(store.askTimeoutMsMax());
-        final var members = isListening
-                ? UninterruptibleWaits.forCall(client.members()).configuration().members() : null;
-        final OwnerLivenessPort listener = isListening ? listen(members.get(0).address()) : null;
+        final OwnerLivenessPort listener = isListening ? listen() : null;
         CoordinatorRequest opening = CoordinatorRequest.of(Opcode.OPEN)
                 .withName(owner).withMs(allowedMs);
         if (listener != null) {
@@ -116,7 +114,8 @@ public final class SessionBuilder {
         final SessionKeepAlive lease = new SessionKeepAlive(
                 new CoordinatorConnection(client, SystemScheduler.INSTANCE), opening,
                 listener == null ? SessionDoubt.never()
-                        : new SessionDoubt(listener::timesUnwatched, members.size() > 1));
+                        : new SessionDoubt(listener::timesUnwatched,
+                                () -> client.memberCount() > 1));
         final Session session = new Session(lease, store,
                 new SessionScope(new SessionSuccession(lease, onOpened), listener)).opened();
         onOpened.accept(session.id());
@@ -138,10 +137,10 @@ public final class SessionBuilder {
      * Opens the TCP port by which members monitor this process. Failure throws if the user chose
      * the address, and otherwise returns null.
      */
-    private OwnerLivenessPort listen(final String member) {
+    private OwnerLivenessPort listen() {
         try {
             return OwnerLivenessPort.open(new OwnerLivenessPort.Place(bound != null ? bound
-                    : new InetSocketAddress(OwnerLivenessPort.localAddressTo(member), 0),
+                    : new InetSocketAddress(OwnerLivenessPort.localAddressTo(anyMember()), 0),
                     isUnshared));
         } catch (final IOException e) {
             if (bound != null) {
@@ -152,5 +151,10 @@ public final class SessionBuilder {
                     + " will notice the end of this process: " + e.getMessage());
             return null;
         }
+    }
+
+    private String anyMember() {
+        return UninterruptibleWaits.forCall(client.members()).configuration().members().get(0)
+                .address();
     }
 }

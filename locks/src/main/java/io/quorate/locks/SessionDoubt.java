@@ -1,6 +1,7 @@
 package io.quorate.locks;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 
 /**
@@ -13,12 +14,12 @@ final class SessionDoubt {
     static final long PATIENCE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
     private final IntSupplier timesUnwatched;
-    private final boolean hasSeveralMembers;
+    private final BooleanSupplier hasSeveralMembers;
     private int noticed;                         // these two are values of timesUnwatched
     private int confirmed;
     private long sinceNs;
 
-    SessionDoubt(final IntSupplier timesUnwatched, final boolean hasSeveralMembers) {
+    SessionDoubt(final IntSupplier timesUnwatched, final BooleanSupplier hasSeveralMembers) {
         this.timesUnwatched = timesUnwatched;
         this.hasSeveralMembers = hasSeveralMembers;
         noticed = timesUnwatched.getAsInt();
@@ -27,7 +28,7 @@ final class SessionDoubt {
 
     /** For an owner that members do not watch. */
     static SessionDoubt never() {
-        return new SessionDoubt(() -> 0, false);
+        return new SessionDoubt(() -> 0, () -> false);
     }
 
     /** Returns the same for a session that is about to be opened. */
@@ -55,6 +56,6 @@ final class SessionDoubt {
 
     /** Whether leaders must stop. With only one member, its restart explains the silence. */
     boolean endsTerms(final long nowNs) {
-        return hasSeveralMembers && exists() && nowNs - sinceNs >= PATIENCE_NS;
+        return exists() && nowNs - sinceNs >= PATIENCE_NS && hasSeveralMembers.getAsBoolean();
     }
 }

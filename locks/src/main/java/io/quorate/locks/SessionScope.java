@@ -1,6 +1,5 @@
 package io.quorate.locks;
 
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -18,6 +17,7 @@ final class SessionScope {
     private final Set<LeaderThread> leaders = new LinkedHashSet<>();
     private final Set<Registration> readers = new LinkedHashSet<>();
     private boolean isClosed;
+    private boolean hasEnded;
 
     SessionScope(final SessionSuccession sessions, final OwnerLivenessPort listener) {
         this.sessions = sessions;
@@ -26,20 +26,19 @@ final class SessionScope {
         connection = sessions.connection;
     }
 
+    /** A leader stays listed until its lock is released, also if it has closed itself. */
     Registration addLeader(final LeaderThread leader) {
-        return add(leaders, leader, leader::close);
+        leaders.add(leader);
+        leader.compete(() -> leaders.remove(leader));
+        return leader::close;
     }
 
     Registration addReader(final Registration reader) {
-        return add(readers, reader, reader::close);
-    }
-
-    private <T> Registration add(final Set<T> open, final T begun, final Runnable close) {
-        open.add(begun);
+        readers.add(reader);
         return () -> {
-            close.run();
+            reader.close();
             synchronized (connection) {
-                open.remove(begun);
+                readers.remove(reader);
             }
         };
     }
@@ -48,27 +47,35 @@ final class SessionScope {
         return isClosed;
     }
 
+    /** Each caller takes all steps, so that none returns while another is half way. */
     void close() {
-        final List<Runnable> closings = new ArrayList<>();
+        final List<Registration> closingReaders;
+        final List<LeaderThread> closingLeaders;
         synchronized (connection) {
-            if (isClosed) {
+            if (hasEnded) {
                 return;
             }
             isClosed = true;
-            readers.forEach(reader -> closings.add(reader::close));
-            leaders.forEach(leader -> closings.add(leader::close));
-            leaders.forEach(LeaderThread::beginClose);
+            closingReaders = List.copyOf(readers);
+            closingLeaders = List.copyOf(leaders);
+            closingLeaders.forEach(LeaderThread::beginClose);
+        }
+        closingReaders.forEach(Registration::close);
+        final Runnable inBackground = () -> endAfter(closingLeaders);
+        if (closingLeaders.stream().anyMatch(LeaderThread::isCurrent)) {
+            connection.deliver(inBackground, () -> {});
+            return;
         }
         try {
-            endAfter(closings);
+            endAfter(closingLeaders);
         } catch (final IllegalStateException cannotWait) {
-            connection.scheduler.execute(() -> endAfter(closings));
+            connection.deliver(inBackground, () -> {});
             throw cannotWait;
         }
     }
 
-    private void endAfter(final List<Runnable> closings) {
-        closings.forEach(Runnable::run);
+    private void endAfter(final List<LeaderThread> closing) {
+        closing.forEach(LeaderThread::close);
         final CompletableFuture<Void> closed = new CompletableFuture<>();
         synchronized (connection) {
             if (!first.equals(sessions.current())) {
@@ -77,8 +84,17 @@ final class SessionScope {
             sessions.current().close(() -> closed.complete(null));
         }
         UninterruptibleWaits.forRelease(closed, connection.guard);
-        if (listener != null) {
+        if (markEnded() && listener != null) {
             listener.close();
+        }
+    }
+
+    /** Returns true for the first caller. */
+    private boolean markEnded() {
+        synchronized (connection) {
+            final boolean isFirst = !hasEnded;
+            hasEnded = true;
+            return isFirst;
         }
     }
 }

@@ -206,15 +206,15 @@ class SessionTest {
     }
 
     @Test
-    void aLeaderMayCloseItsOwnSession() {
+    void aLeaderThatClosesItsOwnSessionKeepsItsLockUntilItReturns() {
         final CompletableFuture<Boolean> isClosed = new CompletableFuture<>();
         anna.lead("once", term -> {
             anna.close();
-            isClosed.complete(!term.isValid());
+            isClosed.complete(!term.isValid() && store.holder("once").isPresent());
         });
 
         assertTrue(isClosed.join());
-        assertEquals(Optional.empty(), store.holder("once"));
+        Await.until("the end of the session", () -> !LockAdmin.of(client).exists(anna.id()));
     }
 
     @Test
@@ -295,5 +295,26 @@ class SessionTest {
         assertFalse(term.isValid());
         assertEquals(Optional.empty(), store.holder("exit"));
         closed.complete(null);
+    }
+
+    @Test
+    void aSecondCloseWaitsForWhatTheFirstStillWaitsFor() throws InterruptedException {
+        final CompletableFuture<Void> leads = new CompletableFuture<>();
+        final CompletableFuture<Void> mayReturn = new CompletableFuture<>();
+        anna.lead("twice", term -> {
+            leads.complete(null);
+            mayReturn.join();
+        });
+        leads.join();
+        final List<Thread> closing = List.of(new Thread(anna::close), new Thread(anna::close));
+
+        for (final Thread thread : closing) {
+            thread.start();
+            Await.until("its wait", () -> thread.getState() == Thread.State.TIMED_WAITING);
+        }
+        mayReturn.complete(null);
+        closing.get(1).join();
+
+        assertEquals(Optional.empty(), store.holder("twice"));
     }
 }

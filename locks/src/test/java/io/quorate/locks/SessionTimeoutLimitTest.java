@@ -39,7 +39,10 @@ class SessionTimeoutLimitTest {
         try (LocalCluster cluster = LocalCluster.launch(1, id -> new RecordingCoordinator());
                 QuorateClient client = QuorateClient.of(cluster)) {
             for (final Duration timeout : List.of(Duration.ofSeconds(59), Duration.ofHours(1))) {
-                Session.builder(client, "anna").timeout(timeout).withoutListener().open().close();
+                try (Session session =
+                        Session.builder(client, "anna").timeout(timeout).withoutListener().open()) {
+                    assertEquals(Math.min(60, timeout.toSeconds()), session.timeout().toSeconds());
+                }
             }
         }
 

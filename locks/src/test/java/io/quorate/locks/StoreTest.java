@@ -115,10 +115,9 @@ class StoreTest {
         final RecordingWatcher watcher = new RecordingWatcher();
         try (LocalCluster plain = LocalCluster.launch(1, id -> new Ledger());
                 QuorateClient other = QuorateClient.of(plain)) {
-            Store.of(other).watch("", watcher);
-
-            Await.until("the failure", () -> !watcher.failures.isEmpty());
-            assertTrue(watcher.failures.get(0).contains("Coordinator.around"));
+            assertEquals(CoordinatorConnection.NO_COORDINATOR,
+                    assertThrows(IllegalStateException.class,
+                            () -> Store.of(other).watch("", watcher)).getMessage());
             assertEquals("booked 1", other.submit(Ledger.book(1)).join().text());
         }
     }

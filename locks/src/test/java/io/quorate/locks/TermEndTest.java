@@ -31,7 +31,7 @@ class TermEndTest {
         Owner(final boolean hasSeveralMembers) {
             lease = new SessionKeepAlive(new CoordinatorConnection(process.client, process),
                     CoordinatorRequest.of(Opcode.OPEN).withName("owner").withMs(10_000),
-                    new SessionDoubt(() -> timesUnwatched, hasSeveralMembers));
+                    new SessionDoubt(() -> timesUnwatched, () -> hasSeveralMembers));
             campaign = new LeadershipCampaign(new SessionSuccession(lease, id -> {}), "job", this);
             lease.open(campaign::start);
             owners.add(this);

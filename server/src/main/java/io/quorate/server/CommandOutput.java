@@ -14,6 +14,8 @@ import java.util.Map;
  * gives both forms of its answer, and need not know which one is wanted.
  */
 final class CommandOutput {
+    private static final long NOTE_WAIT_MS = 100;
+
     private final PrintWriter out;
     private final PrintWriter err;
     private final boolean isJson;
@@ -91,6 +93,20 @@ final class CommandOutput {
         out.flush();
         err.println(Printable.message(words));
         err.flush();
+    }
+
+    /** As {@link #note}, for a thread that must go on even if nobody reads standard error. */
+    void noteWithoutBlocking(final String words) {
+        final Thread printer = new Thread(() -> note(words), "quorate-note");
+        printer.setDaemon(true);
+        try {
+            printer.start();
+            printer.join(NOTE_WAIT_MS);
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (final OutOfMemoryError noThread) {
+            // the caller's work matters more than the note
+        }
     }
 
     /** Ends the output of a verb that has succeeded. */

@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import io.quorate.client.QuorateClient;
 import io.quorate.locks.Lock;
 import io.quorate.locks.Session;
 import java.time.Duration;
@@ -24,13 +25,13 @@ final class LockCommand extends LockHoldingVerb {
     private String wait;
 
     @Override
-    int hold(final Session session, final LockGuardedProcess child, final CommandOutput out)
-            throws InterruptedException {
+    int hold(final QuorateClient client, final Session session, final LockGuardedProcess child,
+            final CommandOutput out) throws InterruptedException {
         final CompletableFuture<String> lost = new CompletableFuture<>();
         session.onLost(lost::complete);
         try (Lock lock = acquire(session, out)) {
             out.set("token", lock.token());
-            return child.run(lock.token(), lost);
+            return child.run(lock.token(), session.timeout(), lost);
         }
     }
 

@@ -12,6 +12,8 @@ import java.util.concurrent.locks.LockSupport;
  * lasts until that is empty. Nothing is killed while the lock is held.
  */
 final class LockGuardedProcess {
+    /** From TERM to KILL: half of the tenth by which the owner gives up before the cluster. */
+    private static final int GRACES_PER_TIMEOUT = 20;
     /** What the rest of the group gets to end by itself, as the reader of a pipe does. */
     private static final long LINGER_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long POLL_NS_MIN = TimeUnit.MILLISECONDS.toNanos(5);
@@ -19,18 +21,15 @@ final class LockGuardedProcess {
 
     private final GuardedCommandStarter starter;
     private final ProcessGroupGuard guard;
-    private final Duration grace;
     private final CommandOutput out;
     private Process process;                             // null unless its group runs
     private boolean hasGotTerm;
     private boolean isAskedToStop;
 
-    /** The grace is the time from TERM to KILL after the loss of the lock. */
     LockGuardedProcess(final GuardedCommandStarter starter, final ProcessGroupGuard guard,
-            final Duration grace, final CommandOutput out) {
+            final CommandOutput out) {
         this.starter = starter;
         this.guard = guard;
-        this.grace = grace;
         this.out = out;
     }
 
@@ -40,24 +39,23 @@ final class LockGuardedProcess {
      *
      * @throws InterruptedException unless the user had asked the command to stop anyway
      */
-    int run(final long token, final CompletableFuture<?> lost) throws InterruptedException {
+    int run(final long token, final Duration sessionTimeout, final CompletableFuture<?> lost)
+            throws InterruptedException {
+        final Duration grace = sessionTimeout.dividedBy(GRACES_PER_TIMEOUT);
         final Process started = start(token);
         boolean isEmpty = false;
         try {
-            final CountDownLatch over = new CountDownLatch(1);
-            final CompletableFuture<?> unused =
-                    CompletableFuture.anyOf(started.onExit(), lost).thenRun(over::countDown);
-            over.await();
+            latchOf(CompletableFuture.anyOf(started.onExit(), lost)).await();
             isEmpty = awaitRest(lost);
         } catch (final InterruptedException e) {
-            endGroup(started);
+            endGroup(started, grace);
             isEmpty = true;
             if (!isAskedToStop()) {
                 throw e;
             }
         } finally {
             if (!isEmpty) {
-                endGroup(started);
+                endGroup(started, grace);
             }
             forgetGroup();
         }
@@ -75,6 +73,7 @@ final class LockGuardedProcess {
 
     /** Waits for what the command has left behind; returns false if the lock is lost first. */
     private boolean awaitRest(final CompletableFuture<?> lost) throws InterruptedException {
+        final CountDownLatch onLoss = latchOf(lost);
         final long beganNs = System.nanoTime();
         boolean hasExplained = false;
         while (!lost.isDone() && guard.isGroupRunning()) {
@@ -83,9 +82,15 @@ final class LockGuardedProcess {
                 onLingering(hasExplained);
                 hasExplained = true;
             }
-            TimeUnit.NANOSECONDS.sleep(pollNs(waitedNs));
+            onLoss.await(pollNs(waitedNs), TimeUnit.NANOSECONDS);
         }
         return !lost.isDone();
+    }
+
+    private static CountDownLatch latchOf(final CompletableFuture<?> event) {
+        final CountDownLatch latch = new CountDownLatch(1);
+        final CompletableFuture<?> unused = event.thenRun(latch::countDown);
+        return latch;
     }
 
     private static long pollNs(final long waitedNs) {
@@ -97,8 +102,9 @@ final class LockGuardedProcess {
             terminateOnce();
         }
         if (!hasExplained) {
-            out.note("the command has ended, but other processes of its group " + process.pid()
-                    + " still run; " + (hasGotTerm ? "they have got TERM, and " : "")
+            out.noteWithoutBlocking("the command has ended, but other processes of its group "
+                    + process.pid() + " still run; "
+                    + (hasGotTerm ? "they have got TERM, and " : "")
                     + "the lock is kept until they end");
         }
     }
@@ -110,7 +116,7 @@ final class LockGuardedProcess {
         }
     }
 
-    private void endGroup(final Process started) {
+    private void endGroup(final Process started, final Duration grace) {
         final long beganNs = System.nanoTime();
         terminateOnce();
         boolean hasExplained = false;
@@ -121,7 +127,7 @@ final class LockGuardedProcess {
             }
             if (waitedNs > grace.toNanos() + LINGER_NS && !hasExplained) {
                 hasExplained = true;
-                out.note("the lock is lost, but processes of group " + started.pid()
+                out.noteWithoutBlocking("the lock is lost, but processes of group " + started.pid()
                         + " survive KILL, as those of another user do; end them yourself");
             }
             Uninterrupted.run(() -> LockSupport.parkNanos(pollNs(waitedNs)));

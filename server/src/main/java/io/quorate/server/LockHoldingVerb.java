@@ -18,9 +18,6 @@ import picocli.CommandLine.Parameters;
 
 /** A verb that runs a command while its session holds a lock, and exits as the command does. */
 abstract class LockHoldingVerb extends ClientVerb {
-    /** A lost command gets half of the tenth by which the owner gives up before the cluster. */
-    private static final int GRACES_PER_TIMEOUT = 20;
-
     @Parameters(index = "0", paramLabel = "NAME", description = "Any text.")
     String name;
 
@@ -39,8 +36,8 @@ abstract class LockHoldingVerb extends ClientVerb {
     private int exitCode;
 
     /** Runs the command under the lock, and returns its exit code. */
-    abstract int hold(Session session, LockGuardedProcess child, CommandOutput out)
-            throws InterruptedException;
+    abstract int hold(QuorateClient client, Session session, LockGuardedProcess child,
+            CommandOutput out) throws InterruptedException;
 
     @Override
     final void run(final ClusterAccess cluster, final CommandOutput out) {
@@ -62,14 +59,13 @@ abstract class LockHoldingVerb extends ClientVerb {
     private int holdInSession(final ClusterAccess shard, final Duration timeout,
             final ProcessGroupGuard guard, final CommandOutput out) {
         final LockGuardedProcess child = new LockGuardedProcess(
-                new GuardedCommandStarter(command, name), guard,
-                timeout.dividedBy(GRACES_PER_TIMEOUT), out);
+                new GuardedCommandStarter(command, name), guard, out);
         final ForwardedSignals signals = new ForwardedSignals(child, Thread.currentThread(), out);
         try (signals;
                 QuorateClient client = shard.connect();
                 Session session = Session.builder(client, owner == null ? usualOwner() : owner)
                         .timeout(timeout).withoutListener().onOpened(guard::setSession).open()) {
-            return hold(session, child, out);
+            return hold(client, session, child, out);
         } catch (final InterruptedException e) {
             return signals.exitCode();
         }

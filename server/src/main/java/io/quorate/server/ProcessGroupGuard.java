@@ -38,6 +38,9 @@ final class ProcessGroupGuard implements AutoCloseable {
             builder.environment().put("END_SESSION", endSession.stream().map(DetachedShell::quote)
                     .collect(Collectors.joining(" ")));
             builder.environment().merge("PATH", "/usr/bin:/bin", (own, usual) -> usual + ":" + own);
+            // Where sh is Bash, these would change the script: TMOUT ends its wait for input.
+            builder.environment().keySet()
+                    .removeIf(name -> name.matches("TMOUT|SHELLOPTS|BASH.*|GREP_OPTIONS"));
             startShell();
         } catch (final IOException e) {
             throw new CommandFailedException(CommandFailureCode.FAILED,
@@ -85,7 +88,7 @@ final class ProcessGroupGuard implements AutoCloseable {
                 return exchange(order);
             } catch (final IOException e) {
                 if (attempt == 2) {
-                    out.note("cannot restart the command's guard, and tries again: "
+                    out.noteWithoutBlocking("cannot restart the command's guard, and tries again: "
                             + e.getMessage());
                 }
                 Uninterrupted.run(() -> LockSupport.parkNanos(RETRY_NS));

@@ -1,9 +1,12 @@
 package io.quorate.server;
 
+import io.quorate.client.QuorateClient;
 import io.quorate.locks.Session;
 import io.quorate.locks.Term;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import picocli.CommandLine.Command;
 
 /** {@code quorate client FILE lead}: runs a command whenever this process leads. */
@@ -16,8 +19,8 @@ import picocli.CommandLine.Command;
         """)
 final class RunWhileLeaderCommand extends LockHoldingVerb {
     @Override
-    int hold(final Session session, final LockGuardedProcess child, final CommandOutput out)
-            throws InterruptedException {
+    int hold(final QuorateClient client, final Session session, final LockGuardedProcess child,
+            final CommandOutput out) throws InterruptedException {
         final CompletableFuture<Integer> exitCode = new CompletableFuture<>();
         out.note("waiting to lead " + quotedName());
         session.lead(name, term -> {
@@ -25,20 +28,29 @@ final class RunWhileLeaderCommand extends LockHoldingVerb {
                 lead(term, child, out, exitCode);
             }
         });
-        try {
-            return exitCode.get();
-        } catch (final ExecutionException e) {
-            throw (RuntimeException) e.getCause();
+        while (session.isOpen() || !client.hearsOnlyAnotherCluster()) {
+            try {
+                return exitCode.get(1, TimeUnit.SECONDS);
+            } catch (final ExecutionException e) {
+                throw (RuntimeException) e.getCause();
+            } catch (final TimeoutException stillRunning) {
+                // look at the cluster again
+            }
         }
+        throw new CommandFailedException(CommandFailureCode.NOT_LOCKED, "only another cluster"
+                + " answers at the members' addresses, as after a restore from a backup; start"
+                + " this command again to lead there");
     }
 
     private void lead(final Term term, final LockGuardedProcess child, final CommandOutput out,
             final CompletableFuture<Integer> exitCode) {
-        out.note("leading " + quotedName() + " with token " + term.token());
+        out.noteWithoutBlocking("leading " + quotedName() + " with token " + term.token());
         try {
-            exitCode.complete(child.run(term.token(), new CompletableFuture<>()));
+            exitCode.complete(
+                    child.run(term.token(), term.session().timeout(), new CompletableFuture<>()));
         } catch (final InterruptedException e) {
-            out.note("no longer leading " + quotedName() + "; the command was ended");
+            out.noteWithoutBlocking("no longer leading " + quotedName()
+                    + "; the command was ended");
         } catch (final RuntimeException e) {
             exitCode.completeExceptionally(e);
         }

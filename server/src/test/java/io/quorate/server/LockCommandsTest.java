@@ -9,7 +9,9 @@ import io.quorate.locks.Session;
 import io.quorate.node.FreePorts;
 import io.quorate.node.NodeConfig;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -17,9 +19,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The verbs of locks and watches, with a member in this JVM. */
@@ -101,11 +105,41 @@ class LockCommandsTest {
     }
 
     @Test
+    @Timeout(120)
     void whatAFailedCommandLeavesBehindIsEnded() {
-        final Run run = run("lead", "sleep 300 & exit 3");
+        assertEquals(3, run("lead", "sleep 3000 & exit 3").code());
+    }
 
-        assertEquals(3, run.code());
-        assertTrue(run.err().contains("they have got TERM"), run.toString());
+    @Test
+    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void aLossEndsTheGroupAlthoughNobodyReadsStandardError() throws InterruptedException {
+        final CompletableFuture<Void> lost = new CompletableFuture<>();
+        final CompletableFuture<Void> read = new CompletableFuture<>();
+        final PrintWriter stalled = new PrintWriter(Writer.nullWriter()) {
+            @Override
+            public void println(final String note) {
+                lost.complete(null);
+                read.join();
+            }
+        };
+        final CommandOutput out = new CommandOutput(stalled, stalled, false);
+        final GuardedCommandStarter starter = new GuardedCommandStarter(Stream.of("sh", "-c",
+                "trap '' TERM; sleep 3000 &").map(BinaryArgument::new).toList(), "job");
+
+        try (ProcessGroupGuard guard = new ProcessGroupGuard(List.of("true"), out)) {
+            assertEquals(0, new LockGuardedProcess(starter, guard, out)
+                    .run(1, Duration.ofSeconds(1), lost));
+        } finally {
+            read.complete(null);
+        }
+    }
+
+    @Test
+    void aWatchThatReachesNoMemberFailsAfterItsTimeout() throws IOException {
+        final Path nobody = Files.writeString(directory.resolve("nobody.properties"),
+                "cluster.id = 1\nmember.1 = 127.0.0.1:" + FreePorts.find(1).get(0));
+
+        assertEquals(5, Run.client(nobody, "watch --timeout 1s --exit-codes").code());
     }
 
     @Test
