@@ -15,7 +15,7 @@ enum Hole {
     NONE(0, null),
 
     /** A grant is taken without a look at the clocks. */
-    GRANT_AFTER_THE_LEASE(30, "a grant after the session's end is none") {
+    GRANT_AFTER_THE_LEASE(2, "a grant after the session's end is none") {
         @Override
         SessionKeepAlive lease(final CoordinatorConnection connection,
                 final CoordinatorRequest opening) {
@@ -34,7 +34,7 @@ enum Hole {
     },
 
     /** After a reconnect it competes again while its last callback still runs. */
-    TWO_LEADERS_AFTER_A_RECONNECT(16, "a term begins when the last callback has returned") {
+    TWO_LEADERS_AFTER_A_RECONNECT(2, "a term begins when the last callback has returned") {
         @Override
         LeadershipCampaign.Callbacks callbacks(final LeadershipCampaign.Callbacks real) {
             return new LeadershipCampaign.Callbacks() {
@@ -62,7 +62,7 @@ enum Hole {
     },
 
     /** It counts no time, and waits for the cluster to say that the session has ended. */
-    LEADER_IS_NEVER_TOLD(109, "a leader is told that it is none") {
+    LEADER_IS_NEVER_TOLD(43, "a leader is told that it is none") {
         @Override
         SessionKeepAlive lease(final CoordinatorConnection connection,
                 final CoordinatorRequest opening) {
@@ -81,7 +81,7 @@ enum Hole {
     },
 
     /** A release that gets no answer is not repeated, and its session lives on. */
-    LEFTOVER_BLOCKS_ALL(55, "nothing that was given up blocks others") {
+    LEFTOVER_BLOCKS_ALL(9, "nothing that was given up blocks others") {
         @Override
         CoordinatorConnection connection(final SimulatedProcess process) {
             return new CoordinatorConnection(process.client, process) {
