@@ -16,7 +16,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -85,15 +84,6 @@ final class KeyFiles {
         } catch (final IOException e) {
             throw new KeyException(FileErrorMessages.describe(FileErrorMessages.naming(file, e))
                     + "; name a file that this user may create", e);
-        }
-    }
-
-    /** Returns what changes when another file takes this one's name; null if that is unknown. */
-    static Object identity(final Path file) {
-        try {
-            return Files.readAttributes(file, BasicFileAttributes.class).fileKey();
-        } catch (final IOException reportedByReading) {
-            return null;
         }
     }
 

@@ -1,49 +1,42 @@
 package io.quorate.security;
 
 import java.nio.file.Path;
-import java.util.Objects;
 
 /**
  * Polls the file of a list of keys, and judges whether its writer has finished. It compares texts,
  * since times of files can be coarse or preserved.
  *
  * <p>A new text counts once it was read twice in a row. A script that rewrites the file line by
- * line pauses for longer, and each of its steps looks like a withdrawal. So a text that was written
- * in place must last {@link #SLOW_WRITER_POLLS} polls if it lacks several keys, or if it lacks one
- * and was seen growing.
+ * line pauses for longer, and each of its steps looks like a withdrawal. So a text must last
+ * {@link #SLOW_WRITER_POLLS} polls if it lacks several keys, or if it lacks one and was seen
+ * growing. A file that was renamed into place looks the same as a new one that is being written.
  */
 final class KeyListFile {
     static final int SLOW_WRITER_POLLS = 25;
 
     private final Path path;
-    private Object identity;                             // from before the last reading
     private String textInForce;
     private String text;
     private long unchangedPolls;
-    private boolean isWrittenInPlace;
     private boolean hasGrown;
 
     /** Reads the file; its text counts as in force. */
     KeyListFile(final Path path) {
         this.path = path;
-        identity = KeyFiles.identity(path);
         text = KeyFiles.readList(path);
         textInForce = text;
     }
 
     /** Reads the file again. */
     void poll() {
-        final Object before = KeyFiles.identity(path);
         final String next = KeyFiles.readList(path);
         if (next.equals(text)) {
             unchangedPolls++;
         } else {
             unchangedPolls = 0;
-            isWrittenInPlace = Objects.equals(identity, KeyFiles.identity(path));
             hasGrown = !isInForce() && next.startsWith(text);
             text = next;
         }
-        identity = before;
     }
 
     /** Parses the text that was read last. */
@@ -56,7 +49,7 @@ final class KeyListFile {
         if (unchangedPolls == 0) {
             return false;
         }
-        if (!isWrittenInPlace || unchangedPolls >= SLOW_WRITER_POLLS) {
+        if (unchangedPolls >= SLOW_WRITER_POLLS) {
             return true;
         }
         final KeyList next = list();

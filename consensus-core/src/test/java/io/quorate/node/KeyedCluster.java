@@ -116,13 +116,18 @@ final class KeyedCluster implements TransportFactory, AutoCloseable {
 
     private void launch() {
         for (int id = 1; id <= 3; id++) {
-            machines.put(id, new SenderMachine());
-            nodes.put(id, RaftNode.launch(config(id).security(keyrings.get(id)).build(),
-                    machines.get(id), NodeParts.standard().transport(this)
-                            .clocks(new Clocks(() -> nowNs, () -> nowNs / 1_000_000))));
+            launch(id);
         }
         runUntil(() -> nodes.values().stream().allMatch(node -> node.leaderId() == 1
                 && node.counters().get(NodeCounter.UPGRADED) == 1));
+    }
+
+    /** Starts a member; in memory, with an empty disk. */
+    void launch(final int id) {
+        machines.put(id, new SenderMachine());
+        nodes.put(id, RaftNode.launch(config(id).security(keyrings.get(id)).build(),
+                machines.get(id), NodeParts.standard().transport(this)
+                        .clocks(new Clocks(() -> nowNs, () -> nowNs / 1_000_000))));
     }
 
     /** Runs members and clients, in virtual time for the members. */

@@ -124,6 +124,17 @@ class MemberSecurityTest {
     }
 
     @Test
+    void aVoterThatHasLostItsDiskDoesNotCount() {
+        cluster.run(Duration.ofSeconds(1));
+        cluster.nodes.get(3).close();
+        cluster.launch(3);
+        cluster.run(Duration.ofSeconds(3));
+
+        assertThrows(KeyException.class, () -> keys.replace(without(2)));
+        assertThrows(KeyException.class, () -> cluster.keyrings.get(2).replace(without(2)));
+    }
+
+    @Test
     void anOutageLetsNoRefusedListInButTheKeyOfAVoterThatWasDownCanBeReplaced() {
         reportAsDown(3);
         reportAsDown(2, 3);

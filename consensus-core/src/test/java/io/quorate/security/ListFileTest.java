@@ -12,7 +12,6 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicReference;
@@ -126,14 +125,14 @@ class ListFileTest {
     }
 
     @Test
-    void aFileThatIsRenamedIntoPlaceWithdrawsSeveralKeysAtOnce() throws IOException {
+    void aNewFileInPlaceOfTheOldOneMayBeHalfFinishedToo() throws IOException {
         final Path file = write(KeyList.of(MEMBER, SHOP, MILL));
         final KeyListReloader current = new KeyListReloader(file);
-        Files.move(Files.writeString(directory.resolve("next"), MEMBER.toString()), file,
-                StandardCopyOption.ATOMIC_MOVE);
-        poll(current, 2);
+        Files.move(file, directory.resolve("keys.bak"));
+        write(MEMBER);
+        poll(current, KeyListFile.SLOW_WRITER_POLLS);
 
-        assertEquals(List.of(MEMBER), current.list().keys());
+        assertEquals(List.of(MEMBER, SHOP, MILL), current.list().keys());
     }
 
     @ParameterizedTest

@@ -28,6 +28,7 @@ import org.agrona.collections.IntHashSet;
 final class KeyListMajorityGuard implements KeyListChangeGuard {
     private final int self;
     private final PeerKey own;
+    private final IntPredicate hasLostItsDisk;
     private volatile View view = new View(Configuration.EMPTY, new Int2ObjectHashMap<>(), Set.of());
     private final IntHashSet unreachable = new IntHashSet();     // at the last update
 
@@ -36,7 +37,8 @@ final class KeyListMajorityGuard implements KeyListChangeGuard {
             Set<Integer> down) {
     }
 
-    KeyListMajorityGuard(final int self, final PeerKey own) {
+    KeyListMajorityGuard(final int self, final PeerKey own, final IntPredicate hasLostItsDisk) {
+        this.hasLostItsDisk = hasLostItsDisk;
         this.self = self;
         this.own = own;
     }
@@ -61,7 +63,7 @@ final class KeyListMajorityGuard implements KeyListChangeGuard {
     }
 
     private boolean isDown(final int id, final Transport transport) {
-        return id != self && !transport.isReachable(id);
+        return id != self && !transport.isReachable(id) || hasLostItsDisk.test(id);
     }
 
     private boolean isCurrent(final Configuration members, final Transport transport) {
@@ -85,7 +87,8 @@ final class KeyListMajorityGuard implements KeyListChangeGuard {
         return "would cost member " + self + " its majority, as it lacks the keys that members "
                 + voters(known, id -> !isListed(known, id, next)) + " use"
                 + (down.isEmpty() ? "; "
-                        : ", while members " + down + " are down; bring those back first, and ")
+                        : ", while members " + down + " are down or have no vote, as far as it"
+                                + " knows; bring those back first, and ")
                 + "keep each old key until its member runs with the new one";
     }
 

@@ -8,6 +8,7 @@ import io.quorate.raft.Raft;
 import io.quorate.security.ClearText;
 import io.quorate.security.Keyring;
 import io.quorate.security.SecurityStatus;
+import io.quorate.wire.MemberProblem;
 import java.lang.System.Logger.Level;
 import java.util.Comparator;
 import java.util.List;
@@ -53,7 +54,8 @@ public final class MemberSecurity implements AutoCloseable {
         this.counters = counters;
         this.log = log;
         access = new AccessControl(keyring, transport, counters, clock, log);
-        guard = new KeyListMajorityGuard(self, keyring.own().publicKey());
+        guard = new KeyListMajorityGuard(self, keyring.own().publicKey(),
+                id -> raft.troubles().of(id) == MemberProblem.DISPLACED);
         guard.update(raft.configuration(), transport);
         lookDueNs = clock.nanoTime();
         warningDueNs = lookDueNs;
