@@ -34,7 +34,7 @@ final class ListKeysCommand extends StoreVerb {
     private BinaryArgument prefix = BinaryArgument.EMPTY;
 
     @Option(names = "--after", paramLabel = "KEY",
-            description = "Begins behind this key, such as the last one that was printed.")
+            description = "Begins behind this key, which may be quoted as list prints it.")
     private BinaryArgument after = BinaryArgument.EMPTY;
 
     @Option(names = "--limit", paramLabel = "N", description = "Prints that many keys at most.")
@@ -83,7 +83,7 @@ final class ListKeysCommand extends StoreVerb {
     private final class Cursor {
         private final QuorateClient shard;
         private final Deque<byte[]> keys = new ArrayDeque<>();
-        private byte[] last = bytesOf(after);
+        private byte[] last = bytesOfListed(after);
         private boolean hasMore = true;
 
         Cursor(final QuorateClient shard) {

@@ -2,8 +2,12 @@ package io.quorate.server;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.function.IntPredicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Escapes stored text, so that it cannot forge a line or control a terminal. Harmless text stays as
@@ -12,6 +16,7 @@ import java.util.function.IntPredicate;
  */
 final class Printable {
     private static final String QUOTE = "$'";
+    private static final Pattern ESCAPE = Pattern.compile("\\\\(?:[nrt'\\\\]|x(\\p{XDigit}{2}))");
     private static final HexFormat HEX = HexFormat.of().withPrefix("\\x");
 
     private Printable() {
@@ -25,6 +30,20 @@ final class Printable {
     /** Returns bytes as text that is safe within one line. */
     static String line(final byte[] bytes) {
         return line(RawArguments.decode(bytes, UTF_8));
+    }
+
+    /** Returns the bytes that {@link #line} prints as {@code printed}; else those very bytes. */
+    static byte[] unquote(final byte[] printed) {
+        final String text = new String(printed, StandardCharsets.ISO_8859_1);
+        if (!text.matches("(?s)\\$'.*'")) {
+            return printed;
+        }
+        final byte[] bytes = ESCAPE.matcher(text.substring(QUOTE.length(), text.length() - 1))
+                .replaceAll(escape -> Matcher.quoteReplacement(escape.group(1) == null
+                        ? escape.group().translateEscapes()
+                        : Character.toString(HexFormat.fromHexDigits(escape.group(1)))))
+                .getBytes(StandardCharsets.ISO_8859_1);
+        return Arrays.equals(line(bytes).getBytes(UTF_8), printed) ? bytes : printed;
     }
 
     /** As {@link #line}, without spaces, for a line whose fields are separated by them. */

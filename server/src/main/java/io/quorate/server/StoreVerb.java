@@ -10,6 +10,11 @@ abstract class StoreVerb extends ClientVerb {
     @Option(names = "--base64", description = "The keys and values that you give are in Base64.")
     private boolean isBase64;
 
+    /** As {@link #bytesOf}, for a key that may have been copied from a list. */
+    final byte[] bytesOfListed(final BinaryArgument argument) {
+        return isBase64 ? bytesOf(argument) : Printable.unquote(argument.bytes());
+    }
+
     /** Returns the key or value that an argument stands for. */
     final byte[] bytesOf(final BinaryArgument argument) {
         try {

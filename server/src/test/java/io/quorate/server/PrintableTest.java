@@ -2,6 +2,7 @@ package io.quorate.server;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -27,6 +28,7 @@ class PrintableTest {
                 assertEquals(data,
                         AwkwardData.unquote(new String(printed.getBytes(UTF_8), ISO_8859_1)));
             }
+            assertArrayEquals(bytes, Printable.unquote(Printable.line(bytes).getBytes(UTF_8)));
             assertFalse(Printable.field(bytes).contains(" "));
             assertFalse(AwkwardData.hasControlCode(new Json().withBytes("key", bytes).toString()));
         }
