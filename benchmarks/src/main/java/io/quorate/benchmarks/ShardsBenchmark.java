@@ -117,6 +117,10 @@ public class ShardsBenchmark {
             room.acquireUninterruptibly();
             client.submit(keys.get(i), commands.get(i), onReply);
         }
+        requireNoFailure();
+    }
+
+    private void requireNoFailure() {
         if (failure != null) {
             throw new IllegalStateException("a write was not committed: " + failure.outcome());
         }
@@ -128,5 +132,6 @@ public class ShardsBenchmark {
         client.close();
         CloseHelper.closeAll(members);
         directory.close();
+        requireNoFailure();
     }
 }

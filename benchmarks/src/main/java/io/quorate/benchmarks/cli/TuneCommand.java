@@ -119,6 +119,10 @@ final class TuneCommand extends Verb {
         }
         kept.fill(wanted);
         final HostPauseLog pauses = kept.read();
+        if (pauses.hours() == 0) {
+            throw new BadInputException("no pauses of this host are sampled in " + folder
+                    + " yet; give --sample a time above 0");
+        }
         final int chosen = withinProvisionalBounds(choose(pauses), pauses);
         final SweepPoint answer = point(TIMEOUTS_MS[chosen]);
         printAnswer(answer, printChoices(chosen, pauses), pauses);

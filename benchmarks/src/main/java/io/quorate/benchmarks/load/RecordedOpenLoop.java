@@ -1,6 +1,5 @@
 package io.quorate.benchmarks.load;
 
-import java.util.Arrays;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 
@@ -17,8 +16,7 @@ public final class RecordedOpenLoop extends TimedLoadLoop {
     private final int outstanding;
     /** At n: the longest latency among the first 2^n commands of the interval. */
     private final long[] earlyMaxNs = new long[Long.SIZE];
-    /** At n: the shortest latency from command 2^n of the interval up to twice that number. */
-    private final long[] partMinNs = new long[Long.SIZE];
+    private final ShortestLatencyTrend trend = new ShortestLatencyTrend();
     private long startNs;
     private long completedAtStart;
     private long goal;
@@ -57,7 +55,7 @@ public final class RecordedOpenLoop extends TimedLoadLoop {
         super.beginInterval();
         startNs = clock.nanoTime();
         completedAtStart = completed;
-        Arrays.fill(partMinNs, Long.MAX_VALUE);
+        trend.reset();
         goal = completed;
         loop.start(startNs, ratePerSecond);
     }
@@ -88,7 +86,7 @@ public final class RecordedOpenLoop extends TimedLoadLoop {
     @Override
     public void drain() {
         final long endNs = clock.nanoTime();
-        final long riseNs = riseOfShortestNs();
+        final long riseNs = trend.riseNs(TimeUnit.SECONDS.toNanos(1) / ratePerSecond);
         long progressNs = endNs;
         schedule(endNs);
         while (completed < loop.issued()) {
@@ -116,34 +114,6 @@ public final class RecordedOpenLoop extends TimedLoadLoop {
         final double growthNs = (double) drainNs - earlyMaxNs[Long.numberOfTrailingZeros(early)];
         final long grownNs = (long) (growthNs * all / (all - early));
         return grownNs > beyondShortestNs / 2 ? beyondShortestNs : grownNs;
-    }
-
-    /**
-     * Estimates how much the shortest latency has risen over the interval. That shows a backlog of
-     * less than one batch: a system that keeps up always has a recent command in its batch.
-     */
-    private long riseOfShortestNs() {
-        final long all = completed - completedAtStart;
-        final long late = Long.highestOneBit(all / 4 * 3);
-        final long early = late / 4;
-        if (early == 0) {
-            return 0;
-        }
-        final long spacingNs = TimeUnit.SECONDS.toNanos(1) / ratePerSecond;
-        final double riseNs = (double) shortestFromNs(late) - shortestFromNs(early) - spacingNs;
-        return Math.max(0, (long) (riseNs * all / (late - early)));
-    }
-
-    private long shortestFromNs(final long command) {
-        long shortestNs = Long.MAX_VALUE;
-        for (int part = partOf(command); part < partMinNs.length; part++) {
-            shortestNs = Math.min(shortestNs, partMinNs[part]);
-        }
-        return shortestNs;
-    }
-
-    private static int partOf(final long command) {
-        return Long.SIZE - 1 - Long.numberOfLeadingZeros(command);
     }
 
     /** Issues the commands that are due by {@code untilNs}, as far as there is room. */
@@ -193,8 +163,8 @@ public final class RecordedOpenLoop extends TimedLoadLoop {
         final boolean isIdle = completed == loop.issued();
         final long progress = total > completed || isIdle ? nowNs : progressNs;
         if (total > completed) {
-            final int part = partOf(total - completedAtStart);
-            partMinNs[part] = Math.min(partMinNs[part], nowNs - loop.dueNs(total - 1));
+            trend.onAnswers(total - completed, nowNs - loop.dueNs(completed),
+                    nowNs - loop.dueNs(total - 1));
         }
         while (completed < total) {
             latencyNs.recordValue(Math.min(nowNs - loop.dueNs(completed),

@@ -78,7 +78,7 @@ public final class MeasurementSelfTest {
                 .inverseCumulativeProbability(1 - FALSE_ALARM);
         return new Outcome("A/A: equal things, " + comparisons + " times", different
                 + " called different (" + rows + " rows); by chance up to " + most,
-                different <= most && rows > 0);
+                different <= most && rows >= comparisons);
     }
 
     /**
