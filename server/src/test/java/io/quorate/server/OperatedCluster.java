@@ -52,8 +52,15 @@ final class OperatedCluster implements AutoCloseable {
 
     /** Lists that member at a port that none has had; returns the address. */
     String listAtNewPort(final int id) {
-        listed.put(id, "127.0.0.1:" + freePorts.remove());
+        listed.put(id, newAddress());
         return address(id);
+    }
+
+    private String newAddress() {
+        if (freePorts.isEmpty()) {
+            freePorts.addAll(FreePorts.find(PORTS));
+        }
+        return "127.0.0.1:" + freePorts.remove();
     }
 
     void unlist(final int id) {
@@ -98,6 +105,11 @@ final class OperatedCluster implements AutoCloseable {
         launch(id, file(id, lines));
     }
 
+    /** Starts a program that embeds a member. Its argument is the member's file. */
+    void startEmbedded(final Class<?> main, final int id, final String... lines) {
+        running.put(id, process(main, log(id), file(id, lines).toString()));
+    }
+
     /** Writes a member's file, with those further lines. */
     Path file(final int id, final String... lines) {
         return write(id + ".properties", members() + SETTINGS + "member.id = " + id
@@ -118,7 +130,7 @@ final class OperatedCluster implements AutoCloseable {
                 Files.copy(file, copy.resolve(disk.relativize(file)));
             }
         }
-        final String address = "127.0.0.1:" + freePorts.remove();
+        final String address = newAddress();
         launch(-id, write("clone.properties", Files.readString(home.resolve(id + ".properties"))
                 .replace(address(id), address).replace(disk.toString(), copy.toString())));
         return address;
@@ -135,7 +147,11 @@ final class OperatedCluster implements AutoCloseable {
 
     /** Runs {@code quorate} with those words in a process of its own. */
     static Process process(final Path log, final String... words) {
-        final List<String> command = Run.command(
+        return process(Main.class, log, words);
+    }
+
+    private static Process process(final Class<?> main, final Path log, final String... words) {
+        final List<String> command = Run.command(main,
                 List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m"), words);
         try {
             return new ProcessBuilder(command).redirectErrorStream(true)

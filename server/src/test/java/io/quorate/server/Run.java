@@ -40,10 +40,16 @@ record Run(int code, String out, String err) {
 
     /** Builds the command that runs {@code quorate} in another JVM, with those further flags. */
     static List<String> command(final List<String> flags, final String... words) {
+        return command(Main.class, flags, words);
+    }
+
+    /** Builds the command that runs a main class in another JVM, with those further flags. */
+    static List<String> command(final Class<?> main, final List<String> flags,
+            final String... words) {
         return Stream.of(
                 List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()),
                 JvmFlags.list(), flags,
-                List.of("-cp", System.getProperty("java.class.path"), Main.class.getName()),
+                List.of("-cp", System.getProperty("java.class.path"), main.getName()),
                 List.of(words)).flatMap(List::stream).toList();
     }
 
