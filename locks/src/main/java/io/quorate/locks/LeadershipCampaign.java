@@ -129,7 +129,7 @@ final class LeadershipCampaign {
                 release();
                 connection.scheduler.warn("the leader of '" + name + "' has not returned within a"
                         + " session timeout after its term, and another may lead beside it; let it"
-                        + " heed interrupts or term.isValid()");
+                        + " heed interrupts or term.isValid(), and keep its calls' timeout short");
             }
         });
     }
