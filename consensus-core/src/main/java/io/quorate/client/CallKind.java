@@ -5,7 +5,7 @@ import io.quorate.wire.ClientRequest;
 /** The kinds of calls, as error messages name them, and what to do if one ends in doubt. */
 enum CallKind {
     READ(ClientRequest.READ, "read", null),
-    WAITING_READ(ClientRequest.READ, "read", null),
+    BACKGROUND_READ(ClientRequest.READ, "read", null),
     CHECK(ClientRequest.READ, "check before a typed command", null),
     STATUS(ClientRequest.STATUS, "request for the status", null),
     MEMBERS(ClientRequest.MEMBERS, "request for the members", null),

@@ -175,11 +175,11 @@ public final class QuorateClient implements AutoCloseable {
         return agent.future(CallKind.READ, level.code(), query);
     }
 
-    /** Runs a query that may wait for news, ahead of a backlog of reads. Keeps its array. */
+    /** Runs a query of a lock or watch, in turns with a backlog of reads. Keeps its array. */
     @Internal
-    public void readWaiting(final ReadLevel level, final byte[] query,
+    public void readInBackground(final ReadLevel level, final byte[] query,
             final Consumer<Reply> onReply) {
-        agent.begin(CallKind.WAITING_READ, level.code(), query, onReply);
+        agent.begin(CallKind.BACKGROUND_READ, level.code(), query, onReply);
     }
 
     /** Runs a query; the client's thread passes the reply to the handler, whatever the outcome. */

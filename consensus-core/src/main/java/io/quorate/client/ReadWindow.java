@@ -1,42 +1,62 @@
 package io.quorate.client;
 
+import java.util.concurrent.TimeUnit;
+
 /**
  * Limits the reads that are under way, by the length of recent replies. A member drops replies for
  * which it has no room, those to commands too, and repeating all reads would only repeat that.
+ *
+ * <p>Requests are numbered, and a reply shows that the member has taken all earlier ones. Those
+ * that it holds, as queries that wait for a change, then no longer count. If the window is full and
+ * nothing comes, a <em>probe</em> fetches such a reply.
  */
 final class ReadWindow {
     /** What the smallest member holds for one client. */
     private static final long REPLY_BYTES_MAX = 4 << 20;
-    private static final int READS_MAX = 4096;
-    private static final int AVERAGED = 8;
+    private static final int READS_MAX = 1024;
+    private static final int DECAY = 16;
+    private static final long PROBE_AFTER_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     private final int readsMax;
-    private long recentBytes;                    // of about AVERAGED replies
-    private int underWay;
+    private long replyBytes = 16 << 10;          // the longest recent reply, fading with each other
+    private long newestSent;
+    private long newestTaken;
+    private long sentNs;
+    private long probe;                          // the number of the newest one
 
     /** A client with a large window of commands may have as many reads. */
-    ReadWindow(final int commandWindow) {
+    ReadWindow(final int commandWindow, final long beforeFirst) {
         readsMax = Math.max(READS_MAX, commandWindow);
-    }
-
-    static boolean limits(final Call call) {
-        return call.kind == CallKind.READ;
+        newestSent = beforeFirst;
+        newestTaken = beforeFirst;
     }
 
     boolean hasRoom() {
-        return underWay < readsMax && underWay * (recentBytes / AVERAGED) < REPLY_BYTES_MAX;
+        final long underWay = newestSent - newestTaken;
+        return underWay < readsMax && underWay * replyBytes < REPLY_BYTES_MAX;
     }
 
-    void onSent(final Call call) {
-        underWay += limits(call) ? 1 : 0;
+    boolean needsProbe(final long nowNs) {
+        return !hasRoom() && probe <= newestTaken && nowNs - sentNs >= PROBE_AFTER_NS;
     }
 
-    /** Records that a sent call is answered, lost or expired. */
-    void onEnded(final Call call) {
-        underWay -= limits(call) ? 1 : 0;
+    void onSent(final long number, final long nowNs) {
+        newestSent = number;
+        sentNs = nowNs;
     }
 
-    void onAnswer(final Call call, final int bytes) {
-        recentBytes += limits(call) ? bytes - recentBytes / AVERAGED : 0;
+    void onProbeSent(final long number) {
+        newestSent = number;
+        probe = number;
+    }
+
+    void onReply(final long number, final int bytes) {
+        newestTaken = Math.max(newestTaken, number);
+        replyBytes = Math.max(bytes, replyBytes - replyBytes / DECAY);
+    }
+
+    /** Records that no reply is awaited any more. */
+    void clear() {
+        newestTaken = newestSent;
     }
 }

@@ -8,7 +8,9 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
+import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Calls that need no session. Reads and status requests are resent after a refusal or a loss, as
@@ -16,14 +18,16 @@ import org.agrona.collections.Long2ObjectHashMap;
  */
 final class SessionlessCalls {
     private static final long MARK = 1L << 62;
+    private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
 
     private final ClientRequest request;
     private final Channel channel;
     private final boolean retriesOverload;
     private final ReadWindow window;
-    private final Deque<Call> dueReads = new ArrayDeque<>();     // those that the window limits
-    private final Deque<Call> due = new ArrayDeque<>();          // all others
+    private final Deque<Call> dueReads = new ArrayDeque<>();     // the application's own
+    private final Deque<Call> due = new ArrayDeque<>();          // all other calls
     private final Long2ObjectHashMap<Call> unanswered = new Long2ObjectHashMap<>();
+    private boolean isReadsTurn;
     private long number = MARK;
     private long oldest = MARK + 1;      // no repeatable call with a lower number is unanswered
     private long repliedNs;              // of the newest reply that overtook no repeatable call
@@ -32,7 +36,7 @@ final class SessionlessCalls {
             final ClientSettings settings, final long nowNs) {
         repliedNs = nowNs;
         retriesOverload = settings.retriesOverload();
-        window = new ReadWindow(settings.window());
+        window = new ReadWindow(settings.window(), MARK);
         this.request = request;
         this.channel = channel;
     }
@@ -43,7 +47,7 @@ final class SessionlessCalls {
 
     /** Queues a call; {@link #sendDue} sends it. */
     void add(final Call call) {
-        (ReadWindow.limits(call) ? dueReads : due).add(call);
+        (call.kind == CallKind.READ ? dueReads : due).add(call);
     }
 
     /** Whether a call still waits for the reply with that correlation id. */
@@ -58,7 +62,7 @@ final class SessionlessCalls {
 
     /** Whether a call waits to be sent. */
     boolean hasDue() {
-        return !due.isEmpty() || !dueReads.isEmpty() && window.hasRoom();
+        return !due.isEmpty() || !dueReads.isEmpty();
     }
 
     /** Whether all unanswered calls are reads, which any member can answer. */
@@ -69,45 +73,50 @@ final class SessionlessCalls {
 
     /**
      * Sends queued calls to {@code target} until one is not accepted; returns how many were sent.
+     * The two queues take turns, so that a backlog in one does not hold up the other.
      */
     int sendDue(final int target, final long nowNs) {
+        if (unanswered.isEmpty()) {
+            window.clear();
+        }
         int sent = 0;
-        while (!due.isEmpty() && send(target, due.peek(), nowNs)) {
-            due.remove();
+        while (hasDue() && window.hasRoom()) {
+            final Deque<Call> queue =
+                    due.isEmpty() || !dueReads.isEmpty() && isReadsTurn ? dueReads : due;
+            final Call call = queue.peek();
+            if (!send(target, call.kind, call.level, call.body, call.length)) {
+                return sent;
+            }
+            call.sent(nowNs);
+            unanswered.put(number, queue.remove());
+            window.onSent(number, nowNs);
+            isReadsTurn = !isReadsTurn;
             sent++;
         }
-        while (!dueReads.isEmpty() && window.hasRoom() && send(target, dueReads.peek(), nowNs)) {
-            dueReads.remove();
-            sent++;
+        if (hasDue() && window.needsProbe(nowNs) && send(target, CallKind.MEMBERS, 0, NOTHING, 0)) {
+            window.onProbeSent(number);
         }
         return sent;
     }
 
-    private boolean send(final int target, final Call call, final long nowNs) {
-        number++;
-        request.kind(call.kind.code, call.level).correlation(number).session(0).seq(0, 0)
-                .body(call.body, 0, call.length);
-        if (!channel.send(target, request, call.body, 0, call.length)) {
-            return false;
-        }
-        call.sent(nowNs);
-        window.onSent(call);
-        unanswered.put(number, call);
-        return true;
+    private boolean send(final int target, final CallKind kind, final int level,
+            final DirectBuffer body, final int length) {
+        request.kind(kind.code, level).correlation(number + 1).session(0).seq(0, 0)
+                .body(body, 0, length);
+        final boolean isTaken = channel.send(target, request, body, 0, length);
+        number += isTaken ? 1 : 0;
+        return isTaken;
     }
 
     /** Completes the call that the reply answers. Returns false if it will be resent instead. */
     boolean onReply(final Outcome outcome, final ClientReply reply, final long nowNs) {
+        window.onReply(reply.correlation(), reply.bodyLength());
         if (oldestRepeatable() == null || reply.correlation() <= oldest) {
             repliedNs = nowNs;
         }
         final Call call = unanswered.remove(reply.correlation());
         if (call == null) {
             return true;
-        }
-        window.onEnded(call);
-        if (outcome == Outcome.ANSWERED) {
-            window.onAnswer(call, reply.bodyLength());
         }
         final boolean isFailed = outcome == Outcome.OVERLOADED && !retriesOverload;
         if (isFailed || !isRetried(call, outcome)) {
@@ -156,12 +165,12 @@ final class SessionlessCalls {
 
     /** Queues again the sent calls that are safe to execute twice. */
     void resendRepeatable() {
+        window.clear();
         if (unanswered.isEmpty()) {
             return;                      // most often, and a failover waits for what follows
         }
         unanswered.values().stream().filter(call -> call.kind.isRepeatable).toList()
                 .forEach(this::requeue);
-        unanswered.values().forEach(window::onEnded);
         unanswered.values().removeIf(call -> call.kind.isRepeatable);
     }
 
@@ -192,13 +201,7 @@ final class SessionlessCalls {
             return 0;
         }
         final int before = size();
-        unanswered.values().removeIf(call -> {
-            final boolean isOver = hasExpired(call, nowNs);
-            if (isOver) {
-                window.onEnded(call);
-            }
-            return isOver;
-        });
+        unanswered.values().removeIf(call -> hasExpired(call, nowNs));
         dueReads.removeIf(call -> hasExpired(call, nowNs));
         due.removeIf(call -> hasExpired(call, nowNs));
         return before - size();

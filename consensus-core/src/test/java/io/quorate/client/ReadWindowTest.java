@@ -3,51 +3,69 @@ package io.quorate.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.node.Outcome;
+import io.quorate.wire.ClientRequest;
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A backlog of reads waits in the client, and not at the member. */
 class ReadWindowTest extends ScriptedClient {
-    private Call read(final CallKind kind) {
-        return new Call(kind, 0, new byte[1], nowNs + 30_000 * MS, (call, outcome, reply) -> {});
-    }
-
-    private void readMany() {
-        for (int i = 0; i < 5_000; i++) {
-            client.add(read(CallKind.READ));
+    private void read(final CallKind kind, final int times) {
+        for (int i = 0; i < times; i++) {
+            client.add(new Call(kind, 0, new byte[1], nowNs + 30_000 * MS,
+                    (call, outcome, reply) -> outcomes.add(kind.name())));
         }
         run();
     }
 
     @Test
-    void repliesLossesAndTimeoutsMakeRoomAndAWaitingReadNeedsNone() {
-        readMany();
-        reply(0, Outcome.ANSWERED, 1, 1);
-        assertEquals(4_097, said().size());
+    void aLossRepeatsOnlyOneWindow() {
+        read(CallKind.READ, 5_000);
+        assertEquals(256, said().size());
+
         pass(1_001);
-        assertEquals(4_096, said().size());
-        pass(30_000);
-        readMany();
-        assertEquals(4_096, said().size());
 
-        client.add(read(CallKind.WAITING_READ));
-        run();
-
-        assertEquals(1, said().size());
+        assertEquals(256, said().size());
     }
 
     @Test
-    void longRepliesLetFewReadsBeUnderWay() {
-        final ReadWindow window = new ReadWindow(4);
-        final Call call = read(CallKind.READ);
+    void queriesThatTheMemberHoldsDelayAnotherOnlyByOneProbe() {
+        read(CallKind.READ, 257);
+        said();
+
+        pass(5);
+        pass(5);
+        reply(0, Outcome.ANSWERED, 1, 1);
+
+        assertEquals(List.of("1: kind " + ClientRequest.MEMBERS, "1: kind " + ClientRequest.READ),
+                said());
+    }
+
+    @Test
+    void theQueryOfALockDoesNotWaitForTheBacklog() {
+        read(CallKind.READ, 5_000);
+        read(CallKind.BACKGROUND_READ, 1);
+
+        reply(0, Outcome.ANSWERED, 1, 1);
+        reply(256, Outcome.ANSWERED, 1, 1);
+
+        assertEquals(List.of("READ", "BACKGROUND_READ"), outcomes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200000, 21", "100, 1024"})
+    void theLengthOfRepliesDecidesHowManyReadsAreUnderWay(final int bytes, final int reads) {
+        final ReadWindow window = new ReadWindow(4, 0);
         for (int i = 0; i < 100; i++) {
-            window.onAnswer(call, 200_000);
+            window.onReply(0, bytes);
         }
 
         int sent = 0;
-        for (; window.hasRoom(); sent++) {
-            window.onSent(call);
+        while (window.hasRoom()) {
+            window.onSent(++sent, 0);
         }
 
-        assertEquals(21, sent);
+        assertEquals(reads, sent);
     }
 }

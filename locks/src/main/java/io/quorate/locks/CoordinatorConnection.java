@@ -70,7 +70,7 @@ class CoordinatorConnection {
     /** Sends a query, and retries while {@code isWanted} holds. */
     void query(final CoordinatorRequest request, final BooleanSupplier isWanted,
             final Consumer<CoordinatorResponse> onResponse) {
-        client.readWaiting(ReadLevel.BOUNDED, request.withSeen(seen).encode(),
+        client.readInBackground(ReadLevel.BOUNDED, request.withSeen(seen).encode(),
                 handler(isWanted, () -> query(request, isWanted, onResponse), response -> {
                     if (response.status() == ResponseStatus.BEHIND) {
                         catchUp(request, isWanted, onResponse);
@@ -83,7 +83,7 @@ class CoordinatorConnection {
     private void catchUp(final CoordinatorRequest request, final BooleanSupplier isWanted,
             final Consumer<CoordinatorResponse> onResponse) {
         final long seenBefore = seen;
-        client.readWaiting(ReadLevel.LINEARIZABLE, request.encode(),
+        client.readInBackground(ReadLevel.LINEARIZABLE, request.encode(),
                 handler(isWanted, () -> query(request, isWanted, onResponse), response -> {
                     if (response.version() < seenBefore) {
                         seen = response.version();       // what was seen is of a lost history

@@ -219,8 +219,8 @@ public final class Store {
 
     /**
      * Reports the current state of the keys with {@code prefix}, then each change, once and in
-     * order. The watch needs no session. It runs until you close it or the client. This call waits
-     * for one answer of the cluster; later outages only delay the watch.
+     * order. The watch needs no session. It runs until you close it or the client. A store's first
+     * call waits for an answer of the cluster; later outages only delay the watch.
      */
     public Registration watch(final String prefix, final Watcher watcher) {
         return watch(prefix, 0, watcher);
@@ -236,7 +236,7 @@ public final class Store {
     }
 
     private Registration watch(final WatchedKeys keys, final long version, final Watcher watcher) {
-        askTimeoutMsMax();
+        checkCoordinator();
         final CoordinatorConnection connection =
                 new CoordinatorConnection(client, SystemScheduler.INSTANCE);
         final KeyChangePoller watch = new KeyChangePoller(connection, keys, version, watcher);

@@ -12,7 +12,8 @@ abstract class StoreVerb extends ClientVerb {
 
     /** As {@link #bytesOf}, for a key that may have been copied from a list. */
     final byte[] bytesOfListed(final BinaryArgument argument) {
-        return isBase64 ? bytesOf(argument) : Printable.unquote(argument.bytes());
+        return isBase64 || client().isJson() ? bytesOf(argument)
+                : Printable.unquote(argument.bytes());
     }
 
     /** Returns the key or value that an argument stands for. */
