@@ -109,7 +109,7 @@ public final class Proposer {
             final int next = to + CommandRun.lengthOf(length);
             if (next > limit || length > limits.maxCommandLength()
                     || bytes + IncomingRequest.OVERHEAD + length > bytesMax
-                    || guard.orderIn(commands, CommandRun.commandOffset(to), length) != null
+                    || isForOperators(commands, CommandRun.commandOffset(to), length)
                     || isInvalid(commands, CommandRun.commandOffset(to), length)) {
                 break;
             }
@@ -157,6 +157,10 @@ public final class Proposer {
         final Outcome ofRoom =
                 room.check(added, request.buffer, request.offset, request.length);
         return ofRoom == Outcome.ACCEPTED ? append(type, request, added) : ofRoom;
+    }
+
+    private boolean isForOperators(final DirectBuffer command, final int offset, final int length) {
+        return guard.isOn() && guard.orderIn(command, offset, length) != null;
     }
 
     private boolean isInvalid(final DirectBuffer command, final int offset, final int length) {

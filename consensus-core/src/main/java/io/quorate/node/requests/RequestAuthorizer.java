@@ -92,9 +92,9 @@ public final class RequestAuthorizer implements AutoCloseable {
                 access.checkForwarded(memberId, name, request.kind, request.session));
     }
 
-    /** Describes a command that needs the right admin; null for others, and without security. */
+    /** Describes a command that needs the right admin; null for others. */
     String orderIn(final DirectBuffer command, final int offset, final int length) {
-        return orders == null || !isOn() ? null : orders.orderIn(command, offset, length);
+        return orders == null ? null : orders.orderIn(command, offset, length);
     }
 
     /** Whether the sender may write this very command; if not, sends the refusal. */

@@ -185,7 +185,7 @@ public final class RequestDispatcher implements ClientHandler {
     }
 
     private void write(final IncomingRequest request) {
-        if (!guard.admitsContent(request)) {
+        if (guard.isOn() && !guard.admitsContent(request)) {
             return;
         }
         Outcome outcome = proposer.propose(request);
