@@ -128,6 +128,7 @@ public final class ParameterRanges {
     private void checkRemote() {
         require(!is("cluster", ""), "cluster", "a file that names the members");
         checkLoad(!name.startsWith("RemoteReads"));
+        range("window", 1, 16_384);                      // the calls that a client queues
         parse("member", id -> require(number("member") == 0 || RemoteCluster
                 .of(Path.of(params.get("cluster"))).members().stream()
                 .anyMatch(peer -> peer.id() == number("member")),

@@ -25,6 +25,7 @@ public class ClientTarget implements LoadTarget {
     protected final QuorateClient client;
     private IdleStrategy shortSleeps;                    // null while it waits for messages
     private long completed;
+    private Outcome failure;
 
     /**
      * Connects a client to these members, besides those that the builder has.
@@ -33,13 +34,22 @@ public class ClientTarget implements LoadTarget {
      */
     protected ClientTarget(final ClientBuilder builder, final List<Peer> members,
             final int window) {
+        this(builder.window(requireSessionWindow(window)), members);
+    }
+
+    /** The same for reads, with the builder's window. */
+    protected ClientTarget(final ClientBuilder builder, final List<Peer> members) {
+        client = RemoteCluster.connect(builder.responseTimeout(SILENCE)
+                .inline((number, outcome, index, reply, offset, length) -> onAnswer(outcome)),
+                members);
+    }
+
+    private static int requireSessionWindow(final int window) {
         if (window > WINDOW_MAX) {
             throw new IllegalArgumentException("a session has a window of " + WINDOW_MAX
                     + "; with a client over the network, window must not be " + window);
         }
-        client = RemoteCluster.connect(builder.window(window).responseTimeout(SILENCE)
-                .inline((number, outcome, index, reply, offset, length) -> onAnswer(outcome)),
-                members);
+        return window;
     }
 
     /** Runs an inline client until {@code call} completes or times out, and returns its result. */
@@ -63,8 +73,8 @@ public class ClientTarget implements LoadTarget {
     /** Counts an answer. */
     protected final void onAnswer(final Outcome outcome) {
         if (outcome != Outcome.COMMITTED && outcome != Outcome.ANSWERED) {
-            throw new IllegalStateException("a request was answered " + outcome
-                    + " while it was measured; " + this);
+            failure = outcome;                           // the client would only log an exception
+            return;
         }
         completed++;
     }
@@ -72,6 +82,10 @@ public class ClientTarget implements LoadTarget {
     @Override
     public void turn() {
         final int workCount = client.doWork();
+        if (failure != null) {
+            throw new IllegalStateException("a request was answered " + failure
+                    + " while it was measured; " + this);
+        }
         if (shortSleeps == null) {
             client.idle(workCount);
         } else {

@@ -146,10 +146,11 @@ public class ChildProcess {
         }
     }
 
-    /** The last lines of a log, in one line for an error. */
+    /** The last lines of a log without stack frames, in one line for an error. */
     public static String lastLines(final Path log) {
         try {
-            final List<String> lines = Files.readAllLines(log);
+            final List<String> lines = Files.readAllLines(log).stream()
+                    .filter(line -> !line.startsWith("\tat ")).toList();
             return String.join(" | ",
                     lines.subList(Math.max(0, lines.size() - TOLD_LINES), lines.size()));
         } catch (final IOException e) {

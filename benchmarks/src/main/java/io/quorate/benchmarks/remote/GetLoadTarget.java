@@ -18,8 +18,9 @@ final class GetLoadTarget extends ClientTarget {
     private final Consumer<Reply> onReply = this::onReply;
 
     /** Reads at the member of that id; 0 is the leader. */
-    GetLoadTarget(final RemoteCluster cluster, final ReadLevel level, final int member) {
-        super(cluster.client().onlyListedMembers(), asked(cluster, member), WINDOW_MAX);
+    GetLoadTarget(final RemoteCluster cluster, final ReadLevel level, final int member,
+            final int window) {
+        super(cluster.client().onlyListedMembers().window(window), asked(cluster, member));
         this.level = level;
         if (member == 0) {                               // a write takes the client to the leader
             await(client, client.submit(KeyValue.delete("bench")));

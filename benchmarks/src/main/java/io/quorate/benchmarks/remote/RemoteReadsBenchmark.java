@@ -36,7 +36,7 @@ public class RemoteReadsBenchmark extends ClientBenchmarkBase {
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
         target = new GetLoadTarget(cluster(cluster),
-                ReadLevel.valueOf(level.toUpperCase(Locale.ROOT)), member);
+                ReadLevel.valueOf(level.toUpperCase(Locale.ROOT)), member, window);
         loop = new RecordedClosedLoop("remote-read", params, target, window,
                 ClosedLoop.PAYLOAD_MIN);
     }

@@ -66,7 +66,7 @@ class RemoteTargetsTest {
     void readsAreAnsweredByTheLeaderAndByEachMemberThatIsNamed() {
         for (int member = 0; member <= 3; member++) {
             try (GetLoadTarget target =
-                    new GetLoadTarget(members.known(), ReadLevel.LINEARIZABLE, member)) {
+                    new GetLoadTarget(members.known(), ReadLevel.LINEARIZABLE, member, 4096)) {
                 final ClosedLoop loop = new ClosedLoop(target, 16, ClosedLoop.PAYLOAD_MIN);
                 loop.complete(COMMANDS);
                 loop.drain();
@@ -79,7 +79,7 @@ class RemoteTargetsTest {
     @Test
     void unknownMembersAndAMissingFileNameAreRefused() {
         assertTrue(assertThrows(IllegalArgumentException.class,
-                () -> new GetLoadTarget(members.known(), ReadLevel.LOCAL, 9)).getMessage()
+                () -> new GetLoadTarget(members.known(), ReadLevel.LOCAL, 9, 1)).getMessage()
                 .startsWith("member 9 is not one of those that "));
         assertThrows(BadInputException.class, () -> ClientBenchmarkBase.cluster(""));
         assertThrows(IllegalArgumentException.class,

@@ -1,6 +1,7 @@
 package io.quorate.peers.locks;
 
 import io.quorate.benchmarks.cli.JmhLauncher;
+import io.quorate.benchmarks.deployed.RunningMembers;
 import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.peers.etcd.EtcdPeer;
 import io.quorate.server.BadInputException;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -58,6 +60,11 @@ public final class LocksCommand extends Verb {
 
     @Override
     public Integer call() throws Exception {
+        if (spec.parent() != null) {
+            spec.parent().commandLine().getParseResult().matchedOptionsSet().forEach(option ->
+                    say("note: " + option.longestName() + " before \"locks\" has no effect: locks"
+                    + " are measured once, on loopback and without fsync"));
+        }
         if (seconds < 1 || kills < 1 || clients < 0) {
             throw new BadInputException("--seconds and --kills must be 1 or more, and --clients 0"
                     + " or more");
@@ -100,31 +107,36 @@ public final class LocksCommand extends Verb {
             final LockMeasurementRun run = new LockMeasurementRun(system, service, client,
                     directory.path());
             say(system + ": handovers");
-            final double unlockMs = medianMs(run.handoversNs(seconds, ownJdk));
-            final double commitMs = medianMs(run.commitsNs());
+            final double unlockMs =
+                    medianMs(whileAllRun(service, () -> run.handoversNs(seconds, ownJdk)));
+            final double commitMs = medianMs(whileAllRun(service, run::commitsNs));
             say(system + ": idle clients");
-            final double idle = run.idleShare(clients, seconds);
+            final double idle = whileAllRun(service, () -> run.idleShare(clients, seconds));
             table.row(system, ownJdk.getFileName(), figure(commitMs, 2), figure(unlockMs, 2),
-                    figure(unlockMs / commitMs, 1), takeoverMs(system, run, ownJdk),
+                    figure(unlockMs / commitMs, 1), takeoverMs(system, service, run, ownJdk),
                     figure(100 * idle, 1) + " %");
             for (final Path jdk : system == LockServiceKind.QUORATE ? ownerJdks : List.<Path>of()) {
-                table.row(system, jdk.getFileName(), "", "", "", takeoverMs(system, run, jdk), "");
-            }
-            if (!service.members().stream().allMatch(ProcessHandle::isAlive)) {
-                throw new IllegalStateException("a member of " + system + " has ended during the"
-                        + " run, so the figures would be those of a smaller cluster; run it again");
+                table.row(system, jdk.getFileName(), "", "", "",
+                        takeoverMs(system, service, run, jdk), "");
             }
         }
     }
 
-    private String takeoverMs(final LockServiceKind system, final LockMeasurementRun run,
-            final Path jdk)
+    private static <T> T whileAllRun(final LockService service, final Callable<T> measurement)
             throws Exception {
+        final RunningMembers members = new RunningMembers(service.members());
+        final T result = measurement.call();
+        members.requireAllRan();
+        return result;
+    }
+
+    private String takeoverMs(final LockServiceKind system, final LockService service,
+            final LockMeasurementRun run, final Path jdk) throws Exception {
         final int count = system == LockServiceKind.QUORATE ? kills
                 : Math.min(kills, KILLS_BY_TIMEOUT);
         final List<Long> times = new ArrayList<>();
         while (times.size() < count) {
-            times.add(run.takeoverNs(jdk));
+            times.add(whileAllRun(service, () -> run.takeoverNs(jdk)));
             say(system + ": kill " + times.size() + " of " + count + " on " + jdk.getFileName()
                     + ", " + figure(times.get(times.size() - 1) / 1e6, 1) + " ms");
         }

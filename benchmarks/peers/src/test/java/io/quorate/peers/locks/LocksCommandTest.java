@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.peers.PeersCommand;
 import io.quorate.peers.locks.CompetingLockOwnerMain.Turn;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -26,6 +27,16 @@ class LocksCommandTest {
         assertThrows(IllegalStateException.class,
                 () -> LockMeasurementRun.handoversNs(List.of(new Turn(0, 10)),
                         List.of(new Turn(9, 20))));
+    }
+
+    @Test
+    void anOptionOfPeersIsSaidToHaveNoEffect() {
+        final StringWriter said = new StringWriter();
+
+        new CommandLine(new PeersCommand()).setErr(new PrintWriter(said, true))
+                .execute("--durability", "fsync", "locks", "--seconds", "0");
+
+        assertTrue(said.toString().startsWith("note: --durability before"), said.toString());
     }
 
     @Test
