@@ -146,17 +146,14 @@ final class ClusterConnection {
             broadcasts.onReply(outcome, reply);
             return;
         }
-        asked.answered(nowNs);
         final long correlation = reply.correlation();
+        if (sessionless.takesProbeReply(correlation)) {
+            return;
+        }
+        asked.answered(nowNs);
         heardNs = nowNs;
         if (SessionlessCalls.ownsCorrelation(correlation)) {
-            if (sessionless.awaits(correlation)) {
-                members.answered(target);
-                isAtFollower = outcome == Outcome.ANSWERED && reply.leaderId() != target;
-            }
-            if (!sessionless.onReply(outcome, reply, nowNs)) {
-                retryAfter(outcome, reply);
-            }
+            onSessionless(outcome, reply);
             return;
         }
         final long round = CommandSender.round(correlation, window.round());
@@ -179,6 +176,19 @@ final class ClusterConnection {
         }
     }
 
+    private void onSessionless(final Outcome outcome, final ClientReply reply) {
+        if (sessionless.awaits(reply.correlation())) {
+            members.answered(target);
+            isAtFollower = outcome == Outcome.ANSWERED && reply.leaderId() != target;
+        }
+        if (!sessionless.onReply(outcome, reply, nowNs)) {
+            retryAfter(outcome, reply);
+            if (outcome == Outcome.BACK_PRESSURED && isOtherMember(reply.leaderId())) {
+                followLeader(reply.leaderId());  // a follower that is stuck never has room again
+            }
+        }
+    }
+
     /**
      * Goes back to a leader that was only slow. After its reply to a command, the later ones may
      * still wait there. After its reply to a keep-alive, they are lost and must be repeated.
@@ -191,7 +201,7 @@ final class ClusterConnection {
         }
     }
 
-    /** Switches to {@code leader} after another member has forwarded a command to it. */
+    /** Switches to {@code leader} after another member has named it. */
     private void followLeader(final int leader) {
         members.onLeader(leader, nowNs);
         if (isOtherMember(leader) && !members.isDead(leader, nowNs)

@@ -8,7 +8,8 @@ import java.util.concurrent.TimeUnit;
  *
  * <p>Requests are numbered, and a reply shows that the member has taken all earlier ones. Those
  * that it holds, as queries that wait for a change, then no longer count. If the window is full and
- * nothing comes, a <em>probe</em> fetches such a reply.
+ * nothing comes, a <em>probe</em> fetches such a reply. A probe also overtakes reads that wait for
+ * a majority, so it comes much later if there may be any.
  */
 final class ReadWindow {
     /** What the smallest member holds for one client. */
@@ -16,11 +17,13 @@ final class ReadWindow {
     private static final int READS_MAX = 1024;
     private static final int DECAY = 16;
     private static final long PROBE_AFTER_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long CONFIRMATION_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final int readsMax;
     private long replyBytes = 16 << 10;          // the longest recent reply, fading with each other
     private long newestSent;
     private long newestTaken;
+    private long newestToConfirm;
     private long sentNs;
     private long probe;                          // the number of the newest one
 
@@ -37,10 +40,12 @@ final class ReadWindow {
     }
 
     boolean needsProbe(final long nowNs) {
-        return !hasRoom() && probe <= newestTaken && nowNs - sentNs >= PROBE_AFTER_NS;
+        return !hasRoom() && probe <= newestTaken && nowNs - sentNs
+                >= (newestToConfirm > newestTaken ? CONFIRMATION_NS : PROBE_AFTER_NS);
     }
 
-    void onSent(final long number, final long nowNs) {
+    void onSent(final long number, final boolean mayNeedMajority, final long nowNs) {
+        newestToConfirm = mayNeedMajority ? number : newestToConfirm;
         newestSent = number;
         sentNs = nowNs;
     }
@@ -48,6 +53,12 @@ final class ReadWindow {
     void onProbeSent(final long number) {
         newestSent = number;
         probe = number;
+    }
+
+    /** Takes the reply to the probe; returns false if that number is another request's. */
+    boolean takesProbeReply(final long number) {
+        newestTaken = number == probe ? Math.max(newestTaken, number) : newestTaken;
+        return number == probe;
     }
 
     void onReply(final long number, final int bytes) {

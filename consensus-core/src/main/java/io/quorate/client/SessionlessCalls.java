@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.node.Outcome;
+import io.quorate.node.ReadLevel;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
 import java.util.ArrayDeque;
@@ -89,7 +90,8 @@ final class SessionlessCalls {
             }
             call.sent(nowNs);
             unanswered.put(number, queue.remove());
-            window.onSent(number, nowNs);
+            window.onSent(number, call.level == ReadLevel.LINEARIZABLE.code()
+                    || call.level == ReadLevel.LEASE.code(), nowNs);
             isReadsTurn = !isReadsTurn;
             sent++;
         }
@@ -106,6 +108,11 @@ final class SessionlessCalls {
         final boolean isTaken = channel.send(target, request, body, 0, length);
         number += isTaken ? 1 : 0;
         return isTaken;
+    }
+
+    /** Takes the reply to a probe, which does not show that the member can answer reads. */
+    boolean takesProbeReply(final long correlation) {
+        return ownsCorrelation(correlation) && window.takesProbeReply(correlation);
     }
 
     /** Completes the call that the reply answers. Returns false if it will be resent instead. */

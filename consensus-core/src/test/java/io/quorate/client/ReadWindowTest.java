@@ -3,6 +3,7 @@ package io.quorate.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.node.Outcome;
+import io.quorate.node.ReadLevel;
 import io.quorate.wire.ClientRequest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -11,9 +12,11 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A backlog of reads waits in the client, and not at the member. */
 class ReadWindowTest extends ScriptedClient {
+    private ReadLevel level = ReadLevel.BOUNDED;
+
     private void read(final CallKind kind, final int times) {
         for (int i = 0; i < times; i++) {
-            client.add(new Call(kind, 0, new byte[1], nowNs + 30_000 * MS,
+            client.add(new Call(kind, level.code(), new byte[1], nowNs + 30_000 * MS,
                     (call, outcome, reply) -> outcomes.add(kind.name())));
         }
         run();
@@ -43,6 +46,32 @@ class ReadWindowTest extends ScriptedClient {
     }
 
     @Test
+    void aProbeLeavesTimeForAMajorityAndItsReplyKeepsNobodyAtAMember() {
+        level = ReadLevel.LINEARIZABLE;
+        read(CallKind.READ, 257);
+        said();
+        pass(199);
+        assertEquals(List.of(), said());
+        pass(1);
+        reply(0, Outcome.ANSWERED, 2, 1);
+        said();
+
+        pass(801);
+
+        assertEquals("2: kind " + ClientRequest.READ, said().get(0));
+    }
+
+    @Test
+    void aFollowerWithoutRoomForReadsIsLeftForItsLeader() {
+        read(CallKind.READ, 1);
+
+        reply(0, Outcome.BACK_PRESSURED, 3, 0);
+        pass(100);
+
+        assertEquals("3: kind " + ClientRequest.READ, said().get(1));
+    }
+
+    @Test
     void theQueryOfALockDoesNotWaitForTheBacklog() {
         read(CallKind.READ, 5_000);
         read(CallKind.BACKGROUND_READ, 1);
@@ -63,7 +92,7 @@ class ReadWindowTest extends ScriptedClient {
 
         int sent = 0;
         while (window.hasRoom()) {
-            window.onSent(++sent, 0);
+            window.onSent(++sent, false, 0);
         }
 
         assertEquals(reads, sent);
