@@ -11,6 +11,7 @@ import io.quorate.locks.Store;
 import io.quorate.locks.Term;
 import io.quorate.typed.TypedClient;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -32,6 +33,7 @@ final class CheckedOwners implements AutoCloseable {
     private final List<Session> sessions = new CopyOnWriteArrayList<>();
     private final Set<Term> working = ConcurrentHashMap.newKeySet();
     private final Set<Long> endedByOperator = ConcurrentHashMap.newKeySet();
+    private final Map<String, Session> leaderKeys = new ConcurrentHashMap<>();
     private volatile Term term;
     private volatile boolean isOutage;
 
@@ -86,6 +88,7 @@ final class CheckedOwners implements AutoCloseable {
             grants.onGrant(won.condition(), won::isValid)
                     .ifPresent(former -> requireRefused(client, former));
             won.session().put(LEADER_KEYS + won.token(), Long.toString(session));
+            leaderKeys.put(LEADER_KEYS + won.token(), won.session());
             term = won;
             while (won.isValid()) {
                 workers.step(leadership, () -> journal.append(client, won.condition()));
@@ -113,6 +116,12 @@ final class CheckedOwners implements AutoCloseable {
             return;
         }
         throw new AssertionError("a former holder's write was taken: " + former);
+    }
+
+    /** The keys of terms whose sessions are open. A session can outlast its term in an outage. */
+    List<String> expectedLeaderKeys() {
+        return leaderKeys.keySet().stream().filter(key -> leaderKeys.get(key).isOpen()).sorted()
+                .toList();
     }
 
     /** The latest term of the leadership. */

@@ -68,9 +68,11 @@ final class ShardLoad {
     void checkKeys() {
         assertThrows(MissingRightException.class, () -> reader.delete(CheckedKeys.COUNTER));
         assertEquals(keys.acknowledged(), CheckedKeys.readCount(reader), "the counter");
-        workers.await("only the current leader's key in shard " + shard,
-                () -> reader.list(CheckedOwners.LEADER_KEYS)
-                        .equals(List.of(CheckedOwners.LEADER_KEYS + owners.term().token())));
+        workers.await("exactly the keys of the leaders' open sessions in shard " + shard, () -> {
+            final List<String> listed = reader.list(CheckedOwners.LEADER_KEYS);
+            return listed.equals(owners.expectedLeaderKeys())
+                    && listed.contains(CheckedOwners.LEADER_KEYS + owners.term().token());
+        });
         final Map<String, String> stored = CheckedKeys.readAll(reader);
         steady.awaitState(stored);
         resumed.open();
