@@ -101,7 +101,9 @@ final class RunCommand extends Verb {
         if (cluster == null) {
             all.addAll(List.of("-e", "^" + REMOTE));
         } else {
-            RemoteCluster.of(cluster);                   // throws before anything is recorded
+            if (RemoteCluster.of(cluster).shards() > 1) {        // throws before any recording
+                note("the cluster has shards, and only shard 0 is measured");
+            }
             all.addAll(List.of("-e", "^(?!" + REMOTE + ")", "-p", "cluster=" + cluster));
         }
         final Map<String, List<String>> given =

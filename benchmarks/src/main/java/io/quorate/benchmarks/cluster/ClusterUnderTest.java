@@ -67,6 +67,11 @@ public interface ClusterUnderTest extends RaftGroupView, AutoCloseable {
         return TimeUnit.MILLISECONDS.toNanos(System.currentTimeMillis());
     }
 
+    /** Returns what a scenario's keys begin with, so that they overwrite no user's. */
+    default String keyPrefix() {
+        return "";
+    }
+
     /**
      * Checks that the members' states agree, if this kind of cluster can read them.
      *

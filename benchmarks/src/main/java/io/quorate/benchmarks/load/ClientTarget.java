@@ -3,6 +3,7 @@ package io.quorate.benchmarks.load;
 import io.quorate.Idle;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
+import io.quorate.node.MemberStatus;
 import io.quorate.node.Outcome;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.server.RemoteCluster;
@@ -58,6 +59,12 @@ public class ClientTarget implements LoadTarget {
             client.idle(client.doWork());
         }
         return call.join();
+    }
+
+    /** Returns the term of the member that is asked; 0 if it knows no leader. */
+    public final long term() {
+        final MemberStatus status = await(client, client.status());
+        return status.leaderId() == 0 ? 0 : status.term();
     }
 
     /** Makes the target idle in very short sleeps, so that commands are sent on time. */

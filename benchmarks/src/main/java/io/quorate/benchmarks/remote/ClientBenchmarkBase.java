@@ -17,7 +17,9 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
+import org.openjdk.jmh.runner.IterationType;
 
 /**
  * Loads a cluster in other processes through one client over the network, and records latencies.
@@ -34,6 +36,7 @@ public abstract class ClientBenchmarkBase {
 
     ClientTarget target;
     RecordedClosedLoop loop;
+    private long term;                                   // 0 if it is not checked
 
     /**
      * The cluster that the parameter {@code cluster} names.
@@ -48,13 +51,19 @@ public abstract class ClientBenchmarkBase {
     }
 
     @Setup(Level.Iteration)
-    public void beginIteration() {
+    public void beginIteration(final BenchmarkParams params, final IterationParams iteration) {
+        term = params.getParam("cluster") != null
+                && iteration.getType() == IterationType.MEASUREMENT ? target.term() : 0;
         loop.begin();
     }
 
     @TearDown(Level.Iteration)
     public void endIteration(final IterationParams iteration) {
         loop.end(iteration);
+        if (term != 0 && target.term() != term) {
+            throw new IllegalStateException("the cluster has lost its leader during an iteration,"
+                    + " so the figure would include a failover; run it again");
+        }
         if (target instanceof PutLoadTarget puts) {
             puts.verify();
         }

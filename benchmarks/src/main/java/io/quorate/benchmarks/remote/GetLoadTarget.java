@@ -6,13 +6,15 @@ import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.server.RemoteCluster;
+import java.security.SecureRandom;
 import java.util.List;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
 /** Reads a key that does not exist, whatever the command is. */
 final class GetLoadTarget extends ClientTarget {
-    private static final byte[] QUERY = KeyValue.get("bench");
+    private static final String KEY = "bench-" + Long.toHexString(new SecureRandom().nextLong());
+    private static final byte[] QUERY = KeyValue.get(KEY);
 
     private final ReadLevel level;
     private final Consumer<Reply> onReply = this::onReply;
@@ -23,7 +25,7 @@ final class GetLoadTarget extends ClientTarget {
         super(cluster.client().onlyListedMembers().window(window), asked(cluster, member));
         this.level = level;
         if (member == 0) {                               // a write takes the client to the leader
-            await(client, client.submit(KeyValue.delete("bench")));
+            await(client, client.submit(KeyValue.delete(KEY)));
         }
     }
 

@@ -64,8 +64,8 @@ final class OpenLoopWriter implements AutoCloseable {
     }
 
     private String firstKey(final int shard) {
-        return Stream.iterate("warm", key -> key + "+").filter(key -> clients.shardOf(key) == shard)
-                .findFirst().orElseThrow();
+        return Stream.iterate(cluster.keyPrefix() + "warm", key -> key + "+")
+                .filter(key -> clients.shardOf(key) == shard).findFirst().orElseThrow();
     }
 
     /**
@@ -112,8 +112,8 @@ final class OpenLoopWriter implements AutoCloseable {
         return "0".repeat(Math.max(0, valueBytes - digits.length())) + digits;
     }
 
-    private static String key(final long number) {
-        return "k" + number % KEYS;
+    private String key(final long number) {
+        return cluster.keyPrefix() + "k" + number % KEYS;
     }
 
     private void onReply(final long number, final Reply reply) {

@@ -170,4 +170,9 @@ final class RemoteScenarioCluster implements ClusterUnderTest {
         CloseHelper.closeAll(members);
         operator.close();
     }
+
+    @Override
+    public String keyPrefix() {
+        return "quorate-scenario/";
+    }
 }

@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.rig.SafetyViolation;
+import io.quorate.client.QuorateClient;
+import io.quorate.kv.KeyValue;
 import io.quorate.node.ReadLevel;
 import io.quorate.server.BadInputException;
 import io.quorate.server.NearbyCluster;
+import io.quorate.server.RemoteCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -73,6 +76,19 @@ class RemoteTargetsTest {
 
                 assertEquals(loop.offered(), target.completed());
             }
+        }
+    }
+
+    @Test
+    void readsLeaveTheKeysOfUsersAlone() {
+        final RemoteCluster cluster = members.known();
+        try (QuorateClient user = RemoteCluster.connect(cluster.client(), cluster.members())) {
+            user.submit(KeyValue.put("bench", "precious")).join();
+
+            new GetLoadTarget(cluster, ReadLevel.LOCAL, 0, 1).close();
+
+            assertEquals("precious", KeyValue.text(
+                    user.read(ReadLevel.LINEARIZABLE, KeyValue.get("bench")).join().bytes()));
         }
     }
 
