@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.Await;
 import io.quorate.LogLines;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.events.SecurityLog;
@@ -69,7 +70,9 @@ class SecuritySettingsTest {
                 RaftNode node = RaftNode.launch(load(lines), InlineCluster.ECHO)) {
             assertEquals(warnings, log.of(4101).stream()
                     .filter(line -> line.contains("nothing is protected")).count());
-            assertEquals(warnings, node.counters().get(NodeCounter.KEYS_UNUSED));
+            Await.until("the first published counters",
+                    () -> node.counters().get(NodeCounter.TERM) > 0
+                            && node.counters().get(NodeCounter.KEYS_UNUSED) == warnings);
         }
     }
 

@@ -23,6 +23,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
@@ -324,7 +325,10 @@ class DifferentProgramsTest {
     void behindAWrapperEachCommandIsCheckedAtALeaderWhoseTypesDiffer() {
         launch(3, Codec.records(), id -> hidden(new Bank(Codec.records(), id == 1)));
         try (QuorateClient operator = QuorateClient.of(cluster)) {
-            operator.transfer(3).join();
+            if (Await.found("a leader", () -> Optional.of(cluster.node(3).leaderId())
+                    .filter(id -> id != 0).orElse(null)) != 3) {
+                operator.transfer(3).join();
+            }
         }
         client.submit(new NewerDeposit(1, null)).join();         // checked at member 1 first
 
