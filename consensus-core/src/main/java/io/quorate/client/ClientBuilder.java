@@ -218,8 +218,9 @@ public final class ClientBuilder {
         return this;
     }
 
-    /** Connects to members that run in this process, given by their ids. */
+    /** Connects to members that run in this process, given by their ids, and to no others. */
     public QuorateClient connect(final Map<Integer, RaftNode> nodes) {
+        members.clear();
         nodes.keySet().forEach(id -> members.put(id, ""));
         return start(settings(), new LocalChannel(nodes, window + 16), ownClock, isInline);
     }

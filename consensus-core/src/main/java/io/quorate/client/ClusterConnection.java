@@ -405,7 +405,8 @@ final class ClusterConnection {
     /**
      * Switches to another member if the target is gone or replies to nothing. If it replies to
      * requests of one kind only, those of the other were lost, and are resent. Commands get one
-     * such chance, because a follower may serve reads although it cannot reach the leader.
+     * such chance, because a follower may serve reads although it cannot reach the leader. So do
+     * reads at a follower, which may serve only local ones.
      */
     private void checkTarget() {
         if (channel.hasRestarted(target)) {
@@ -416,7 +417,8 @@ final class ClusterConnection {
         if (channel.isGone(target) && unanswered() > 0) {
             leaveTarget();
         } else if (isSessionOverdue || sessionless.isOverdue(nowNs, limitNs)) {
-            if (nowNs - heardNs > limitNs || isSessionOverdue && hasLostCommands) {
+            if (nowNs - heardNs > limitNs || isSessionOverdue && hasLostCommands
+                    || isAtFollower && sessionless.isLostAgain(nowNs, limitNs)) {
                 leaveTarget();
             } else {
                 hasLostCommands |= isSessionOverdue;

@@ -28,6 +28,7 @@ final class SessionlessCalls {
     private final Deque<Call> dueReads = new ArrayDeque<>();     // the application's own
     private final Deque<Call> due = new ArrayDeque<>();          // all other calls
     private final Long2ObjectHashMap<Call> unanswered = new Long2ObjectHashMap<>();
+    private Call lost;                   // the read that was overdue last; may be null
     private boolean isReadsTurn;
     private long number = MARK;
     private long oldest = MARK + 1;      // no repeatable call with a lower number is unanswered
@@ -189,6 +190,20 @@ final class SessionlessCalls {
     boolean isOverdue(final long nowNs, final long limitNs) {
         final Call call = oldestRepeatable();
         return call != null && nowNs - call.sentNs > limitNs && nowNs - repliedNs > limitNs;
+    }
+
+    /**
+     * Whether a read is overdue for the second time. Otherwise it notes the oldest one, which is
+     * about to be sent again.
+     */
+    boolean isLostAgain(final long nowNs, final long limitNs) {
+        if (!isOverdue(nowNs, limitNs)) {
+            return false;
+        }
+        final boolean isAgain =
+                lost != null && !lost.isDone && lost.wasSent() && nowNs - lost.sentNs > limitNs;
+        lost = isAgain ? null : oldestRepeatable();
+        return isAgain;
     }
 
     /** Returns the unanswered repeatable call that was sent first; null if there is none. */

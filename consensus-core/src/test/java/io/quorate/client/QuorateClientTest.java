@@ -16,6 +16,7 @@ import io.quorate.port.StateMachine;
 import io.quorate.raft.Role;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -48,6 +49,15 @@ class QuorateClientTest {
                         () -> "value".equals(get(client, level)));
             }
             assertTrue(client.status().join().term() > 0);
+        }
+    }
+
+    @Test
+    void aClientInAMembersProcessAsksNoMemberThatItWasNotGiven() {
+        try (LocalCluster cluster = LocalCluster.launch(3, id -> counter());
+                QuorateClient client = QuorateClient.builder(1).member(1, "").member(2, "")
+                        .connect(Map.of(3, cluster.node(3)))) {
+            assertEquals(3, client.status().join().id());
         }
     }
 

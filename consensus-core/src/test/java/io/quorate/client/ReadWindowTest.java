@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
@@ -69,6 +70,21 @@ class ReadWindowTest extends ScriptedClient {
         pass(100);
 
         assertEquals("3: kind " + ClientRequest.READ, said().get(1));
+    }
+
+    @Test
+    void aFollowerThatAnswersOnlyLocalReadsIsLeft() {
+        level = ReadLevel.LINEARIZABLE;
+        read(CallKind.READ, 1);
+        level = ReadLevel.LOCAL;
+
+        for (int ms = 0; ms < 2_600; ms += 200) {
+            read(CallKind.READ, 1);
+            reply(script.said.size() - 1, Outcome.ANSWERED, 2, 1);
+            pass(200);
+        }
+
+        assertTrue(said().contains("2: kind " + ClientRequest.READ));
     }
 
     @Test
