@@ -92,7 +92,7 @@ class PeerLoadTest {
             }
         };
 
-        assertEquals("11 commands were sent and answered, and the leader has applied 12",
+        assertEquals("12 commands were sent and answered, and the leader has applied 13",
                 assertThrows(SafetyViolation.class, () -> run(repeating)).getMessage());
     }
 
