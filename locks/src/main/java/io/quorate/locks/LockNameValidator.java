@@ -1,5 +1,6 @@
 package io.quorate.locks;
 
+import io.quorate.locks.protocol.WatchedKeys;
 import io.quorate.locks.state.CoordinatorCommandApplier;
 
 /** Checks the names of owners and locks, and watched keys. */
@@ -23,5 +24,13 @@ final class LockNameValidator {
                     + " characters or less, not " + text.length());
         }
         return text;
+    }
+
+    static WatchedKeys watchedPrefix(final String prefix) {
+        return new WatchedKeys(checkLength("a prefix", prefix), true);
+    }
+
+    static WatchedKeys watchedKey(final String key) {
+        return new WatchedKeys(check("a watched key", key), false);
     }
 }

@@ -223,8 +223,7 @@ public final class Session implements AutoCloseable {
      * Starts with the current state if those changes are no longer known or {@code version} is 0.
      */
     public Registration watch(final String prefix, final long version, final Watcher watcher) {
-        return watch(new WatchedKeys(LockNameValidator.checkLength("a prefix", prefix), true),
-                version, watcher);
+        return watch(LockNameValidator.watchedPrefix(prefix), version, watcher);
     }
 
     private Registration watch(final WatchedKeys keys, final long version, final Watcher watcher) {
@@ -239,8 +238,7 @@ public final class Session implements AutoCloseable {
 
     /** As {@link #watch(String, long, Watcher)}, for one key. */
     public Registration watchKey(final String key, final long version, final Watcher watcher) {
-        return watch(new WatchedKeys(LockNameValidator.check("a watched key", key), false), version,
-                watcher);
+        return watch(LockNameValidator.watchedKey(key), version, watcher);
     }
 
     private Registration register(final Registration reader, final Runnable start) {

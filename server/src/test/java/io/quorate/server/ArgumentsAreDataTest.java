@@ -10,7 +10,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
-import io.quorate.node.FreePorts;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.ReadLevel;
 import java.io.ByteArrayOutputStream;
@@ -25,7 +24,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -50,9 +48,7 @@ class ArgumentsAreDataTest {
 
     @BeforeAll
     static void start() throws IOException {
-        file = Files.writeString(directory.resolve("node.properties"), "cluster.id = "
-                + ThreadLocalRandom.current().nextLong(1, 1L << 42) + "\nmember.1 = 127.0.0.1:"
-                + FreePorts.find(1).get(0) + "\nstorage = memory\n");
+        file = Run.fileOfOneMember(directory);
         member = RunningMember.ofOneGroup(NodeConfig.load(file));
         library = new ClusterAccess(file, Duration.ofMinutes(1)).connect();
     }

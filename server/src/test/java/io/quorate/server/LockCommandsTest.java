@@ -18,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -35,9 +34,7 @@ class LockCommandsTest {
 
     @BeforeAll
     static void start() throws IOException {
-        file = Files.writeString(directory.resolve("node.properties"), "cluster.id = "
-                + ThreadLocalRandom.current().nextLong(1, 1L << 42) + "\nmember.1 = 127.0.0.1:"
-                + FreePorts.find(1).get(0) + "\nstorage = memory\n");
+        file = Run.fileOfOneMember(directory);
         member = RunningMember.ofOneGroup(NodeConfig.load(file));
     }
 

@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorate.JvmFlags;
+import io.quorate.node.FreePorts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
 /** One run of the command line in this JVM, with its two streams kept apart. */
@@ -61,5 +64,12 @@ record Run(int code, String out, String err) {
         } catch (final IOException e) {
             throw new AssertionError(toString(), e);
         }
+    }
+
+    /** Writes the file of a cluster with one member, which keeps its state in memory. */
+    static Path fileOfOneMember(final Path directory) throws IOException {
+        return Files.writeString(directory.resolve("node.properties"), "cluster.id = "
+                + ThreadLocalRandom.current().nextLong(1, 1L << 42) + "\nmember.1 = 127.0.0.1:"
+                + FreePorts.find(1).get(0) + "\nstorage = memory\n");
     }
 }
