@@ -26,6 +26,7 @@ public class ClientTarget implements LoadTarget {
     protected final QuorateClient client;
     private IdleStrategy shortSleeps;                    // null while it waits for messages
     private long completed;
+    private long notedTerm;                              // 0 if none
     private Outcome failure;
 
     /**
@@ -61,8 +62,21 @@ public class ClientTarget implements LoadTarget {
         return call.join();
     }
 
+    /** Notes the leader's term for {@link #requireSameLeader}. */
+    public final void noteLeader() {
+        notedTerm = term();
+    }
+
+    /** Throws if a leader was noted and its term has ended. */
+    public final void requireSameLeader() {
+        if (notedTerm != 0 && term() != notedTerm) {
+            throw new IllegalStateException("the cluster has lost its leader during an iteration,"
+                    + " so the figure would include a failover; run it again");
+        }
+    }
+
     /** Returns the term of the member that is asked; 0 if it knows no leader. */
-    public final long term() {
+    private long term() {
         final MemberStatus status = await(client, client.status());
         return status.leaderId() == 0 ? 0 : status.term();
     }

@@ -36,8 +36,6 @@ public abstract class ClientBenchmarkBase {
 
     ClientTarget target;
     RecordedClosedLoop loop;
-    private long term;                                   // 0 if it is not checked
-
     /**
      * The cluster that the parameter {@code cluster} names.
      *
@@ -52,18 +50,17 @@ public abstract class ClientBenchmarkBase {
 
     @Setup(Level.Iteration)
     public void beginIteration(final BenchmarkParams params, final IterationParams iteration) {
-        term = params.getParam("cluster") != null
-                && iteration.getType() == IterationType.MEASUREMENT ? target.term() : 0;
+        if (params.getParam("cluster") != null
+                && iteration.getType() == IterationType.MEASUREMENT) {
+            target.noteLeader();
+        }
         loop.begin();
     }
 
     @TearDown(Level.Iteration)
     public void endIteration(final IterationParams iteration) {
         loop.end(iteration);
-        if (term != 0 && target.term() != term) {
-            throw new IllegalStateException("the cluster has lost its leader during an iteration,"
-                    + " so the figure would include a failover; run it again");
-        }
+        target.requireSameLeader();
         if (target instanceof PutLoadTarget puts) {
             puts.verify();
         }

@@ -1,11 +1,18 @@
 package io.quorate.benchmarks.remote;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.rig.SafetyViolation;
+import io.quorate.benchmarks.scenario.Scenario;
+import io.quorate.benchmarks.scenario.ScenarioClusterFactory;
+import io.quorate.benchmarks.scenario.ScenarioFinder;
+import io.quorate.benchmarks.scenario.ScenarioRun;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.ReadLevel;
@@ -13,7 +20,9 @@ import io.quorate.server.BadInputException;
 import io.quorate.server.NearbyCluster;
 import io.quorate.server.RemoteCluster;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -87,9 +96,44 @@ class RemoteTargetsTest {
 
             new GetLoadTarget(cluster, ReadLevel.LOCAL, 0, 1).close();
 
-            assertEquals("precious", KeyValue.text(
-                    user.read(ReadLevel.LINEARIZABLE, KeyValue.get("bench")).join().bytes()));
+            assertEquals("precious", get(user, "bench"));
         }
+    }
+
+    @Test
+    void aChangeOfTheLeaderFailsTheMeasurement() {
+        final RemoteCluster cluster = members.known();
+        try (QuorateClient user = RemoteCluster.connect(cluster.client(), cluster.members());
+                PutLoadTarget target = new PutLoadTarget(cluster, 1, PAYLOAD)) {
+            new ClosedLoop(target, 1, PAYLOAD).complete(1);
+            target.noteLeader();
+            target.requireSameLeader();
+
+            user.transfer(0).join();
+
+            assertTrue(assertThrows(IllegalStateException.class, target::requireSameLeader)
+                    .getMessage().startsWith("the cluster has lost its leader"));
+        }
+    }
+
+    @Test
+    void aScenarioLeavesTheKeysOfUsersAlone() throws IOException {
+        final RemoteCluster cluster = members.known();
+        final Scenario calm = ScenarioFinder.of(Files.writeString(directory.resolve("calm.toml"),
+                "version = 1\nlength = \"1s\"").toString());
+        try (QuorateClient user = RemoteCluster.connect(cluster.client(), cluster.members());
+                ClusterUnderTest target = ScenarioClusterFactory.remote(calm, cluster, null)) {
+            new ScenarioRun(calm, target).run();
+
+            for (final String key : List.of("warm", "k1")) {
+                assertNull(get(user, key), key);
+                assertNotNull(get(user, "quorate-scenario/" + key), key);
+            }
+        }
+    }
+
+    private static String get(final QuorateClient user, final String key) {
+        return KeyValue.text(user.read(ReadLevel.LINEARIZABLE, KeyValue.get(key)).join().bytes());
     }
 
     @Test
