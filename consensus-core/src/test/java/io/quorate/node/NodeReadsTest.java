@@ -3,11 +3,16 @@ package io.quorate.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.port.ForwardingStateMachine;
+import io.quorate.port.StateMachine;
 import io.quorate.storage.memory.MemoryLog;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -182,6 +187,35 @@ class NodeReadsTest {
             cluster.pass(10_000);
             atLeader.submitter.poll(atLeader.onCounted, 64);
             atFollower.submitter.poll(atFollower.onCounted, 64);
+        }
+    }
+
+    @Test
+    void oneCycleSendsAtMostFourMebibytesToWaitingReads() {
+        final AtomicInteger queries = new AtomicInteger();
+        final StateMachine wordy = new ForwardingStateMachine(InlineCluster.ECHO) {
+            @Override
+            public int query(final DirectBuffer query, final int offset, final int length,
+                    final MutableDirectBuffer reply) {
+                queries.incrementAndGet();
+                reply.setMemory(0, 64 << 10, (byte) 1);
+                return 64 << 10;
+            }
+        };
+        try (InlineCluster cluster = new InlineCluster(1, id -> wordy,
+                id -> new MemoryLog(1 << 20, MAX_ENTRY), 64, SnapshotPolicy.OFF,
+                id -> new IngressConfig(64, 64 << 10, 64 << 10))) {
+            final Reader reader = new Reader(cluster.lead(), 100);
+            for (int i = 0; i < 100; i++) {
+                reader.read(ReadLevel.LINEARIZABLE);
+            }
+
+            for (int i = 0; i < 10 && queries.get() == 0; i++) {
+                cluster.cycle();
+            }
+
+            assertEquals(64, queries.get());
+            cluster.runUntil(() -> reader.answers().size() == 100);
         }
     }
 }

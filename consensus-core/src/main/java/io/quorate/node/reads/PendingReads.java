@@ -20,8 +20,8 @@ import io.quorate.security.TrustedKey;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
-import org.agrona.ExpandableRingBuffer.MessageConsumer;
 import org.agrona.ExpandableRingBuffer;
+import org.agrona.ExpandableRingBuffer.MessageConsumer;
 import org.agrona.MutableDirectBuffer;
 
 /**
@@ -37,6 +37,8 @@ import org.agrona.MutableDirectBuffer;
 public final class PendingReads {
     /** What a read counts for the circuit breakers beside its query, in bytes. */
     public static final int OVERHEAD = 16;
+    /** Of replies to waiting reads in one cycle, so that long ones do not hold up heartbeats. */
+    private static final long CYCLE_BYTES = 4 << 20;
     private static final int REQUESTER = 0;              // the head of a query that waits
     private static final int CORRELATION = 8;
     private static final int NUMBER = 16;
@@ -72,6 +74,7 @@ public final class PendingReads {
     private long epoch;
     private long waitingReads;
     private long waitingBytes;
+    private long repliedBytes;                           // since the current queue's turn began
     private long requester;                              // of the read that is being answered
     private long correlation;
 
@@ -173,12 +176,14 @@ public final class PendingReads {
             return refused;
         }
         gate.update(reads, applied);
+        repliedBytes = 0;
         return refused + waiting.consume(onReleased, limit) + answerHeld(limit);
     }
 
     private int answerHeld(final int limit) {
+        repliedBytes = 0;
         for (int count = 0; count < limit; count++) {
-            final LongPollQueries.Query query = held.poll();
+            final LongPollQueries.Query query = repliedBytes < CYCLE_BYTES ? held.poll() : null;
             if (query == null) {
                 return count;
             }
@@ -195,7 +200,7 @@ public final class PendingReads {
 
     private boolean onReleased(final MutableDirectBuffer buffer, final int offset,
             final int length, final int headOffset) {
-        if (buffer.getLong(offset + NUMBER) > gate.released()) {
+        if (buffer.getLong(offset + NUMBER) > gate.released() || repliedBytes >= CYCLE_BYTES) {
             return false;
         }
         remove(buffer, offset, length);
@@ -257,6 +262,7 @@ public final class PendingReads {
             return;
         }
         if (replied >= 0 && replied <= maxReplyLength) {
+            repliedBytes += replied;
             send(answer.set(Outcome.ANSWERED, appliedIndex, reply, replied));
         } else if (replied == StateMachine.NO_QUERIES) {
             refuse(Outcome.UNSUPPORTED);
