@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import io.quorate.Internal;
 import io.quorate.port.Wakeable;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
@@ -95,6 +96,12 @@ public interface Channel extends Wakeable, AutoCloseable {
      */
     default boolean learnMembers(final int from) {
         return true;
+    }
+
+    /** Returns how many voters the cluster has; 0 if that is not known. Any thread may call it. */
+    @Internal
+    default int voterCount() {
+        return 0;
     }
 
     /** Returns how many messages have come from that member; 0 if they are not counted. */

@@ -405,8 +405,8 @@ final class ClusterConnection {
     /**
      * Switches to another member if the target is gone or replies to nothing. If it replies to
      * requests of one kind only, those of the other were lost, and are resent. Commands get one
-     * such chance, because a follower may serve reads although it cannot reach the leader. So do
-     * reads at a follower, which may serve only local ones.
+     * such chance, because a follower may serve reads although it cannot reach the leader. Reads
+     * at a follower get none, because it may serve only local ones.
      */
     private void checkTarget() {
         if (channel.hasRestarted(target)) {
@@ -418,7 +418,7 @@ final class ClusterConnection {
             leaveTarget();
         } else if (isSessionOverdue || sessionless.isOverdue(nowNs, limitNs)) {
             if (nowNs - heardNs > limitNs || isSessionOverdue && hasLostCommands
-                    || isAtFollower && sessionless.isLostAgain(nowNs, limitNs)) {
+                    || isAtFollower && sessionless.awaitsLeader()) {
                 leaveTarget();
             } else {
                 hasLostCommands |= isSessionOverdue;

@@ -20,6 +20,7 @@ final class KnownMembers {
     /** By ascending id. Call {@link #publish} after a change of an address. */
     final List<KnownMember> all = new ArrayList<>();
     private long configurationIndex;
+    private volatile int voterCount;
     private volatile Map<Integer, String> addresses;
 
     /**
@@ -46,15 +47,27 @@ final class KnownMembers {
     void onMembers(final int from, final ClientReply reply) {
         final boolean isNews = reply.index() > configurationIndex
                 || reply.index() != configurationIndex && reply.leaderId() == from;
-        if (isLearning && isNews && reply.index() > 0
+        if (isNews && reply.index() > 0
                 && Outcome.ofCode(reply.outcome()) == Outcome.ANSWERED) {
             configurationIndex = reply.index();
-            follow(Configuration.decode(reply.buffer(), ClientReply.bodyOffset(),
-                    reply.bodyLength()));
-            publish();
+            final Configuration configuration = Configuration.decode(reply.buffer(),
+                    ClientReply.bodyOffset(), reply.bodyLength());
+            voterCount = votersOf(configuration);
+            if (isLearning) {
+                follow(configuration);
+                publish();
+            }
         }
     }
 
+    static int votersOf(final Configuration configuration) {
+        return (int) configuration.members().stream().filter(Configuration.Member::isVoter).count();
+    }
+
+    /** See {@link Channel#voterCount}. */
+    int voterCount() {
+        return voterCount;
+    }
     /** Whether a member has sent its list, or none is wanted. */
     boolean isComplete() {
         return !isLearning || configurationIndex > 0;

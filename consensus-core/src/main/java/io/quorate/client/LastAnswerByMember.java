@@ -63,6 +63,9 @@ final class LastAnswerByMember {
         return channel.members().isEmpty() ? settings.members() : channel.members();
     }
 
+    int voterCount() {
+        return channel.voterCount() > 0 ? channel.voterCount() : members().size();
+    }
     /** Returns the member's id and address as text for error messages. */
     String name(final int member) {
         final String address = members().getOrDefault(member, "");

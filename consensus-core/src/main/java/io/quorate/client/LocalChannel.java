@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.node.AnswerHandler;
+import io.quorate.node.MembershipView;
 import io.quorate.node.Outcome;
 import io.quorate.node.RaftNode;
 import io.quorate.node.Submitter;
@@ -9,6 +10,8 @@ import io.quorate.node.launch.MemberThread;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.agrona.DirectBuffer;
@@ -92,6 +95,13 @@ final class LocalChannel implements Channel {
     /** Any thread: the members to which calls can go. */
     Destination destination() {
         return Destination.of(threads);
+    }
+
+    @Override
+    public int voterCount() {
+        return Arrays.stream(ids).mapToObj(id -> nodes.get(id).membership())
+                .max(Comparator.comparingLong(MembershipView::index))
+                .map(view -> KnownMembers.votersOf(view.configuration())).orElse(0);
     }
 
     @Override

@@ -135,6 +135,10 @@ final class NetworkChannel implements Channel {
     }
 
     @Override
+    public int voterCount() {
+        return members.voterCount();
+    }
+    @Override
     public boolean learnMembers(final int from) {
         if (!members.isComplete()) {
             standby.askNow(from);

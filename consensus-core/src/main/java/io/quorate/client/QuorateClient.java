@@ -318,10 +318,10 @@ public final class QuorateClient implements AutoCloseable {
         return agent.asked.hearsOnlyAnotherCluster();
     }
 
-    /** Returns how many members this client can ask now. */
+    /** Returns how many voters the cluster has, or until that is known, the given members. */
     @Internal
-    public int memberCount() {
-        return agent.asked.members().size();
+    public int voterCount() {
+        return agent.asked.voterCount();
     }
 
     /** Returns the executor that completes this client's futures. */

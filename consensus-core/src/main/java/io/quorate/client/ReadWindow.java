@@ -15,12 +15,14 @@ final class ReadWindow {
     /** What the smallest member holds for one client. */
     private static final long REPLY_BYTES_MAX = 4 << 20;
     private static final int READS_MAX = 1024;
+    private static final int FIRST_BYTES = 16 << 10;
     private static final int DECAY = 16;
     private static final long PROBE_AFTER_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long CONFIRMATION_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final int readsMax;
-    private long replyBytes = 16 << 10;          // the longest recent reply, fading with each other
+    private long readBytes = FIRST_BYTES;        // the longest recent answer to the application
+    private long otherBytes = FIRST_BYTES;       // the same for watches, which mostly get nothing
     private long newestSent;
     private long newestTaken;
     private long newestToConfirm;
@@ -34,13 +36,15 @@ final class ReadWindow {
         newestTaken = beforeFirst;
     }
 
-    boolean hasRoom() {
+    boolean hasRoom(final CallKind kind) {
+        final long replyBytes = kind == CallKind.READ ? readBytes : otherBytes;
         final long underWay = newestSent - newestTaken;
         return underWay < readsMax && underWay * replyBytes < REPLY_BYTES_MAX;
     }
 
+    /** Whether a probe is due, given that there is no room. */
     boolean needsProbe(final long nowNs) {
-        return !hasRoom() && probe <= newestTaken && nowNs - sentNs
+        return probe <= newestTaken && nowNs - sentNs
                 >= (newestToConfirm > newestTaken ? CONFIRMATION_NS : PROBE_AFTER_NS);
     }
 
@@ -61,9 +65,17 @@ final class ReadWindow {
         return number == probe;
     }
 
-    void onReply(final long number, final int bytes) {
+    void onReply(final long number) {
         newestTaken = Math.max(newestTaken, number);
-        replyBytes = Math.max(bytes, replyBytes - replyBytes / DECAY);
+    }
+
+    /** Learns the length of an answer. A refusal is none, as it is short whatever was asked. */
+    void onAnswer(final CallKind kind, final int bytes) {
+        if (kind == CallKind.READ) {
+            readBytes = Math.max(bytes, readBytes - readBytes / DECAY);
+        } else {
+            otherBytes = Math.max(bytes, otherBytes - otherBytes / DECAY);
+        }
     }
 
     /** Records that no reply is awaited any more. */

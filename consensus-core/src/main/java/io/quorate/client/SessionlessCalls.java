@@ -28,7 +28,6 @@ final class SessionlessCalls {
     private final Deque<Call> dueReads = new ArrayDeque<>();     // the application's own
     private final Deque<Call> due = new ArrayDeque<>();          // all other calls
     private final Long2ObjectHashMap<Call> unanswered = new Long2ObjectHashMap<>();
-    private Call lost;                   // the read that was overdue last; may be null
     private boolean isReadsTurn;
     private long number = MARK;
     private long oldest = MARK + 1;      // no repeatable call with a lower number is unanswered
@@ -82,10 +81,13 @@ final class SessionlessCalls {
             window.clear();
         }
         int sent = 0;
-        while (hasDue() && window.hasRoom()) {
+        while (hasDue()) {
             final Deque<Call> queue =
                     due.isEmpty() || !dueReads.isEmpty() && isReadsTurn ? dueReads : due;
             final Call call = queue.peek();
+            if (!window.hasRoom(call.kind)) {
+                break;
+            }
             if (!send(target, call.kind, call.level, call.body, call.length)) {
                 return sent;
             }
@@ -118,13 +120,16 @@ final class SessionlessCalls {
 
     /** Completes the call that the reply answers. Returns false if it will be resent instead. */
     boolean onReply(final Outcome outcome, final ClientReply reply, final long nowNs) {
-        window.onReply(reply.correlation(), reply.bodyLength());
+        window.onReply(reply.correlation());
         if (oldestRepeatable() == null || reply.correlation() <= oldest) {
             repliedNs = nowNs;
         }
         final Call call = unanswered.remove(reply.correlation());
         if (call == null) {
             return true;
+        }
+        if (outcome == Outcome.ANSWERED) {
+            window.onAnswer(call.kind, reply.bodyLength());
         }
         final boolean isFailed = outcome == Outcome.OVERLOADED && !retriesOverload;
         if (isFailed || !isRetried(call, outcome)) {
@@ -192,18 +197,10 @@ final class SessionlessCalls {
         return call != null && nowNs - call.sentNs > limitNs && nowNs - repliedNs > limitNs;
     }
 
-    /**
-     * Whether a read is overdue for the second time. Otherwise it notes the oldest one, which is
-     * about to be sent again.
-     */
-    boolean isLostAgain(final long nowNs, final long limitNs) {
-        if (!isOverdue(nowNs, limitNs)) {
-            return false;
-        }
-        final boolean isAgain =
-                lost != null && !lost.isDone && lost.wasSent() && nowNs - lost.sentNs > limitNs;
-        lost = isAgain ? null : oldestRepeatable();
-        return isAgain;
+    /** Whether a read is unanswered that a follower cannot serve without its leader. */
+    boolean awaitsLeader() {
+        return unanswered.values().stream().anyMatch(call -> call.kind.code == ClientRequest.READ
+                && call.level != ReadLevel.LOCAL.code());
     }
 
     /** Returns the unanswered repeatable call that was sent first; null if there is none. */

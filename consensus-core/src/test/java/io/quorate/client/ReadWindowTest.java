@@ -78,7 +78,7 @@ class ReadWindowTest extends ScriptedClient {
         read(CallKind.READ, 1);
         level = ReadLevel.LOCAL;
 
-        for (int ms = 0; ms < 2_600; ms += 200) {
+        for (int ms = 0; ms < 1_400; ms += 200) {
             read(CallKind.READ, 1);
             reply(script.said.size() - 1, Outcome.ANSWERED, 2, 1);
             pass(200);
@@ -99,15 +99,29 @@ class ReadWindowTest extends ScriptedClient {
     }
 
     @ParameterizedTest
+    @CsvSource({"READ, REFUSED", "BACKGROUND_READ, ANSWERED"})
+    void neitherRefusalsNorIdleWatchesWidenTheWindow(final CallKind kind, final Outcome outcome) {
+        read(kind, 100);
+        for (int i = 0; i < 100; i++) {
+            reply(i, outcome, 1, 1);
+        }
+        said();
+
+        read(CallKind.READ, 5_000);
+
+        assertEquals(256, said().size());
+    }
+
+    @ParameterizedTest
     @CsvSource({"200000, 21", "100, 1024"})
     void theLengthOfRepliesDecidesHowManyReadsAreUnderWay(final int bytes, final int reads) {
         final ReadWindow window = new ReadWindow(4, 0);
         for (int i = 0; i < 100; i++) {
-            window.onReply(0, bytes);
+            window.onAnswer(CallKind.READ, bytes);
         }
 
         int sent = 0;
-        while (window.hasRoom()) {
+        while (window.hasRoom(CallKind.READ)) {
             window.onSent(++sent, false, 0);
         }
 
