@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import picocli.CommandLine.ArgGroup;
@@ -237,21 +238,24 @@ final class ScenarioCommand extends Verb {
 
     private int run(final Scenario scenario, final ClusterUnderTest target) {
         final List<ScenarioOutcome> all = new ArrayList<>();
+        final SplittableRandom random = new SplittableRandom(seed);
         for (int time = 0; time < times; time++) {
-            final ScenarioOutcome outcome = new ScenarioRun(scenario, target).run();
+            final ScenarioRun run = new ScenarioRun(scenario, target);
+            final ScenarioOutcome outcome = times == 1 ? run.run() : run.runAsTrial(random);
             all.add(outcome);
             if (times == 1 || !outcome.isGood()) {
                 outcome.lines().forEach(this::say);
             } else {
-                say(String.format(Locale.ROOT, "%s, time %d of %d: as expected, failover %.1f ms",
-                        scenario.name(), time + 1, times, outcome.failoverNs() / 1e6));
+                say(scenario.name() + ", time " + (time + 1) + " of " + times + ": as expected, "
+                        + (outcome.failoverNs() < 0 ? "no failover" : String.format(Locale.ROOT,
+                                "failover %.1f ms", outcome.failoverNs() / 1e6)));
             }
             if (part != null) {
                 part.record(outcome.addTo(
                         Trial.of("scenario." + scenario.name(), params(scenario), time, seed)));
             }
         }
-        if (times > 1) {
+        if (times > 1 && all.stream().anyMatch(outcome -> !outcome.times().isEmpty())) {
             say(FailoverTimesReport.table(all));
         }
         return all.stream().allMatch(ScenarioOutcome::isGood) ? ExitCode.OK : ExitCode.FAILED;

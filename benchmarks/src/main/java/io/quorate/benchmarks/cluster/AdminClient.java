@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.cluster;
 
 import io.quorate.client.ClientException;
+import io.quorate.client.MissingRightException;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.Outcome;
 import java.time.Duration;
@@ -35,7 +36,7 @@ public final class AdminClient implements AutoCloseable {
      * Runs one duty cycle of the client. It does not report whether a transfer succeeded; the
      * members' roles show that.
      *
-     * @throws IllegalStateException if a transfer request reached no leader
+     * @throws IllegalStateException if a transfer request reached no leader, or lacks its right
      */
     public void turn() {
         client.doWork();
@@ -49,6 +50,10 @@ public final class AdminClient implements AutoCloseable {
         try {
             ordered.join();
         } catch (final CompletionException e) {
+            if (e.getCause() instanceof MissingRightException missing) {
+                throw new IllegalStateException("the fault transfer needs another key: "
+                        + missing.getMessage(), e);
+            }
             if (!(e.getCause() instanceof ClientException told)
                     || told.outcome() == Outcome.NOT_LEADER) {
                 throw new IllegalStateException("no leader was there within "

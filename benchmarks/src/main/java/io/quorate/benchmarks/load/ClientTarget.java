@@ -62,9 +62,13 @@ public class ClientTarget implements LoadTarget {
         return call.join();
     }
 
-    /** Notes the leader's term for {@link #requireSameLeader}. */
+    /** Notes the leader's term for {@link #requireSameLeader}; throws if there is none. */
     public final void noteLeader() {
         notedTerm = term();
+        if (notedTerm == 0) {
+            throw new IllegalStateException("the member that is measured knows no leader; run it"
+                    + " again when \"quorate status\" shows a healthy cluster");
+        }
     }
 
     /** Throws if a leader was noted and its term has ended. */

@@ -60,10 +60,10 @@ public abstract class ClientBenchmarkBase {
     @TearDown(Level.Iteration)
     public void endIteration(final IterationParams iteration) {
         loop.end(iteration);
-        target.requireSameLeader();
         if (target instanceof PutLoadTarget puts) {
             puts.verify();
         }
+        target.requireSameLeader();
     }
 
     @TearDown(Level.Trial)

@@ -54,15 +54,6 @@ final class ClientImpact {
         return gapNs;
     }
 
-    long faultNs() {
-        return faultNs;
-    }
-
-    /** The time from the first fault until a later write was acknowledged; -1 if none was. */
-    long failoverNs() {
-        return loop.firstCommitAfterNs(faultNs, any -> true);
-    }
-
     /** Whether all requests of the last second were acknowledged. */
     boolean isServedInEnd() {
         return loop.requests().filter(i -> loop.dueNs(i) >= endNs - SECOND_NS).allMatch(i ->

@@ -6,9 +6,10 @@ import java.util.stream.LongStream;
 
 /**
  * Summarizes what the load saw of the faults at some of the shards. Times count from when a request
- * was due. The first fault was at {@code faultNs}, and the load ended at {@code endNs}.
+ * was due. A leader was struck at {@code faultNs}, and the load ended at {@code endNs}.
  */
-record ClientImpactByShard(OpenLoopWriter traffic, List<Integer> shards, long faultNs, long endNs) {
+record ClientImpactByShard(OpenLoopWriter traffic, List<GroupObserver> groups,
+        List<Integer> shards, long faultNs, long endNs) {
     private LongStream requests() {
         return traffic.loop().requests().filter(i -> shards.contains(traffic.shard(i)));
     }
@@ -36,9 +37,13 @@ record ClientImpactByShard(OpenLoopWriter traffic, List<Integer> shards, long fa
     /** Returns each shard's time from the first fault until it acknowledged a later write. */
     LongStream failoversNs() {
         return shards.stream().mapToLong(shard ->
-                traffic.loop().firstCommitAfterNs(faultNs, i -> traffic.shard(i) == shard));
+                traffic.recoveryNs(shard, groups.get(shard), faultNs));
     }
 
+    /** Whether one of the shards has elected a leader since the fault. */
+    boolean hasFailedOver() {
+        return shards.stream().anyMatch(shard -> groups.get(shard).electedNs(faultNs).isPresent());
+    }
     @Override
     public String toString() {
         return shards.isEmpty() ? "no shard" : String.format(Locale.ROOT,

@@ -9,6 +9,7 @@ import io.quorate.raft.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Stream;
 
@@ -211,6 +212,12 @@ final class GroupObserver {
     long elections() {
         return events.stream().map(Noticed::event).filter(event -> event.kind() == Kind.ELECTED)
                 .map(ElectionEvent::term).distinct().count();
+    }
+
+    /** Returns when the first leader was seen elected since a time. */
+    OptionalLong electedNs(final long fromNs) {
+        return eventsSince(fromNs).stream().filter(event -> event.kind() == Kind.ELECTED)
+                .mapToLong(ElectionEvent::atNs).findFirst();
     }
 
     /** Returns the election events since a time, and when members last heard from lost leaders. */

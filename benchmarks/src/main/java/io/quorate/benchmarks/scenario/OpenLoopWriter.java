@@ -7,6 +7,7 @@ import io.quorate.client.ClientEffort;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
+import io.quorate.server.BadInputException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -44,10 +46,13 @@ final class OpenLoopWriter implements AutoCloseable {
     private final long[] acknowledged = new long[KEYS];
     private final Map<String, Long> refusedBy = new TreeMap<>();
     private final Queue<Runnable> failedReads = new ArrayDeque<>();   // to be tried again
+    private final int[] leaders;                         // by shard, as its last commit named it
+    private final List<Long> firstOfLeaders = new ArrayList<>();     // numbers of requests
     private final List<String> lost = new ArrayList<>();
     private int open;                                    // first puts or reads without an answer
     private int firstPuts;
-
+    private int refusedFirstPuts;
+    private Reply refusal;                               // of the last of those
     OpenLoopWriter(final ClusterUnderTest cluster, final Scenario scenario) {
         this.cluster = cluster;
         final LoadPlan plan = scenario.load();
@@ -59,6 +64,7 @@ final class OpenLoopWriter implements AutoCloseable {
                 .callTimeout(Duration.ofNanos(plan.callNs()))
                 .deadTimeout(Duration.ofNanos(plan.restNs()), Duration.ofNanos(8 * plan.restNs()))
                 .pause(Duration.ofNanos(plan.pauseNs())).failOnOverload().inline());
+        leaders = new int[clients.shards()];
         Arrays.setAll(shardOf, key -> clients.shardOf(key(key)));
         firstKeys = IntStream.range(0, clients.shards()).mapToObj(this::firstKey).toList();
     }
@@ -80,11 +86,25 @@ final class OpenLoopWriter implements AutoCloseable {
             firstPuts++;
             final int shard = firstPuts % clients.shards();
             clients.submit(shard, KeyValue.put(firstKeys.get(shard), value(firstPuts)),
-                    reply -> open--);
+                    reply -> onFirstReply(shard, reply));
         }
-        return firstPuts == FIRST_PUTS && open == 0;
+        final boolean isOver = firstPuts == FIRST_PUTS && open == 0;
+        if (isOver && refusedFirstPuts == FIRST_PUTS) {
+            throw new BadInputException("the cluster takes no writes, so nothing was done to it: "
+                    + refusal.outcome() + " " + refusal.text());
+        }
+        return isOver;
     }
 
+    private void onFirstReply(final int shard, final Reply reply) {
+        open--;
+        if (reply.outcome() == Outcome.COMMITTED) {
+            leaders[shard] = reply.leaderId();
+        } else {
+            refusedFirstPuts++;
+            refusal = reply;
+        }
+    }
     /** Starts the schedule; the first request is due one interval from now. */
     void start() {
         loop.start(cluster.nowNs() + SECOND_NS / perSecond, perSecond);
@@ -123,6 +143,10 @@ final class OpenLoopWriter implements AutoCloseable {
         }
         if (reply.outcome() == Outcome.COMMITTED) {
             acknowledged[(int) (number % KEYS)] = number + 1L;
+            if (reply.leaderId() != 0 && reply.leaderId() != leaders[shard(number)]) {
+                leaders[shard(number)] = reply.leaderId();
+                firstOfLeaders.add(number);
+            }
         }
     }
 
@@ -180,6 +204,21 @@ final class OpenLoopWriter implements AutoCloseable {
     /** A sentence for each write that {@link #readBack} did not find. */
     List<String> lost() {
         return open > 0 ? List.of("acknowledged writes could not be read back in time") : lost;
+    }
+
+    /**
+     * Returns the time from a fault until a shard acknowledged a later write; -1 if it never did.
+     * If the fault led to an election, only the new leader's commits count, because the old one
+     * goes on until the fault takes effect. The client may hear of the new leader before
+     * {@code group} sees it.
+     */
+    long recoveryNs(final int shard, final GroupObserver group, final long faultNs) {
+        final long electedNs = LongStream.concat(group.electedNs(faultNs).stream(),
+                firstOfLeaders.stream().filter(i -> shard(i) == shard)
+                        .mapToLong(i -> loop.answeredNs(i, 0)).filter(ns -> ns - faultNs >= 0))
+                .min().orElse(faultNs);
+        return loop.firstCommitAfterNs(faultNs,
+                i -> shard(i) == shard && loop.answeredNs(i, 0) - electedNs >= 0);
     }
 
     /** The shard of a request's key. */

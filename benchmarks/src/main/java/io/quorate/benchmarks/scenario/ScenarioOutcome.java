@@ -16,8 +16,9 @@ import java.util.stream.Collectors;
  *
  * @param isGood     whether all was as expected
  * @param lines      the whole of it, for people
- * @param failoverNs from the first fault until a write that was issued after it was acknowledged,
- *                   with shards by each that the struck member led; -1 if that never happened
+ * @param failoverNs from the first fault that struck a leader, or else the first step, until a new
+ *                   leader acknowledged a later write, in each shard that the struck member led; -1
+ *                   if that never happened
  * @param elections  leaders that were elected
  * @param times      of the failover, and of its phases if all were seen; empty if there was no
  *                   failover, or the run is not good
@@ -31,11 +32,10 @@ public record ScenarioOutcome(boolean isGood, List<String> lines, long failoverN
 
     static ScenarioOutcome of(final Scenario scenario, final String cluster,
             final Observations seen) {
-        final boolean hasShards = seen.touched() != null;
+        final boolean hasShards = scenario.shards() > 1;
         final List<Finding> findings = scenario.expected().check(seen);
         final boolean isGood = findings.stream().allMatch(Finding::isGood);
-        final long failoverNs =
-                hasShards ? seen.touched().failoverNs() : seen.clients().failoverNs();
+        final long failoverNs = seen.touched().hasFailedOver() ? seen.touched().failoverNs() : -1;
         final List<String> lines = new ArrayList<>();
         lines.add(scenario.name() + ": " + scenario.title());
         lines.add(scenario.nodes() + " voters"
@@ -50,10 +50,10 @@ public record ScenarioOutcome(boolean isGood, List<String> lines, long failoverN
         }
         addSection(lines, "verdict: " + (isGood ? "as expected" : "NOT as expected"), findings);
         final Map<Measure, Long> times = new EnumMap<>(Measure.class);
-        if (isGood && failoverNs >= 0 && seen.log().elections() > 0) {
+        if (isGood && failoverNs >= 0) {
             times.put(Measure.FAILOVER_NS, failoverNs);
             if (!hasShards) {                            // the elections of shards overlap
-                times.putAll(phases(seen.log().groups.get(0), seen.clients()));
+                times.putAll(phases(seen.log().groups.get(0), seen.touched()));
             }
         }
         if (times.containsKey(Measure.DETECT_NS)) {
@@ -64,7 +64,7 @@ public record ScenarioOutcome(boolean isGood, List<String> lines, long failoverN
 
     /** The phases of the election that the first fault caused; empty if not all were seen. */
     private static Map<Measure, Long> phases(final GroupObserver group,
-            final ClientImpact clients) {
+            final ClientImpactByShard clients) {
         final long faultNs = clients.faultNs();
         final List<ElectionEvent> events = group.eventsSince(faultNs);
         final long endNs = faultNs + clients.failoverNs();

@@ -1,8 +1,14 @@
 package io.quorate.benchmarks.scenario;
 
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
+import io.quorate.benchmarks.cluster.Fault;
+import io.quorate.benchmarks.trial.FaultSchedule;
+import io.quorate.node.NodeConfig;
+import java.util.List;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /** Runs a scenario on a cluster, from the first healthy moment to the verdict. */
 public final class ScenarioRun {
@@ -36,11 +42,41 @@ public final class ScenarioRun {
      *                               safety property of Raft is violated
      */
     public ScenarioOutcome run() {
-        try (traffic) {
-            if (!until(PATIENCE_NS, () -> log.isReady() && traffic.warmUp())) {
-                throw new IllegalStateException("the cluster has not come to work within 3 min,"
-                        + " and so nothing was done to it");
+        return play(() -> {});
+    }
+
+    /**
+     * As {@link #run()}, for one of several runs on a cluster. It begins at a random point of the
+     * periods of heartbeats and checks, so that the run before does not decide the failover.
+     */
+    public ScenarioOutcome runAsTrial(final SplittableRandom random) {
+        final NodeConfig config = scenario.config();
+        final FaultSchedule schedule = FaultSchedule.of(config.timing().heartbeatNs(),
+                config.timing().detection().detector(), 0);
+        return play(() -> {
+            // A member that is preferred would take the leadership back during the load.
+            if (schedule.needsNewTerm() && scenario.nodes() > 1 && scenario.shards() == 1
+                    && config.roles().priorities().isEmpty()) {
+                final long term = log.groups.get(0).term();
+                cluster.strike(log.leader(), Fault.TRANSFER);
+                awaitReady(() -> log.groups.get(0).term() > term);
             }
+            until(schedule.drawWaitNs(random), () -> false);
+        });
+    }
+
+    private void awaitReady(final BooleanSupplier also) {
+        if (!until(PATIENCE_NS, () -> log.isReady() && also.getAsBoolean())) {
+            throw new IllegalStateException("the cluster has not come to work within 3 min,"
+                    + " and so nothing was done to it");
+        }
+    }
+
+    private ScenarioOutcome play(final Runnable prelude) {
+        try (traffic) {
+            awaitReady(() -> true);
+            prelude.run();
+            awaitReady(traffic::warmUp);
             log.start();
             traffic.start();
             while (cluster.nowNs() - log.startNs() < scenario.lengthNs()) {
@@ -81,12 +117,12 @@ public final class ScenarioRun {
     private Observations observations(final long endNs) {
         final long faultNs = script.faultNs() == 0 ? endNs : script.faultNs();
         final ClientImpact clients = new ClientImpact(traffic, log.startNs(), faultNs, endNs);
-        if (!(log instanceof ShardEventLog shards)) {
-            return new Observations(log, clients, null, null, traffic.lost());
-        }
-        return new Observations(log, clients,
-                new ClientImpactByShard(traffic, shards.touched(), faultNs, endNs),
-                new ClientImpactByShard(traffic, shards.untouched(), faultNs, endNs),
-                traffic.lost());
+        final long struckNs = script.leaderStruckNs() == 0 ? faultNs : script.leaderStruckNs();
+        final Function<List<Integer>, ClientImpactByShard> impact =
+                shards -> new ClientImpactByShard(traffic, log.groups, shards, struckNs, endNs);
+        return log instanceof ShardEventLog shards
+                ? new Observations(log, clients, impact.apply(shards.touched()),
+                        impact.apply(shards.untouched()), traffic.lost())
+                : new Observations(log, clients, impact.apply(List.of(0)), null, traffic.lost());
     }
 }

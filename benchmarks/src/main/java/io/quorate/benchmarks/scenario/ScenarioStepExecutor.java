@@ -28,6 +28,7 @@ final class ScenarioStepExecutor {
     private final Queue<ScenarioStep> steps;
     private final List<Struck> present = new ArrayList<>();
     private long faultNs;
+    private long leaderStruckNs;
     private boolean hasRestartedMember;
 
     ScenarioStepExecutor(final Scenario scenario, final ClusterUnderTest cluster,
@@ -95,6 +96,10 @@ final class ScenarioStepExecutor {
         final Fault fault = strike.fault();
         final long forNs = strike.forNs() > 0 ? strike.forNs() : untilMendedNs(strike, target);
         log.onStrike(member);
+        if (leaderStruckNs == 0 && (fault == Fault.TRANSFER
+                || log.groups.stream().anyMatch(group -> group.leader() == member))) {
+            leaderStruckNs = cluster.nowNs();
+        }
         cluster.strike(member, fault, strike.by(), forNs);
         log.note("FAULT " + fault.label() + ": member " + member + " (" + target + ") "
                 + fault.sentence());
@@ -152,6 +157,11 @@ final class ScenarioStepExecutor {
     /** When the first fault was injected, or the rate first changed; 0 if never. */
     long faultNs() {
         return faultNs;
+    }
+
+    /** When a fault first struck a leader; 0 if never. */
+    long leaderStruckNs() {
+        return leaderStruckNs;
     }
 
     boolean hasRestartedMember() {

@@ -10,6 +10,10 @@ import io.quorate.results.Measure;
 import io.quorate.results.Trial;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -146,6 +150,55 @@ class VirtualScenarioTest {
         assertTrue(all.contains("FAILED  leaders elected: 0, expected at least 1"), all);
         assertTrue(all.contains("ok      leaders elected: 0, expected at most 2"), all);
         assertTrue(all.contains("ok      no acknowledged write is lost"), all);
+    }
+
+    @Test
+    void repeatedFaultsStrikeAllOverTheCheckInterval() {
+        final Scenario scenario = ScenarioFileParser.parse("checks", "checks", """
+                version = 1
+                length = "4100ms"
+                [cluster]
+                heartbeat = "10ms"
+                election-timeout = "100ms..200ms"
+                detector = "leader-check"
+                check = {interval = "1s", timeout = "200ms", retries = 1}
+                [[step]]
+                at = "1s"
+                fault = "partition"
+                target = "leader"
+                for = "2s"
+                """);
+        final SplittableRandom random = new SplittableRandom(1);
+        try (ClusterUnderTest target = ScenarioClusterFactory.virtual(scenario, 1)) {
+            final Set<Long> quarters = Stream.generate(() -> new ScenarioRun(scenario, target))
+                    .limit(16).map(run -> run.runAsTrial(random).times().get(Measure.DETECT_NS))
+                    .map(ns -> (ns - 200_000_000) / 250_000_000).collect(Collectors.toSet());
+
+            assertEquals(Set.of(0L, 1L, 2L, 3L), quarters);
+        }
+    }
+
+    @Test
+    void aFailoverBeginsWithAFaultOfTheLeaderAndEndsWithACommitOfTheNextOne() {
+        final long failoverNs = run(ScenarioFileParser.parse("late", "late", """
+                version = 1
+                length = "6s"
+                [[step]]
+                at = "100ms"
+                rate = 300
+                [[step]]
+                at = "3s"
+                fault = "clock-step"
+                by = "1ms"
+                target = "leader"
+                [[step]]
+                at = "4s"
+                fault = "transfer"
+                target = "leader"
+                """), 1).failoverNs();
+
+        assertEquals(1e9, failoverNs, 1e8);
+        assertEquals(-1, run(ScenarioFinder.of("standby-lost"), 1).failoverNs());
     }
 
     private static ScenarioOutcome run(final Scenario scenario, final long seed) {
