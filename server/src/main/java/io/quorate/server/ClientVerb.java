@@ -34,6 +34,11 @@ abstract class ClientVerb implements Callable<Integer> {
         return TIMEOUT;
     }
 
+    /** Whether the verb fails if its output is lost. A change that was made must not fail. */
+    boolean isOutputTheResult() {
+        return false;
+    }
+
     /** The exit code after {@link #run} has returned. */
     int exitCodeWhenDone() {
         return ExitCode.OK;
@@ -47,6 +52,10 @@ abstract class ClientVerb implements Callable<Integer> {
         try {
             run(client.cluster(usualTimeout()), out);
             out.endAsDone();
+            if (line.getOut() instanceof StandardOutput standard && standard.isTruncated()) {
+                out.note("quorate: the answer is not whole on standard output; is its disk full?");
+                return isOutputTheResult() ? ExitCode.FAILED : exitCodeWhenDone();
+            }
             return exitCodeWhenDone();
         } catch (final RuntimeException e) {
             out.endAsFailed(CommandFailureCode.of(e), e.getMessage());

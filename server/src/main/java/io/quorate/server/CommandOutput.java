@@ -53,10 +53,6 @@ final class CommandOutput {
         } else {
             out.println(new String(value, UTF_8));
         }
-        if (isBroken()) {
-            throw new CommandFailedException(CommandFailureCode.FAILED, "the value was not written"
-                    + " whole to standard output; its disk may be full, or its reader gone");
-        }
     }
 
     /** Sets a field of the JSON answer to stored bytes; see {@link Json#withBytes}. */

@@ -41,6 +41,11 @@ final class ListKeysCommand extends StoreVerb {
     private long limit = Long.MAX_VALUE;
 
     @Override
+    boolean isOutputTheResult() {
+        return true;
+    }
+
+    @Override
     void run(final ClusterAccess cluster, final CommandOutput out) {
         if (limit < 1) {
             throw new BadInputException("--limit " + limit + " lists nothing; say 1 or more");

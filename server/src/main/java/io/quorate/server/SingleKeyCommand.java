@@ -58,6 +58,11 @@ abstract class SingleKeyCommand extends StoreVerb {
         private String level;
 
         @Override
+        boolean isOutputTheResult() {
+            return true;
+        }
+
+        @Override
         CompletableFuture<Reply> send(final QuorateClient client, final byte[] key) {
             for (final ReadLevel wanted : ReadLevel.values()) {
                 if (wanted.name().toLowerCase(Locale.ROOT).equals(level)) {

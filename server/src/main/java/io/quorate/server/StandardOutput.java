@@ -5,10 +5,16 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /** The standard output of this process, which takes text in UTF-8 and binary values. */
 public final class StandardOutput extends PrintWriter {
+    private static final int FILE_TYPE = 0xF000;         // these are S_IFMT, S_IFIFO and S_IFSOCK
+    private static final Set<Integer> PIPE_AND_SOCKET = Set.of(0x1000, 0xC000);
+
     private final PrintStream stream;
     private final BooleanSupplier isTerminal;
 
@@ -31,6 +37,16 @@ public final class StandardOutput extends PrintWriter {
             println();
         } else {
             println(Printable.line(value));
+        }
+    }
+
+    /** Whether a file has refused output. A pipe's reader may end early, as {@code head} does. */
+    boolean isTruncated() {
+        try {
+            return checkError() && !PIPE_AND_SOCKET.contains(
+                    (int) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") & FILE_TYPE);
+        } catch (final IOException | UnsupportedOperationException unknown) {
+            return false;
         }
     }
 

@@ -45,6 +45,11 @@ final class WatchCommand extends StoreVerb {
     private final CompletableFuture<String> failure = new CompletableFuture<>();    // null: done
 
     @Override
+    boolean isOutputTheResult() {
+        return true;
+    }
+
+    @Override
     void run(final ClusterAccess cluster, final CommandOutput out) {
         if (linesLeft < 1) {
             throw new BadInputException("--limit " + linesLeft + " prints nothing; say 1 or more");

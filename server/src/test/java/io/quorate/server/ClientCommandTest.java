@@ -3,6 +3,7 @@ package io.quorate.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -16,6 +17,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -189,5 +192,20 @@ class ClientCommandTest {
         assertTrue(client("status").startsWith("2 quorate: " + file + ": "), err.toString());
         file = directory.resolve("none.properties");
         assertTrue(client("status").contains("does not exist"), err.toString());
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aFullDiskFailsAReadButNotAChangeThatWasMade() throws Exception {
+        assertEquals(0, exitCodeOnFullDisk("client", file.toString(), "put", "full", "value"));
+        assertEquals(1, exitCodeOnFullDisk("client", file.toString(), "get", "full", "--json"));
+        assertEquals("0 ok", client("delete full"));
+    }
+
+    private static int exitCodeOnFullDisk(final String... words) throws Exception {
+        final Process verb = new ProcessBuilder(Run.command(List.of(), words))
+                .redirectOutput(new File("/dev/full")).start();
+        assertTrue(verb.errorReader().lines().anyMatch(line -> line.endsWith("its disk full?")));
+        return verb.waitFor();
     }
 }

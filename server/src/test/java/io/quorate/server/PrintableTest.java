@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -56,14 +55,5 @@ class PrintableTest {
         new CommandOutput(terminal, terminal, false).note("\033 " + Printable.line("\033"));
 
         assertEquals("$'a\\nb'  $'a\\nb'\n\\x1b $'\\x1b'\n", shown.toString(UTF_8));
-    }
-
-    @Test
-    void aValueThatCannotBeWrittenFailsTheVerb() {
-        final PrintStream closed = new PrintStream(shown, true, UTF_8);
-        closed.close();
-        final CommandOutput out = new CommandOutput(new StandardOutput(closed), terminal, false);
-
-        assertThrows(CommandFailedException.class, () -> out.printValue(new byte[] {'a'}));
     }
 }
