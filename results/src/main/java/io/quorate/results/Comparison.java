@@ -56,8 +56,8 @@ public record Comparison(
         public Options {
             if (!(effect > 0 && effect < 1)) {
                 throw new ResultsException(
-                        "the smallest effect of interest is " + effect
-                                + "; give one between 0 and 1");
+                        "the smallest effect of interest is " + (float) (100 * effect)
+                                + " %; give one between 0 and 100");
             }
         }
 

@@ -241,7 +241,8 @@ final class ScenarioCommand extends Verb {
         final SplittableRandom random = new SplittableRandom(seed);
         for (int time = 0; time < times; time++) {
             final ScenarioRun run = new ScenarioRun(scenario, target);
-            final ScenarioOutcome outcome = times == 1 ? run.run() : run.runAsTrial(random);
+            final ScenarioOutcome outcome =
+                    times == 1 ? run.run() : run.runAsTrial(random, where.cluster == null);
             all.add(outcome);
             if (times == 1 || !outcome.isGood()) {
                 outcome.lines().forEach(this::say);

@@ -1,15 +1,16 @@
 package io.quorate.benchmarks.scenario;
 
+import io.quorate.benchmarks.load.OpenLoop;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.LongStream;
 
 /**
  * Summarizes what the load saw of the faults at some of the shards. Times count from when a request
- * was due. A leader was struck at {@code faultNs}, and the load ended at {@code endNs}.
+ * was due. The steps were at {@code stepsNs}, and the load ended at {@code endNs}.
  */
 record ClientImpactByShard(OpenLoopWriter traffic, List<GroupObserver> groups,
-        List<Integer> shards, long faultNs, long endNs) {
+        List<Integer> shards, List<Long> stepsNs, long endNs) {
     private LongStream requests() {
         return traffic.loop().requests().filter(i -> shards.contains(traffic.shard(i)));
     }
@@ -27,23 +28,61 @@ record ClientImpactByShard(OpenLoopWriter traffic, List<GroupObserver> groups,
     }
 
     /**
-     * Returns the time from the first fault until every shard had acknowledged a later write; -1 if
-     * one never did, or if there is no shard.
+     * Returns the longest of the {@link #failoversNs}; -1 if a shard never acknowledged a write
+     * again, or if there is no shard.
      */
     long failoverNs() {
         return failoversNs().anyMatch(ns -> ns < 0) ? -1 : failoversNs().max().orElse(-1);
     }
 
-    /** Returns each shard's time from the first fault until it acknowledged a later write. */
+    /**
+     * Returns each shard's time from its fault until it acknowledged a later write. After an
+     * election only the new leader's commits count, because the old one goes on until the fault
+     * takes effect.
+     */
     LongStream failoversNs() {
-        return shards.stream().mapToLong(shard ->
-                traffic.recoveryNs(shard, groups.get(shard), faultNs));
+        final OpenLoop loop = traffic.loop();
+        return shards.stream().mapToLong(shard -> {
+            final long electedNs = electedNs(shard);
+            return loop.firstCommitAfterNs(faultNs(shard),
+                    i -> traffic.shard(i) == shard && loop.answeredNs(i, 0) - electedNs >= 0);
+        });
     }
 
-    /** Whether one of the shards has elected a leader since the fault. */
-    boolean hasFailedOver() {
-        return shards.stream().anyMatch(shard -> groups.get(shard).electedNs(faultNs).isPresent());
+    /** When the client or the observer first knew of a new leader; else the first step's time. */
+    private long electedNs(final int shard) {
+        final long firstNs = stepsNs.get(0);
+        return LongStream.concat(groups.get(shard).electedNs(firstNs).stream(),
+                traffic.newLeadersNs(shard).filter(ns -> ns - firstNs >= 0)).min().orElse(firstNs);
     }
+
+    /** Returns the last step before a shard's election that found the shard still working. */
+    long faultNs(final int shard) {
+        final long electedNs = electedNs(shard);
+        long faultNs = stepsNs.get(0);
+        for (final long stepNs : stepsNs) {
+            // A write from halfway shows it, because the step before may take effect late.
+            if (stepNs - electedNs < 0 && works(shard, stepNs - (stepNs - faultNs) / 2, stepNs)) {
+                faultNs = stepNs;
+            }
+        }
+        return faultNs;
+    }
+
+    /** Whether the last write that was due by {@code dueNs} was committed by {@code atNs}. */
+    private boolean works(final int shard, final long dueNs, final long atNs) {
+        final OpenLoop loop = traffic.loop();
+        return loop.requests().filter(i -> traffic.shard(i) == shard && loop.dueNs(i) - dueNs < 0)
+                .max().stream()
+                .allMatch(i -> loop.isCommitted(i) && loop.answeredNs(i, 0) - atNs <= 0);
+    }
+
+    /** Whether one of the shards has elected a leader since the first step. */
+    boolean hasFailedOver() {
+        return shards.stream()
+                .anyMatch(shard -> groups.get(shard).electedNs(stepsNs.get(0)).isPresent());
+    }
+
     @Override
     public String toString() {
         return shards.isEmpty() ? "no shard" : String.format(Locale.ROOT,

@@ -45,7 +45,7 @@ final class GroupObserver {
     private ClusterHealth health = ClusterHealth.RED;
     private int unestablished;                           // who was elected last, until it commits
     private long commitAtElection;
-
+    private long ledTerm;                                // the newest in which a leader was seen
     /** {@code log} gets a sentence for each change of a member, with its time. */
     GroupObserver(final RaftGroupView group, final Scenario scenario,
             final ObjLongConsumer<String> log) {
@@ -61,6 +61,7 @@ final class GroupObserver {
         for (int id = 1; id < members.length; id++) {
             read(id);
         }
+        ledTerm = term();
         health = healthNow();
     }
 
@@ -133,6 +134,11 @@ final class GroupObserver {
                 note(id, "stands in term " + now.term);
             }
             case LEADER -> {
+                if (now.term <= ledTerm) {               // it was only paused
+                    note(id, "goes on as the leader of term " + now.term);
+                    return;
+                }
+                ledTerm = now.term;
                 if (before != Role.CANDIDATE) {
                     event(Kind.STANDS, id);              // too short to be observed
                 }

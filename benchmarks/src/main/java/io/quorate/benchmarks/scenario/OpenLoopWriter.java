@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -50,6 +51,8 @@ final class OpenLoopWriter implements AutoCloseable {
     private final List<Long> firstOfLeaders = new ArrayList<>();     // numbers of requests
     private final List<String> lost = new ArrayList<>();
     private int open;                                    // first puts or reads without an answer
+    private long earlierNs;
+    private int keyOffset;
     private int firstPuts;
     private int refusedFirstPuts;
     private Reply refusal;                               // of the last of those
@@ -105,9 +108,16 @@ final class OpenLoopWriter implements AutoCloseable {
             refusal = reply;
         }
     }
-    /** Starts the schedule; the first request is due one interval from now. */
+    /** Draws the first key and its time. Call it before {@link #start}. */
+    void shift(final SplittableRandom random) {
+        earlierNs = random.nextLong(SECOND_NS / perSecond);
+        keyOffset = random.nextInt(KEYS);
+        Arrays.setAll(shardOf, key -> clients.shardOf(key(key)));
+    }
+
+    /** Starts the schedule; the first request is due within one interval. */
     void start() {
-        loop.start(cluster.nowNs() + SECOND_NS / perSecond, perSecond);
+        loop.start(cluster.nowNs() + SECOND_NS / perSecond - earlierNs, perSecond);
     }
 
     /** Returns the open loop, which holds the schedule and each request's outcome. */
@@ -133,7 +143,7 @@ final class OpenLoopWriter implements AutoCloseable {
     }
 
     private String key(final long number) {
-        return cluster.keyPrefix() + "k" + number % KEYS;
+        return cluster.keyPrefix() + "k" + (number + keyOffset) % KEYS;
     }
 
     private void onReply(final long number, final Reply reply) {
@@ -206,19 +216,10 @@ final class OpenLoopWriter implements AutoCloseable {
         return open > 0 ? List.of("acknowledged writes could not be read back in time") : lost;
     }
 
-    /**
-     * Returns the time from a fault until a shard acknowledged a later write; -1 if it never did.
-     * If the fault led to an election, only the new leader's commits count, because the old one
-     * goes on until the fault takes effect. The client may hear of the new leader before
-     * {@code group} sees it.
-     */
-    long recoveryNs(final int shard, final GroupObserver group, final long faultNs) {
-        final long electedNs = LongStream.concat(group.electedNs(faultNs).stream(),
-                firstOfLeaders.stream().filter(i -> shard(i) == shard)
-                        .mapToLong(i -> loop.answeredNs(i, 0)).filter(ns -> ns - faultNs >= 0))
-                .min().orElse(faultNs);
-        return loop.firstCommitAfterNs(faultNs,
-                i -> shard(i) == shard && loop.answeredNs(i, 0) - electedNs >= 0);
+    /** Returns the times at which a shard's commits began to name another leader. */
+    LongStream newLeadersNs(final int shard) {
+        return firstOfLeaders.stream().filter(i -> shard(i) == shard)
+                .mapToLong(i -> loop.answeredNs(i, 0));
     }
 
     /** The shard of a request's key. */

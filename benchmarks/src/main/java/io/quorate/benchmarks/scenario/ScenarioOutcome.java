@@ -16,9 +16,9 @@ import java.util.stream.Collectors;
  *
  * @param isGood     whether all was as expected
  * @param lines      the whole of it, for people
- * @param failoverNs from the first fault that struck a leader, or else the first step, until a new
- *                   leader acknowledged a later write, in each shard that the struck member led; -1
- *                   if that never happened
+ * @param failoverNs from the fault before the first election until the new leader acknowledged a
+ *                   later write, in the slowest shard that a struck member led; -1 if that never
+ *                   happened
  * @param elections  leaders that were elected
  * @param times      of the failover, and of its phases if all were seen; empty if there was no
  *                   failover, or the run is not good
@@ -62,10 +62,10 @@ public record ScenarioOutcome(boolean isGood, List<String> lines, long failoverN
         return new ScenarioOutcome(isGood, lines, failoverNs, seen.log().elections(), times);
     }
 
-    /** The phases of the election that the first fault caused; empty if not all were seen. */
+    /** The phases of the first election; empty if not all were seen. */
     private static Map<Measure, Long> phases(final GroupObserver group,
             final ClientImpactByShard clients) {
-        final long faultNs = clients.faultNs();
+        final long faultNs = clients.faultNs(0);
         final List<ElectionEvent> events = group.eventsSince(faultNs);
         final long endNs = faultNs + clients.failoverNs();
         if (!ElectionPhases.areWhole(events, endNs)) {

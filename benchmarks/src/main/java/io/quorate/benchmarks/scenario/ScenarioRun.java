@@ -47,20 +47,23 @@ public final class ScenarioRun {
 
     /**
      * As {@link #run()}, for one of several runs on a cluster. It begins at a random point of the
-     * periods of heartbeats and checks, so that the run before does not decide the failover.
+     * periods of heartbeats, checks and writes, so that no fixed phase decides the failover.
+     *
+     * @param mayTransfer whether it may begin with a transfer, which restarts all members' checks
      */
-    public ScenarioOutcome runAsTrial(final SplittableRandom random) {
+    public ScenarioOutcome runAsTrial(final SplittableRandom random, final boolean mayTransfer) {
         final NodeConfig config = scenario.config();
         final FaultSchedule schedule = FaultSchedule.of(config.timing().heartbeatNs(),
                 config.timing().detection().detector(), 0);
         return play(() -> {
             // A member that is preferred would take the leadership back during the load.
-            if (schedule.needsNewTerm() && scenario.nodes() > 1 && scenario.shards() == 1
-                    && config.roles().priorities().isEmpty()) {
+            if (mayTransfer && schedule.needsNewTerm() && scenario.nodes() > 1
+                    && scenario.shards() == 1 && config.roles().priorities().isEmpty()) {
                 final long term = log.groups.get(0).term();
                 cluster.strike(log.leader(), Fault.TRANSFER);
                 awaitReady(() -> log.groups.get(0).term() > term);
             }
+            traffic.shift(random);
             until(schedule.drawWaitNs(random), () -> false);
         });
     }
@@ -115,11 +118,11 @@ public final class ScenarioRun {
     }
 
     private Observations observations(final long endNs) {
-        final long faultNs = script.faultNs() == 0 ? endNs : script.faultNs();
-        final ClientImpact clients = new ClientImpact(traffic, log.startNs(), faultNs, endNs);
-        final long struckNs = script.leaderStruckNs() == 0 ? faultNs : script.leaderStruckNs();
+        final List<Long> stepsNs = script.stepsNs().isEmpty() ? List.of(endNs) : script.stepsNs();
+        final ClientImpact clients =
+                new ClientImpact(traffic, log.startNs(), stepsNs.get(0), endNs);
         final Function<List<Integer>, ClientImpactByShard> impact =
-                shards -> new ClientImpactByShard(traffic, log.groups, shards, struckNs, endNs);
+                shards -> new ClientImpactByShard(traffic, log.groups, shards, stepsNs, endNs);
         return log instanceof ShardEventLog shards
                 ? new Observations(log, clients, impact.apply(shards.touched()),
                         impact.apply(shards.untouched()), traffic.lost())

@@ -27,8 +27,7 @@ final class ScenarioStepExecutor {
     private final OpenLoop load;
     private final Queue<ScenarioStep> steps;
     private final List<Struck> present = new ArrayList<>();
-    private long faultNs;
-    private long leaderStruckNs;
+    private final List<Long> stepsNs = new ArrayList<>();
     private boolean hasRestartedMember;
 
     ScenarioStepExecutor(final Scenario scenario, final ClusterUnderTest cluster,
@@ -80,7 +79,7 @@ final class ScenarioStepExecutor {
             mend(mend.target());
             return;
         }
-        faultNs = faultNs == 0 ? cluster.nowNs() : faultNs;
+        stepsNs.add(cluster.nowNs());
         if (step instanceof Strike strike) {
             for (final String target : strike.targets()) {
                 strike(strike, target);
@@ -96,10 +95,6 @@ final class ScenarioStepExecutor {
         final Fault fault = strike.fault();
         final long forNs = strike.forNs() > 0 ? strike.forNs() : untilMendedNs(strike, target);
         log.onStrike(member);
-        if (leaderStruckNs == 0 && (fault == Fault.TRANSFER
-                || log.groups.stream().anyMatch(group -> group.leader() == member))) {
-            leaderStruckNs = cluster.nowNs();
-        }
         cluster.strike(member, fault, strike.by(), forNs);
         log.note("FAULT " + fault.label() + ": member " + member + " (" + target + ") "
                 + fault.sentence());
@@ -154,14 +149,9 @@ final class ScenarioStepExecutor {
         }
     }
 
-    /** When the first fault was injected, or the rate first changed; 0 if never. */
-    long faultNs() {
-        return faultNs;
-    }
-
-    /** When a fault first struck a leader; 0 if never. */
-    long leaderStruckNs() {
-        return leaderStruckNs;
+    /** When each fault was ordered, or the rate changed. */
+    List<Long> stepsNs() {
+        return stepsNs;
     }
 
     boolean hasRestartedMember() {

@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
+import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.results.Measure;
 import io.quorate.results.Trial;
+import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -171,7 +174,8 @@ class VirtualScenarioTest {
         final SplittableRandom random = new SplittableRandom(1);
         try (ClusterUnderTest target = ScenarioClusterFactory.virtual(scenario, 1)) {
             final Set<Long> quarters = Stream.generate(() -> new ScenarioRun(scenario, target))
-                    .limit(16).map(run -> run.runAsTrial(random).times().get(Measure.DETECT_NS))
+                    .limit(16)
+                    .map(run -> run.runAsTrial(random, true).times().get(Measure.DETECT_NS))
                     .map(ns -> (ns - 200_000_000) / 250_000_000).collect(Collectors.toSet());
 
             assertEquals(Set.of(0L, 1L, 2L, 3L), quarters);
@@ -179,26 +183,73 @@ class VirtualScenarioTest {
     }
 
     @Test
-    void aFailoverBeginsWithAFaultOfTheLeaderAndEndsWithACommitOfTheNextOne() {
-        final long failoverNs = run(ScenarioFileParser.parse("late", "late", """
+    void repeatedFaultsStrikeAllOverTheIntervalOfTheWrites() {
+        final Scenario scenario = ScenarioFileParser.parse("rare", "rare", """
+                version = 1
+                length = "400ms"
+                load = {rate = 10}
+                step = [{at = "100ms", fault = "transfer", target = "leader"}]
+                """);
+        final SplittableRandom random = new SplittableRandom(1);
+        try (ClusterUnderTest target = ScenarioClusterFactory.virtual(scenario, 1)) {
+            assertEquals(50e6, Stream.generate(() -> new ScenarioRun(scenario, target)).limit(12)
+                    .mapToLong(run -> run.runAsTrial(random, true).failoverNs()).average()
+                    .orElseThrow(), 20e6);
+        }
+    }
+
+    @Test
+    void aLeaderThatWasOnlyPausedIsNotElected() {
+        final ScenarioOutcome outcome = run(ScenarioFileParser.parse("blip", "blip", """
+                version = 1
+                length = "1s"
+                step = [{at = "100ms", fault = "pause", target = "leader", for = "50ms"}]
+                """), 1);
+
+        assertEquals(0, outcome.elections());
+        assertEquals(-1, outcome.failoverNs());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aFailoverCountsFromTheStepThatStoppedTheWrites(final int shards) {
+        final long failoverNs = run(ScenarioFileParser.parse("two", "two", """
                 version = 1
                 length = "6s"
-                [[step]]
-                at = "100ms"
-                rate = 300
-                [[step]]
-                at = "3s"
-                fault = "clock-step"
-                by = "1ms"
-                target = "leader"
-                [[step]]
-                at = "4s"
-                fault = "transfer"
-                target = "leader"
-                """), 1).failoverNs();
+                cluster = {shards = %d, election-timeout = "500ms..600ms"}
+                step = [{at = "100ms", fault = "partition", target = "leader", for = "50ms"},
+                        {at = "3s", fault = "crash", target = "leader"},
+                        {at = "3400ms", rate = 300}]
+                """.formatted(shards)), 1).failoverNs();
 
-        assertEquals(1e9, failoverNs, 1e8);
-        assertEquals(-1, run(ScenarioFinder.of("standby-lost"), 1).failoverNs());
+        assertEquals(1e9, failoverNs, 5e8);
+    }
+
+    @Test
+    void aCommitOfTheOldLeaderEndsNoFailover() {
+        final Scenario scenario = ScenarioFileParser.parse("late", "late", """
+                version = 1
+                length = "3s"
+                step = [{at = "100ms", fault = "crash", target = "leader"}]
+                """);
+        try (ClusterUnderTest target = ScenarioClusterFactory.virtual(scenario, 1)) {
+            assertEquals(1e9, new ScenarioRun(scenario, crashingLate(target)).run().failoverNs(),
+                    5e8);
+        }
+    }
+
+    /** The same cluster behind an injector that needs 50 ms. */
+    private static ClusterUnderTest crashingLate(final ClusterUnderTest target) {
+        final TreeMap<Long, Integer> due = new TreeMap<>();
+        return (ClusterUnderTest) Proxy.newProxyInstance(ClusterUnderTest.class.getClassLoader(),
+                new Class<?>[] {ClusterUnderTest.class}, (proxy, method, args) -> {
+                    if (due.floorKey(target.nowNs()) != null) {
+                        target.strike(due.pollFirstEntry().getValue(), Fault.CRASH);
+                    }
+                    return method.getName().equals("strike")
+                            ? due.put(target.nowNs() + 50_000_000, (Integer) args[0])
+                            : method.invoke(target, args);
+                });
     }
 
     private static ScenarioOutcome run(final Scenario scenario, final long seed) {
