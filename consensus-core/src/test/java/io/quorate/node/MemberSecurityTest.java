@@ -132,6 +132,12 @@ class MemberSecurityTest {
 
         assertThrows(KeyException.class, () -> keys.replace(without(2)));
         assertThrows(KeyException.class, () -> cluster.keyrings.get(2).replace(without(2)));
+
+        cluster.nodes.get(2).close();
+        reportAsDown(2);
+        cluster.run(Duration.ofSeconds(10));
+
+        assertThrows(KeyException.class, () -> keys.replace(without(2)), "nor without a leader");
     }
 
     @Test

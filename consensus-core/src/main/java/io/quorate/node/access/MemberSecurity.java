@@ -5,6 +5,7 @@ import io.quorate.node.counters.CounterValues;
 import io.quorate.port.Transport;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.Raft;
+import io.quorate.raft.Role;
 import io.quorate.security.ClearText;
 import io.quorate.security.Keyring;
 import io.quorate.security.SecurityStatus;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import org.agrona.collections.Int2IntCounterMap;
 import org.agrona.concurrent.NanoClock;
 
 /**
@@ -24,6 +26,7 @@ import org.agrona.concurrent.NanoClock;
 public final class MemberSecurity implements AutoCloseable {
     private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long WARNING_INTERVAL_NS = TimeUnit.HOURS.toNanos(1);
+    private static final int LOOKS_TO_RECOVER = 10;
     /** Of so many connections in clear text, a status or a warning names each. */
     private static final int NAMED_MAX = 16;
 
@@ -36,6 +39,9 @@ public final class MemberSecurity implements AutoCloseable {
     private final AccessControl access;
     private final KeyListMajorityGuard guard;
     private final Runnable endWatch;
+    /** The members that have lost their disk, each with the looks left until it counts again. */
+    private final Int2IntCounterMap displaced = new Int2IntCounterMap(0);
+    private long leaderHeardNs;
     private long lookDueNs;
     private long warningDueNs;
 
@@ -54,8 +60,8 @@ public final class MemberSecurity implements AutoCloseable {
         this.counters = counters;
         this.log = log;
         access = new AccessControl(keyring, transport, counters, clock, log);
-        guard = new KeyListMajorityGuard(self, keyring.own().publicKey(),
-                id -> raft.troubles().of(id) == MemberProblem.DISPLACED);
+        guard = new KeyListMajorityGuard(self, keyring.own().publicKey(), displaced::containsKey);
+        noteDisplaced();
         guard.update(raft.configuration(), transport);
         lookDueNs = clock.nanoTime();
         warningDueNs = lookDueNs;
@@ -73,6 +79,7 @@ public final class MemberSecurity implements AutoCloseable {
             return;
         }
         lookDueNs = nowNs + LOOK_INTERVAL_NS;
+        noteDisplaced();
         guard.update(raft.configuration(), transport);
         final List<ClearText> clear = transport.clearText();
         counters.set(NodeCounter.CLEAR_TEXT, clear.size());
@@ -85,6 +92,22 @@ public final class MemberSecurity implements AutoCloseable {
                             .collect(Collectors.joining(", "))
                     + (clear.size() > NAMED_MAX ? " and " + (clear.size() - NAMED_MAX) + " more"
                             : "") + "; see docs/SECURITY.md");
+        }
+    }
+
+    /** Only a leader knows who has lost a disk, so its last word holds while there is none. */
+    private void noteDisplaced() {
+        final boolean isInformed =
+                raft.role() == Role.LEADER || raft.status().leaderHeardNs() != leaderHeardNs;
+        leaderHeardNs = raft.status().leaderHeardNs();
+        for (int i = 0; i < raft.configuration().members().size(); i++) {
+            final int id = raft.configuration().members().get(i).id();
+            final MemberProblem problem = raft.troubles().of(id);
+            if (problem == MemberProblem.DISPLACED) {
+                displaced.put(id, LOOKS_TO_RECOVER);
+            } else if (isInformed && problem == MemberProblem.NONE && displaced.containsKey(id)) {
+                displaced.decrementAndGet(id);           // removes it at 0
+            }
         }
     }
 
