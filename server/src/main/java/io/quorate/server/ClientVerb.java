@@ -53,7 +53,8 @@ abstract class ClientVerb implements Callable<Integer> {
             run(client.cluster(usualTimeout()), out);
             out.endAsDone();
             if (line.getOut() instanceof StandardOutput standard && standard.isTruncated()) {
-                out.note("quorate: the answer is not whole on standard output; is its disk full?");
+                out.note("quorate: the answer is not whole on standard output; is its disk full, or"
+                        + " is it a pipe that does not block?");
                 return isOutputTheResult() ? ExitCode.FAILED : exitCodeWhenDone();
             }
             return exitCodeWhenDone();

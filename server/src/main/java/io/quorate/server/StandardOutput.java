@@ -9,11 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 
 /** The standard output of this process, which takes text in UTF-8 and binary values. */
 public final class StandardOutput extends PrintWriter {
     private static final int FILE_TYPE = 0xF000;         // these are S_IFMT, S_IFIFO and S_IFSOCK
     private static final Set<Integer> PIPE_AND_SOCKET = Set.of(0x1000, 0xC000);
+    private static final Pattern O_NONBLOCK = Pattern.compile("flags:\\s*\\d*[4-7]\\d{3}\\b");
 
     private final PrintStream stream;
     private final BooleanSupplier isTerminal;
@@ -40,11 +42,15 @@ public final class StandardOutput extends PrintWriter {
         }
     }
 
-    /** Whether a file has refused output. A pipe's reader may end early, as {@code head} does. */
+    /**
+     * Whether output was lost that somebody wanted. A pipe's reader may end early, as {@code head}
+     * does, but a pipe that does not block also refuses output while it is full.
+     */
     boolean isTruncated() {
         try {
-            return checkError() && !PIPE_AND_SOCKET.contains(
-                    (int) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") & FILE_TYPE);
+            return checkError() && (!PIPE_AND_SOCKET.contains(
+                    (int) Files.getAttribute(Path.of("/dev/stdout"), "unix:mode") & FILE_TYPE)
+                    || O_NONBLOCK.matcher(Files.readString(Path.of("/proc/self/fdinfo/1"))).find());
         } catch (final IOException | UnsupportedOperationException unknown) {
             return false;
         }

@@ -205,7 +205,7 @@ class ClientCommandTest {
     private static int exitCodeOnFullDisk(final String... words) throws Exception {
         final Process verb = new ProcessBuilder(Run.command(List.of(), words))
                 .redirectOutput(new File("/dev/full")).start();
-        assertTrue(verb.errorReader().lines().anyMatch(line -> line.endsWith("its disk full?")));
+        assertTrue(verb.errorReader().lines().anyMatch(line -> line.contains("its disk full")));
         return verb.waitFor();
     }
 }
