@@ -141,6 +141,21 @@ class MemberSecurityTest {
     }
 
     @Test
+    void aVoterThatReturnsWhileNobodyLeadsDoesNotCountYet() {
+        cluster.run(Duration.ofSeconds(1));
+        cluster.nodes.get(3).close();
+        reportAsDown(3);
+        cluster.nodes.get(2).close();
+        reportAsDown(2, 3);
+        cluster.run(Duration.ofSeconds(3));
+
+        cluster.launch(3);
+        reportAsDown(2);
+
+        assertThrows(KeyException.class, () -> keys.replace(without(2)));
+    }
+
+    @Test
     void anOutageLetsNoRefusedListInButTheKeyOfAVoterThatWasDownCanBeReplaced() {
         reportAsDown(3);
         reportAsDown(2, 3);

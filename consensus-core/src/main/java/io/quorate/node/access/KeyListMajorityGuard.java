@@ -29,6 +29,7 @@ final class KeyListMajorityGuard implements KeyListChangeGuard {
     private final int self;
     private final PeerKey own;
     private final IntPredicate hasLostItsDisk;
+    private final IntPredicate isFineForLeader;
     private volatile View view = new View(Configuration.EMPTY, new Int2ObjectHashMap<>(), Set.of());
     private final IntHashSet unreachable = new IntHashSet();     // at the last update
 
@@ -37,7 +38,9 @@ final class KeyListMajorityGuard implements KeyListChangeGuard {
             Set<Integer> down) {
     }
 
-    KeyListMajorityGuard(final int self, final PeerKey own, final IntPredicate hasLostItsDisk) {
+    KeyListMajorityGuard(final int self, final PeerKey own, final IntPredicate hasLostItsDisk,
+            final IntPredicate isFineForLeader) {
+        this.isFineForLeader = isFineForLeader;
         this.hasLostItsDisk = hasLostItsDisk;
         this.self = self;
         this.own = own;
@@ -62,8 +65,10 @@ final class KeyListMajorityGuard implements KeyListChangeGuard {
         }
     }
 
+    /** A member may return without its disk, which only a leader can tell. */
     private boolean isDown(final int id, final Transport transport) {
-        return id != self && !transport.isReachable(id) || hasLostItsDisk.test(id);
+        return id != self && !transport.isReachable(id) || hasLostItsDisk.test(id)
+                || view.down.contains(id) && !isFineForLeader.test(id);
     }
 
     private boolean isCurrent(final Configuration members, final Transport transport) {

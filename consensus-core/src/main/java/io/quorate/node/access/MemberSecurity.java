@@ -41,6 +41,7 @@ public final class MemberSecurity implements AutoCloseable {
     private final Runnable endWatch;
     /** The members that have lost their disk, each with the looks left until it counts again. */
     private final Int2IntCounterMap displaced = new Int2IntCounterMap(0);
+    private boolean isInformed;                          // by a leader, since the look before
     private long leaderHeardNs;
     private long lookDueNs;
     private long warningDueNs;
@@ -60,7 +61,8 @@ public final class MemberSecurity implements AutoCloseable {
         this.counters = counters;
         this.log = log;
         access = new AccessControl(keyring, transport, counters, clock, log);
-        guard = new KeyListMajorityGuard(self, keyring.own().publicKey(), displaced::containsKey);
+        guard = new KeyListMajorityGuard(self, keyring.own().publicKey(), displaced::containsKey,
+                this::isFine);
         noteDisplaced();
         guard.update(raft.configuration(), transport);
         lookDueNs = clock.nanoTime();
@@ -97,18 +99,21 @@ public final class MemberSecurity implements AutoCloseable {
 
     /** Only a leader knows who has lost a disk, so its last word holds while there is none. */
     private void noteDisplaced() {
-        final boolean isInformed =
+        isInformed =
                 raft.role() == Role.LEADER || raft.status().leaderHeardNs() != leaderHeardNs;
         leaderHeardNs = raft.status().leaderHeardNs();
         for (int i = 0; i < raft.configuration().members().size(); i++) {
             final int id = raft.configuration().members().get(i).id();
-            final MemberProblem problem = raft.troubles().of(id);
-            if (problem == MemberProblem.DISPLACED) {
+            if (raft.troubles().of(id) == MemberProblem.DISPLACED) {
                 displaced.put(id, LOOKS_TO_RECOVER);
-            } else if (isInformed && problem == MemberProblem.NONE && displaced.containsKey(id)) {
+            } else if (isFine(id) && displaced.containsKey(id)) {
                 displaced.decrementAndGet(id);           // removes it at 0
             }
         }
+    }
+
+    private boolean isFine(final int id) {
+        return isInformed && raft.troubles().of(id) == MemberProblem.NONE;
     }
 
     /** Returns the first few clear-text connections, members before clients. */
