@@ -61,20 +61,25 @@ record ClientImpactByShard(OpenLoopWriter traffic, List<GroupObserver> groups,
         final long electedNs = electedNs(shard);
         long faultNs = stepsNs.get(0);
         for (final long stepNs : stepsNs) {
-            // A write from halfway shows it, because the step before may take effect late.
-            if (stepNs - electedNs < 0 && works(shard, stepNs - (stepNs - faultNs) / 2, stepNs)) {
+            if (stepNs - electedNs < 0 && hasOutlasted(shard, faultNs, stepNs)) {
                 faultNs = stepNs;
             }
         }
         return faultNs;
     }
 
-    /** Whether the last write that was due by {@code dueNs} was committed by {@code atNs}. */
-    private boolean works(final int shard, final long dueNs, final long atNs) {
+    /**
+     * Whether a shard worked between two steps. Only writes of the second half count, because a
+     * fault may take effect late. If there are none, it worked unless its leader was struck.
+     */
+    private boolean hasOutlasted(final int shard, final long stepNs, final long nextNs) {
         final OpenLoop loop = traffic.loop();
-        return loop.requests().filter(i -> traffic.shard(i) == shard && loop.dueNs(i) - dueNs < 0)
-                .max().stream()
-                .allMatch(i -> loop.isCommitted(i) && loop.answeredNs(i, 0) - atNs <= 0);
+        final long[] writes = loop.requests().filter(i -> traffic.shard(i) == shard
+                && 2 * (loop.dueNs(i) - stepNs) > nextNs - stepNs && loop.dueNs(i) - nextNs < 0)
+                .toArray();
+        final long electedNs = electedNs(shard);
+        return writes.length == 0 ? !groups.get(shard).wasLeaderStruckAt(stepNs) : LongStream
+                .of(writes).anyMatch(i -> loop.isCommitted(i) && loop.answeredNs(i, 0) < electedNs);
     }
 
     /** Whether one of the shards has elected a leader since the first step. */

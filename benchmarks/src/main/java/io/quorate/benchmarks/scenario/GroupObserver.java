@@ -42,6 +42,7 @@ final class GroupObserver {
     private final ObjLongConsumer<String> log;
     private final List<Noticed> events = new ArrayList<>();
     private final List<Long> streamEndsNs = new ArrayList<>();
+    private final List<Long> leaderStruckNs = new ArrayList<>();
     private ClusterHealth health = ClusterHealth.RED;
     private int unestablished;                           // who was elected last, until it commits
     private long commitAtElection;
@@ -218,6 +219,17 @@ final class GroupObserver {
     long elections() {
         return events.stream().map(Noticed::event).filter(event -> event.kind() == Kind.ELECTED)
                 .map(ElectionEvent::term).distinct().count();
+    }
+
+    /** Notes that the step of that time strikes a member. */
+    void onStrike(final int member, final long stepNs) {
+        if (member == leader()) {
+            leaderStruckNs.add(stepNs);
+        }
+    }
+
+    boolean wasLeaderStruckAt(final long stepNs) {
+        return leaderStruckNs.contains(stepNs);
     }
 
     /** Returns when the first leader was seen elected since a time. */

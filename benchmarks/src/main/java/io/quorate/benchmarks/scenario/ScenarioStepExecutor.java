@@ -95,6 +95,7 @@ final class ScenarioStepExecutor {
         final Fault fault = strike.fault();
         final long forNs = strike.forNs() > 0 ? strike.forNs() : untilMendedNs(strike, target);
         log.onStrike(member);
+        log.groups.forEach(group -> group.onStrike(member, stepsNs.get(stepsNs.size() - 1)));
         cluster.strike(member, fault, strike.by(), forNs);
         log.note("FAULT " + fault.label() + ": member " + member + " (" + target + ") "
                 + fault.sentence());

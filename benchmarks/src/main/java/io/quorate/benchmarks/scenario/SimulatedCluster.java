@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
@@ -27,6 +28,7 @@ final class SimulatedCluster implements ClusterUnderTest {
     private static final long TURN_NS = 50_000;
 
     private final int members;
+    private int earlierClients;
     private final List<SimulatedGroup> groups = new ArrayList<>();   // by shard
     private final Set<Integer> standing = new HashSet<>();
 
@@ -166,14 +168,21 @@ final class SimulatedCluster implements ClusterUnderTest {
 
     @Override
     public ShardRoutingClient clients(final UnaryOperator<ClientBuilder> settings) {
+        if (earlierClients++ > 0) {                      // their late replies share the channels
+            final long quietNs = nowNs() + TimeUnit.SECONDS.toNanos(1);
+            while (nowNs() - quietNs < 0) {
+                turn(true);
+            }
+            groups.forEach(group -> group.rehearsal.way().close());
+        }
         return ShardRoutingClient.inline(groups.stream()
                 .map(group -> connect(settings.apply(client()), group.rehearsal)).toList());
     }
 
-    /** Returns 0 for each run, as every simulated cluster is new. */
+    /** Counts the runs instead of reading a clock, so that a seed always gives the same. */
     @Override
     public long firstNumber() {
-        return 0;
+        return earlierClients * 1_000_000_000L;
     }
 
     /** Runs one cycle and checks nothing more, as the simulator has already checked every event. */

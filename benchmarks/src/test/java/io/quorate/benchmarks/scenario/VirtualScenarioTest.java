@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -199,6 +200,21 @@ class VirtualScenarioTest {
     }
 
     @Test
+    void aRepeatGetsNeitherTheRepliesNorTheValuesOfTheRunBefore() {
+        final Scenario scenario = ScenarioFileParser.parse("again", "again", """
+                version = 1
+                length = "100ms"
+                cluster = {shards = 3}
+                """);
+        try (ClusterUnderTest target = ScenarioClusterFactory.virtual(scenario, 1)) {
+            new ScenarioRun(scenario, target).run();
+
+            assertTrue(target.firstNumber() > 20, "above the 20 values so far");
+            assertTrue(new ScenarioRun(scenario, target).run().isGood());
+        }
+    }
+
+    @Test
     void aLeaderThatWasOnlyPausedIsNotElected() {
         final ScenarioOutcome outcome = run(ScenarioFileParser.parse("blip", "blip", """
                 version = 1
@@ -211,18 +227,19 @@ class VirtualScenarioTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 3})
-    void aFailoverCountsFromTheStepThatStoppedTheWrites(final int shards) {
+    @CsvSource({"1, 200", "3, 200", "1, 2"})
+    void aFailoverCountsFromTheStepThatStoppedTheWrites(final int shards, final int rate) {
         final long failoverNs = run(ScenarioFileParser.parse("two", "two", """
                 version = 1
                 length = "6s"
                 cluster = {shards = %d, election-timeout = "500ms..600ms"}
+                load = {rate = %d}
                 step = [{at = "100ms", fault = "partition", target = "leader", for = "50ms"},
                         {at = "3s", fault = "crash", target = "leader"},
                         {at = "3400ms", rate = 300}]
-                """.formatted(shards)), 1).failoverNs();
+                """.formatted(shards, rate)), 1).failoverNs();
 
-        assertEquals(1e9, failoverNs, 5e8);
+        assertEquals(9.5e8, failoverNs, 5e8);            // the timeout began at the last heartbeat
     }
 
     @Test
