@@ -53,10 +53,14 @@ public final class UnhealthyMemberTracker {
             return tracker.troubleOf(id);
         }
         final int tag = AppendEntries.tagOf(id);
-        final long turnNs = state.config.electionTimeoutNsMax()
-                + state.configuration().members().size() * state.config.heartbeatNs();
-        return state.leaderId() == 0 || state.nowNs() - reportedNs[tag] > turnNs
+        return state.leaderId() == 0 || state.nowNs() - reportedNs[tag] > turnNs()
                 || isAmbiguous(id) ? MemberProblem.NONE : reported[tag];
+    }
+
+    /** Returns how long a leader needs at most to notice a problem and to report it. */
+    public long turnNs() {
+        return state.config.electionTimeoutNsMax()
+                + state.configuration().members().size() * state.config.heartbeatNs();
     }
 
     private boolean isAmbiguous(final int id) {

@@ -1,6 +1,7 @@
 package io.quorate.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -120,6 +121,7 @@ class MemberSecurityTest {
         assertThrows(KeyException.class, () -> cluster.keyrings.get(2).replace(without(2)));
 
         reportAsDown();
+        cluster.run(Duration.ofSeconds(3));
         keys.replace(without(2));
     }
 
@@ -141,18 +143,23 @@ class MemberSecurityTest {
     }
 
     @Test
-    void aVoterThatReturnsWhileNobodyLeadsDoesNotCountYet() {
+    void aVoterThatReturnsWithoutItsDiskInAnOutageCountsForNoNewLeader() {
         cluster.run(Duration.ofSeconds(1));
         cluster.nodes.get(3).close();
         reportAsDown(3);
-        cluster.nodes.get(2).close();
+        final RaftNode paused = cluster.nodes.remove(2);
         reportAsDown(2, 3);
         cluster.run(Duration.ofSeconds(3));
-
         cluster.launch(3);
         reportAsDown(2);
+        cluster.nodes.put(2, paused);
+        cluster.unreachable = List.of();
 
-        assertThrows(KeyException.class, () -> keys.replace(without(2)));
+        for (int ms = 0; ms < 6_000; ms += 100) {
+            assertThrows(KeyException.class, () -> keys.replace(without(2)));
+            cluster.run(Duration.ofMillis(100));
+        }
+        assertNotEquals(0, paused.leaderId());
     }
 
     @Test

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
-import org.agrona.collections.Int2IntCounterMap;
+import org.agrona.collections.Long2LongHashMap;
 import org.agrona.concurrent.NanoClock;
 
 /**
@@ -26,7 +26,6 @@ import org.agrona.concurrent.NanoClock;
 public final class MemberSecurity implements AutoCloseable {
     private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long WARNING_INTERVAL_NS = TimeUnit.HOURS.toNanos(1);
-    private static final int LOOKS_TO_RECOVER = 10;
     /** Of so many connections in clear text, a status or a warning names each. */
     private static final int NAMED_MAX = 16;
 
@@ -39,9 +38,8 @@ public final class MemberSecurity implements AutoCloseable {
     private final AccessControl access;
     private final KeyListMajorityGuard guard;
     private final Runnable endWatch;
-    /** The members that have lost their disk, each with the looks left until it counts again. */
-    private final Int2IntCounterMap displaced = new Int2IntCounterMap(0);
-    private boolean isInformed;                          // by a leader, since the look before
+    private final Long2LongHashMap doubtedNs = new Long2LongHashMap(Long.MIN_VALUE);     // by id
+    private long term;
     private long leaderHeardNs;
     private long lookDueNs;
     private long warningDueNs;
@@ -61,9 +59,8 @@ public final class MemberSecurity implements AutoCloseable {
         this.counters = counters;
         this.log = log;
         access = new AccessControl(keyring, transport, counters, clock, log);
-        guard = new KeyListMajorityGuard(self, keyring.own().publicKey(), displaced::containsKey,
-                this::isFine);
-        noteDisplaced();
+        guard = new KeyListMajorityGuard(self, keyring.own().publicKey(),
+                id -> raft.troubles().of(id) == MemberProblem.DISPLACED, this::isFine);
         guard.update(raft.configuration(), transport);
         lookDueNs = clock.nanoTime();
         warningDueNs = lookDueNs;
@@ -81,7 +78,7 @@ public final class MemberSecurity implements AutoCloseable {
             return;
         }
         lookDueNs = nowNs + LOOK_INTERVAL_NS;
-        noteDisplaced();
+        noteDoubts(nowNs);
         guard.update(raft.configuration(), transport);
         final List<ClearText> clear = transport.clearText();
         counters.set(NodeCounter.CLEAR_TEXT, clear.size());
@@ -97,23 +94,23 @@ public final class MemberSecurity implements AutoCloseable {
         }
     }
 
-    /** Only a leader knows who has lost a disk, so its last word holds while there is none. */
-    private void noteDisplaced() {
-        isInformed =
-                raft.role() == Role.LEADER || raft.status().leaderHeardNs() != leaderHeardNs;
-        leaderHeardNs = raft.status().leaderHeardNs();
+    /** Notes the members for which no leader vouches now. A new leader knows nothing yet. */
+    private void noteDoubts(final long nowNs) {
+        leaderHeardNs = raft.role() == Role.LEADER ? nowNs : raft.status().leaderHeardNs();
         for (int i = 0; i < raft.configuration().members().size(); i++) {
             final int id = raft.configuration().members().get(i).id();
-            if (raft.troubles().of(id) == MemberProblem.DISPLACED) {
-                displaced.put(id, LOOKS_TO_RECOVER);
-            } else if (isFine(id) && displaced.containsKey(id)) {
-                displaced.decrementAndGet(id);           // removes it at 0
+            if (raft.term() != term || raft.leaderId() == 0 || !doubtedNs.containsKey(id)
+                    || id != self && !transport.isReachable(id)
+                    || raft.troubles().of(id) != MemberProblem.NONE) {
+                doubtedNs.put(id, nowNs);
             }
         }
+        term = raft.term();
     }
 
+    /** Whether one leader has had time to find fault with a member, and has not. */
     private boolean isFine(final int id) {
-        return isInformed && raft.troubles().of(id) == MemberProblem.NONE;
+        return leaderHeardNs - doubtedNs.get(id) > LOOK_INTERVAL_NS + raft.troubles().turnNs();
     }
 
     /** Returns the first few clear-text connections, members before clients. */
