@@ -15,6 +15,11 @@ public interface RaftGroupView {
     /** The last published value of a counter. */
     long counter(int member, NodeCounter counter);
 
+    /** Whether the counters tell when a member's detector suspected its leader. */
+    default boolean showsSuspicion() {
+        return true;
+    }
+
     /** By how much a member's monotonic clock is ahead of {@link #nowNs}. */
     default long aheadNs(final int member) {
         return 0;

@@ -77,9 +77,8 @@ record ClientImpactByShard(OpenLoopWriter traffic, List<GroupObserver> groups,
         final long[] writes = loop.requests().filter(i -> traffic.shard(i) == shard
                 && 2 * (loop.dueNs(i) - stepNs) > nextNs - stepNs && loop.dueNs(i) - nextNs < 0)
                 .toArray();
-        final long electedNs = electedNs(shard);
         return writes.length == 0 ? !groups.get(shard).wasLeaderStruckAt(stepNs) : LongStream
-                .of(writes).anyMatch(i -> loop.isCommitted(i) && loop.answeredNs(i, 0) < electedNs);
+                .of(writes).anyMatch(i -> loop.isCommitted(i) && loop.answeredNs(i, 0) <= nextNs);
     }
 
     /** Whether one of the shards has elected a leader since the first step. */

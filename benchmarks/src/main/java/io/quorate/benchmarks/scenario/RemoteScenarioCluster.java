@@ -116,6 +116,11 @@ final class RemoteScenarioCluster implements ClusterUnderTest {
     }
 
     @Override
+    public boolean showsSuspicion() {
+        return false;                                    // a status lacks it
+    }
+
+    @Override
     public boolean runs(final int id) {
         return !down.get(id) && members.get(id - 1).isHeard();
     }

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.scenario;
 
+import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.benchmarks.rig.ElectionEvent;
 import io.quorate.benchmarks.scenario.ScenarioExpectations.Finding;
 import io.quorate.benchmarks.trial.ElectionPhases;
@@ -30,7 +31,7 @@ public record ScenarioOutcome(boolean isGood, List<String> lines, long failoverN
         return isGood ? trial.with(times) : trial.flagged(Trial.FAILED);
     }
 
-    static ScenarioOutcome of(final Scenario scenario, final String cluster,
+    static ScenarioOutcome of(final Scenario scenario, final ClusterUnderTest cluster,
             final Observations seen) {
         final boolean hasShards = scenario.shards() > 1;
         final List<Finding> findings = scenario.expected().check(seen);
@@ -41,7 +42,7 @@ public record ScenarioOutcome(boolean isGood, List<String> lines, long failoverN
         lines.add(scenario.nodes() + " voters"
                 + (scenario.observers() == 0 ? "" : ", " + scenario.observers() + " observers")
                 + (hasShards ? ", " + scenario.shards() + " shards" : "")
-                + ", " + scenario.load().perSecond() + " writes/s, in " + cluster);
+                + ", " + scenario.load().perSecond() + " writes/s, in " + cluster.label());
         addSection(lines, "time line", seen.log().lines());
         addSection(lines, "clients", seen.clients().lines());
         if (hasShards) {
@@ -56,7 +57,11 @@ public record ScenarioOutcome(boolean isGood, List<String> lines, long failoverN
                 times.putAll(phases(seen.log().groups.get(0), seen.touched()));
             }
         }
-        if (times.containsKey(Measure.DETECT_NS)) {
+        if (!cluster.showsSuspicion()) {
+            times.keySet().removeAll(
+                    List.of(Measure.DETECT_NS, Measure.STREAM_END_NS, Measure.STAND_NS));
+        }
+        if (!times.isEmpty()) {
             addSection(lines, "failover", FailoverTimesReport.course(times));
         }
         return new ScenarioOutcome(isGood, lines, failoverNs, seen.log().elections(), times);

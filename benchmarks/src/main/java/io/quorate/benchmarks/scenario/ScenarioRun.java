@@ -101,7 +101,7 @@ public final class ScenarioRun {
             until(DRAIN_NS, () -> traffic.loop().unanswered() == 0);
             until(DRAIN_NS, traffic.readBack());
             cluster.verify();
-            return ScenarioOutcome.of(scenario, cluster.label(), observations(endNs));
+            return ScenarioOutcome.of(scenario, cluster, observations(endNs));
         }
     }
 

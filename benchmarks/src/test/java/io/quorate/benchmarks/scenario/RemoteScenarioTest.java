@@ -1,11 +1,13 @@
 package io.quorate.benchmarks.scenario;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.benchmarks.remote.ExternalFaultInjector;
+import io.quorate.results.Measure;
 import io.quorate.server.BadInputException;
 import io.quorate.server.NearbyCluster;
 import io.quorate.server.RemoteCluster;
@@ -104,6 +106,8 @@ class RemoteScenarioTest {
             for (int time = 0; time < 2; time++) {
                 final ScenarioOutcome outcome = new ScenarioRun(scenario, target).run();
                 assertTrue(outcome.isGood(), String.join("\n", outcome.lines()));
+                assertTrue(outcome.lines().contains("failover"));
+                assertFalse(outcome.times().containsKey(Measure.DETECT_NS));
             }
         }
     }
