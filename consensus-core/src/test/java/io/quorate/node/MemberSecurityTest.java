@@ -163,6 +163,16 @@ class MemberSecurityTest {
     }
 
     @Test
+    void aVoterThatHasJustRestoredTheMajorityKeepsItsKey() {
+        reportAsDown(3);
+        reportAsDown(2, 3);
+        cluster.unreachable = List.of(2);
+        cluster.run(Duration.ofMillis(550));
+
+        assertThrows(KeyException.class, () -> keys.replace(without(3)));
+    }
+
+    @Test
     void anOutageLetsNoRefusedListInButTheKeyOfAVoterThatWasDownCanBeReplaced() {
         reportAsDown(3);
         reportAsDown(2, 3);

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntHashSet;
 
@@ -31,6 +32,7 @@ final class KeyListMajorityGuard implements KeyListChangeGuard {
     private final IntPredicate hasLostItsDisk;
     private final IntPredicate isFineForLeader;
     private volatile View view = new View(Configuration.EMPTY, new Int2ObjectHashMap<>(), Set.of());
+    private volatile View hopeful = view;        // counts members that have only just returned
     private final IntHashSet unreachable = new IntHashSet();     // at the last update
 
     /** The members, the key that each one has last proved, and those that count as down. */
@@ -62,13 +64,18 @@ final class KeyListMajorityGuard implements KeyListChangeGuard {
             }
             final boolean isMajorityUp = isMajority(members, id -> !unreachable.contains(id));
             view = new View(members, inUse, isMajorityUp ? Set.copyOf(unreachable) : view.down);
+            hopeful = new View(members, inUse, unreachable.stream()
+                    .filter(id -> isAway(id, transport)).collect(Collectors.toSet()));
         }
     }
 
     /** A member may return without its disk, which only a leader can tell. */
     private boolean isDown(final int id, final Transport transport) {
-        return id != self && !transport.isReachable(id) || hasLostItsDisk.test(id)
-                || view.down.contains(id) && !isFineForLeader.test(id);
+        return isAway(id, transport) || view.down.contains(id) && !isFineForLeader.test(id);
+    }
+
+    private boolean isAway(final int id, final Transport transport) {
+        return id != self && !transport.isReachable(id) || hasLostItsDisk.test(id);
     }
 
     private boolean isCurrent(final Configuration members, final Transport transport) {
@@ -77,14 +84,19 @@ final class KeyListMajorityGuard implements KeyListChangeGuard {
         for (int i = 0; isCurrent && i < members.members().size(); i++) {
             final int id = members.members().get(i).id();
             isCurrent = Objects.equals(transport.memberKey(id), known.inUse.get(id))
-                    && isDown(id, transport) == unreachable.contains(id);
+                    && isDown(id, transport) == unreachable.contains(id)
+                    && isAway(id, transport) == hopeful.down.contains(id);
         }
         return isCurrent;
     }
 
     @Override
     public String objection(final KeyList current, final KeyList next) {
-        final View known = view;
+        final String objection = objection(view, current, next);
+        return objection != null ? objection : objection(hopeful, current, next);
+    }
+
+    private String objection(final View known, final KeyList current, final KeyList next) {
         if (hasMajority(known, next) || !hasMajority(known, current)) {
             return null;
         }
