@@ -248,8 +248,7 @@ final class ScenarioCommand extends Verb {
                 outcome.lines().forEach(this::say);
             } else {
                 say(scenario.name() + ", time " + (time + 1) + " of " + times + ": as expected, "
-                        + (outcome.failoverNs() < 0 ? "no failover" : String.format(Locale.ROOT,
-                                "failover %.1f ms", outcome.failoverNs() / 1e6)));
+                        + failoverOf(outcome));
             }
             if (part != null) {
                 part.record(outcome.addTo(
@@ -260,6 +259,14 @@ final class ScenarioCommand extends Verb {
             say(FailoverTimesReport.table(all));
         }
         return all.stream().allMatch(ScenarioOutcome::isGood) ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    private static String failoverOf(final ScenarioOutcome outcome) {
+        if (outcome.failoverNs() >= 0) {
+            return String.format(Locale.ROOT, "failover %.1f ms", outcome.failoverNs() / 1e6);
+        }
+        return outcome.elections() == 0 ? "no failover"
+                : "failover not timed: that needs one step before the election, and a write after";
     }
 
     private void say(final String line) {

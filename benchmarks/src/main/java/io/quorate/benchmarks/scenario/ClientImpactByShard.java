@@ -36,7 +36,7 @@ record ClientImpactByShard(OpenLoopWriter traffic, List<GroupObserver> groups,
     }
 
     /**
-     * Returns each shard's time from its fault until it acknowledged a later write. After an
+     * Returns each shard's time from the fault until it acknowledged a later write. After an
      * election only the new leader's commits count, because the old one goes on until the fault
      * takes effect.
      */
@@ -44,47 +44,32 @@ record ClientImpactByShard(OpenLoopWriter traffic, List<GroupObserver> groups,
         final OpenLoop loop = traffic.loop();
         return shards.stream().mapToLong(shard -> {
             final long electedNs = electedNs(shard);
-            return loop.firstCommitAfterNs(faultNs(shard),
+            return loop.firstCommitAfterNs(faultNs(),
                     i -> traffic.shard(i) == shard && loop.answeredNs(i, 0) - electedNs >= 0);
         });
     }
 
     /** When the client or the observer first knew of a new leader; else the first step's time. */
     private long electedNs(final int shard) {
-        final long firstNs = stepsNs.get(0);
+        final long firstNs = faultNs();
         return LongStream.concat(groups.get(shard).electedNs(firstNs).stream(),
                 traffic.newLeadersNs(shard).filter(ns -> ns - firstNs >= 0)).min().orElse(firstNs);
     }
 
-    /** Returns the last step before a shard's election that found the shard still working. */
-    long faultNs(final int shard) {
-        final long electedNs = electedNs(shard);
-        long faultNs = stepsNs.get(0);
-        for (final long stepNs : stepsNs) {
-            if (stepNs - electedNs < 0 && hasOutlasted(shard, faultNs, stepNs)) {
-                faultNs = stepNs;
-            }
-        }
-        return faultNs;
+    long faultNs() {
+        return stepsNs.get(0);
     }
 
-    /**
-     * Whether a shard worked between two steps. Only writes of the second half count, because a
-     * fault may take effect late. If there are none, it worked unless its leader was struck.
-     */
-    private boolean hasOutlasted(final int shard, final long stepNs, final long nextNs) {
-        final OpenLoop loop = traffic.loop();
-        final long[] writes = loop.requests().filter(i -> traffic.shard(i) == shard
-                && 2 * (loop.dueNs(i) - stepNs) > nextNs - stepNs && loop.dueNs(i) - nextNs < 0)
-                .toArray();
-        return writes.length == 0 ? !groups.get(shard).wasLeaderStruckAt(stepNs) : LongStream
-                .of(writes).anyMatch(i -> loop.isCommitted(i) && loop.answeredNs(i, 0) <= nextNs);
+    /** Whether a second step came before an election, so that its cause is not known. */
+    boolean isAmbiguous() {
+        return stepsNs.size() > 1
+                && shards.stream().anyMatch(shard -> stepsNs.get(1) - electedNs(shard) <= 0);
     }
 
     /** Whether one of the shards has elected a leader since the first step. */
     boolean hasFailedOver() {
         return shards.stream()
-                .anyMatch(shard -> groups.get(shard).electedNs(stepsNs.get(0)).isPresent());
+                .anyMatch(shard -> groups.get(shard).electedNs(faultNs()).isPresent());
     }
 
     @Override

@@ -42,7 +42,6 @@ final class GroupObserver {
     private final ObjLongConsumer<String> log;
     private final List<Noticed> events = new ArrayList<>();
     private final List<Long> streamEndsNs = new ArrayList<>();
-    private final List<Long> leaderStruckNs = new ArrayList<>();
     private ClusterHealth health = ClusterHealth.RED;
     private int unestablished;                           // who was elected last, until it commits
     private long commitAtElection;
@@ -128,7 +127,7 @@ final class GroupObserver {
         switch (now.role) {
             case PRE_CANDIDATE -> {
                 event(Kind.SUSPECTS, id);
-                note(id, "suspects its leader");
+                note(id, "asks for pre-votes");
             }
             case CANDIDATE -> {
                 event(Kind.STANDS, id);
@@ -219,17 +218,6 @@ final class GroupObserver {
     long elections() {
         return events.stream().map(Noticed::event).filter(event -> event.kind() == Kind.ELECTED)
                 .map(ElectionEvent::term).distinct().count();
-    }
-
-    /** Notes that the step of that time strikes a member. */
-    void onStrike(final int member, final long stepNs) {
-        if (member == leader()) {
-            leaderStruckNs.add(stepNs);
-        }
-    }
-
-    boolean wasLeaderStruckAt(final long stepNs) {
-        return leaderStruckNs.contains(stepNs);
     }
 
     /** Returns when the first leader was seen elected since a time. */

@@ -17,9 +17,9 @@ import java.util.stream.Collectors;
  *
  * @param isGood     whether all was as expected
  * @param lines      the whole of it, for people
- * @param failoverNs from the fault before the first election until the new leader acknowledged a
- *                   later write, in the slowest shard that a struck member led; -1 if that never
- *                   happened
+ * @param failoverNs from the first step until a new leader acknowledged a later write, in the
+ *                   slowest shard that a struck member led; -1 if that never happened, or another
+ *                   step came before the election
  * @param elections  leaders that were elected
  * @param times      of the failover, and of its phases if all were seen; empty if there was no
  *                   failover, or the run is not good
@@ -36,7 +36,8 @@ public record ScenarioOutcome(boolean isGood, List<String> lines, long failoverN
         final boolean hasShards = scenario.shards() > 1;
         final List<Finding> findings = scenario.expected().check(seen);
         final boolean isGood = findings.stream().allMatch(Finding::isGood);
-        final long failoverNs = seen.touched().hasFailedOver() ? seen.touched().failoverNs() : -1;
+        final long failoverNs = seen.touched().hasFailedOver() && !seen.touched().isAmbiguous()
+                ? seen.touched().failoverNs() : -1;
         final List<String> lines = new ArrayList<>();
         lines.add(scenario.name() + ": " + scenario.title());
         lines.add(scenario.nodes() + " voters"
@@ -53,16 +54,15 @@ public record ScenarioOutcome(boolean isGood, List<String> lines, long failoverN
         final Map<Measure, Long> times = new EnumMap<>(Measure.class);
         if (isGood && failoverNs >= 0) {
             times.put(Measure.FAILOVER_NS, failoverNs);
-            if (!hasShards) {                            // the elections of shards overlap
+            if (!hasShards && cluster.showsSuspicion()) {        // the elections of shards overlap
                 times.putAll(phases(seen.log().groups.get(0), seen.touched()));
             }
         }
-        if (!cluster.showsSuspicion()) {
-            times.keySet().removeAll(
-                    List.of(Measure.DETECT_NS, Measure.STREAM_END_NS, Measure.STAND_NS));
-        }
         if (!times.isEmpty()) {
             addSection(lines, "failover", FailoverTimesReport.course(times));
+        } else if (seen.touched().isAmbiguous()) {
+            addSection(lines, "failover", List.of("not timed, because several steps came before the"
+                    + " election; begin with the fault that is to be timed"));
         }
         return new ScenarioOutcome(isGood, lines, failoverNs, seen.log().elections(), times);
     }
@@ -70,7 +70,7 @@ public record ScenarioOutcome(boolean isGood, List<String> lines, long failoverN
     /** The phases of the first election; empty if not all were seen. */
     private static Map<Measure, Long> phases(final GroupObserver group,
             final ClientImpactByShard clients) {
-        final long faultNs = clients.faultNs(0);
+        final long faultNs = clients.faultNs();
         final List<ElectionEvent> events = group.eventsSince(faultNs);
         final long endNs = faultNs + clients.failoverNs();
         if (!ElectionPhases.areWhole(events, endNs)) {
@@ -90,8 +90,8 @@ public record ScenarioOutcome(boolean isGood, List<String> lines, long failoverN
         final String again = seen.touched().failoversNs()
                 .mapToObj(ns -> ns < 0 ? "never" : ClientImpact.text(ns))
                 .collect(Collectors.joining(", ", "answer again ", " after the fault"));
-        return seen.touched().shards().isEmpty() ? List.of(touched, others)
-                : List.of(touched, again, others);
+        return seen.touched().shards().isEmpty() || seen.touched().isAmbiguous()
+                ? List.of(touched, others) : List.of(touched, again, others);
     }
 
     private static void addSection(final List<String> lines, final String heading,

@@ -11,8 +11,10 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -27,7 +29,7 @@ final class ScenarioStepExecutor {
     private final OpenLoop load;
     private final Queue<ScenarioStep> steps;
     private final List<Struck> present = new ArrayList<>();
-    private final List<Long> stepsNs = new ArrayList<>();
+    private final Map<Long, Long> stepsNs = new TreeMap<>();     // by the planned time
     private boolean hasRestartedMember;
 
     ScenarioStepExecutor(final Scenario scenario, final ClusterUnderTest cluster,
@@ -79,7 +81,7 @@ final class ScenarioStepExecutor {
             mend(mend.target());
             return;
         }
-        stepsNs.add(cluster.nowNs());
+        stepsNs.putIfAbsent(step.atNs(), cluster.nowNs());
         if (step instanceof Strike strike) {
             for (final String target : strike.targets()) {
                 strike(strike, target);
@@ -95,7 +97,6 @@ final class ScenarioStepExecutor {
         final Fault fault = strike.fault();
         final long forNs = strike.forNs() > 0 ? strike.forNs() : untilMendedNs(strike, target);
         log.onStrike(member);
-        log.groups.forEach(group -> group.onStrike(member, stepsNs.get(stepsNs.size() - 1)));
         cluster.strike(member, fault, strike.by(), forNs);
         log.note("FAULT " + fault.label() + ": member " + member + " (" + target + ") "
                 + fault.sentence());
@@ -150,9 +151,9 @@ final class ScenarioStepExecutor {
         }
     }
 
-    /** When each fault was ordered, or the rate changed. */
+    /** When each fault was ordered, or the rate changed. Steps of one time count once. */
     List<Long> stepsNs() {
-        return stepsNs;
+        return List.copyOf(stepsNs.values());
     }
 
     boolean hasRestartedMember() {

@@ -227,19 +227,18 @@ class VirtualScenarioTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 200", "3, 200", "1, 2"})
-    void aFailoverCountsFromTheStepThatStoppedTheWrites(final int shards, final int rate) {
-        final long failoverNs = run(ScenarioFileParser.parse("two", "two", """
+    @CsvSource({"1, 100ms, true", "1, 200ms, false", "3, 200ms, false", "3, 2s, true"})
+    void aFailoverIsTimedOnlyIfNoLaterStepComesBeforeTheElection(final int shards,
+            final String second, final boolean isTimed) {
+        final ScenarioOutcome outcome = run(ScenarioFileParser.parse("two", "two", """
                 version = 1
-                length = "6s"
+                length = "3s"
                 cluster = {shards = %d, election-timeout = "500ms..600ms"}
-                load = {rate = %d}
-                step = [{at = "100ms", fault = "partition", target = "leader", for = "50ms"},
-                        {at = "3s", fault = "crash", target = "leader"},
-                        {at = "3400ms", rate = 300}]
-                """.formatted(shards, rate)), 1).failoverNs();
+                step = [{at = "100ms", fault = "crash", target = "leader"}, {at = "%s", rate = 300}]
+                """.formatted(shards, second)), 1);
 
-        assertEquals(9.5e8, failoverNs, 5e8);            // the timeout began at the last heartbeat
+        assertEquals(isTimed, outcome.failoverNs() > 0);
+        assertEquals(isTimed, !outcome.lines().toString().contains("not timed"));
     }
 
     @Test
