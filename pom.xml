@@ -31,15 +31,15 @@
 
   <modules>
     <module>.ci/format</module>
-    <module>bom</module>
+    <module>extensions/bom</module>
     <module>consensus-core</module>
     <module>transport-aeron</module>
     <module>storage-chronicle</module>
-    <module>micrometer</module>
-    <module>junit</module>
-    <module>locks</module>
+    <module>extensions/micrometer</module>
+    <module>extensions/junit</module>
+    <module>extensions/locks</module>
     <module>server</module>
-    <module>results</module>
+    <module>benchmarks/report</module>
     <module>benchmarks</module>
     <module>benchmarks/studies</module>
     <module>benchmarks/peers</module>

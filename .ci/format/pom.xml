@@ -79,7 +79,8 @@
               <sourceDirectories>
                 <sourceDirectory>${maven.multiModuleProjectDirectory}</sourceDirectory>
               </sourceDirectories>
-              <includes>*/src/**/*.java,benchmarks/peers/src/**/*.java,benchmarks/studies/src/**/*.java</includes>
+              <includes>*/src/**/*.java,*/*/src/**/*.java</includes>
+              <excludes>examples/**</excludes>
               <includeTestSourceDirectory>false</includeTestSourceDirectory>
               <includeResources>false</includeResources>
               <includeTestResources>false</includeTestResources>

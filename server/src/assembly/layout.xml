@@ -46,7 +46,7 @@
       </includes>
     </fileSet>
     <fileSet>
-      <directory>${project.basedir}/../deploy</directory>
+      <directory>deploy</directory>
       <outputDirectory>deploy</outputDirectory>
       <includes>
         <include>quorate.service</include>

@@ -44,11 +44,11 @@ class QuorateScriptTest {
         Files.copy(Path.of("..", "quorate"), home.resolve("quorate"));
         age(write(home.resolve("pom.xml"), ""));
         for (final String module : List.of("consensus-core", "transport-aeron",
-                "storage-chronicle", "locks", "server", "results", "examples", "benchmarks")) {
+                "storage-chronicle", "extensions/locks", "server", "examples", "benchmarks")) {
             age(write(home.resolve(module).resolve("pom.xml"), ""));
         }
         age(write(home.resolve("benchmarks/src/main/Source.java"), ""));
-        age(write(home.resolve("results/src/main/Source.java"), ""));
+        age(write(home.resolve("benchmarks/report/src/main/Source.java"), ""));
         write(home.resolve("benchmarks/peers/pom.xml"), "");
         write(home.resolve("benchmarks/studies/pom.xml"), "");
         write(home.resolve("benchmarks/peers/src/main/Source.java"), "");

@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What lies in {@code deploy/}, held against itself and against what it is to run. */
 @Timeout(60)
 class KubernetesTest {
-    private static final Path DEPLOY = Path.of("..", "deploy");
+    private static final Path DEPLOY = Path.of("deploy");
     private static final String FILE = "cluster.properties";
 
     @TempDir

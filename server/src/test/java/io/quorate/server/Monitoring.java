@@ -8,7 +8,7 @@ import java.util.List;
 
 /** The files in {@code deploy/monitoring}. */
 final class Monitoring {
-    static final Path DIRECTORY = Path.of("..", "deploy", "monitoring");
+    static final Path DIRECTORY = Path.of("deploy", "monitoring");
 
     private Monitoring() {
     }

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 /** The unit for systemd and the line for Docker, held against the file that they start. */
 class ServiceFilesTest {
-    private static final Path DEPLOY = Path.of("..", "deploy");
+    private static final Path DEPLOY = Path.of("deploy");
     private static final Path FILE = Path.of("src", "dist", "conf", "member.properties");
 
     private final NodeConfig config = ClusterConfig.loadNode(FILE);

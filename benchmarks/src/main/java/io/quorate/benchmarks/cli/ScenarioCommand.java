@@ -67,8 +67,8 @@ import picocli.CommandLine.Parameters;
           quorate scenario leader-lost --processes   processes that are killed with -9
           quorate scenario leader-cut-off --processes    cut off by a relay between them
           quorate scenario leader-killed --processes --repeat 30
-          quorate scenario leader-lost --cluster deploy/namespaces.properties
-              --injector 'deploy/namespaces injector'
+          quorate scenario leader-lost --cluster server/deploy/namespaces.properties
+              --injector 'server/deploy/namespaces injector'
           quorate scenario --show leader-lost > mine.toml
           quorate scenario mine.toml
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class DocsNamesTest {
     private static final Path HOME = Path.of("..");
     private static final List<String> MODULES = List.of("consensus-core", "transport-aeron",
-            "storage-chronicle", "server", "results", "benchmarks");
+            "storage-chronicle", "server", "extensions", "benchmarks");
     /** A name in code font, such as {@code SegmentPool} or {@code NodeAgent.doWork}. */
     private static final Pattern NAME = Pattern.compile("`([A-Z][a-z]+[A-Za-z]*)[.a-zA-Z]*`");
     private static final Pattern WORD = Pattern.compile("[A-Z][A-Za-z]+");
@@ -29,7 +29,7 @@ class DocsNamesTest {
         final Set<String> named = words(NAME, HOME.resolve("docs/authors/ARCHITECTURE.md"));
         assertTrue(named.size() > 10, "only " + named + " were found");
         for (final String module : MODULES) {
-            try (Stream<Path> sources = Files.walk(HOME.resolve(module).resolve("src"))) {
+            try (Stream<Path> sources = Files.walk(HOME.resolve(module))) {
                 for (final Path source : sources.filter(file -> file.toString().endsWith(".java"))
                         .toList()) {
                     named.removeAll(words(WORD, source));

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A cluster of which nothing is known but a file that names its members. They are threads of this
- * JVM here, so that nobody can strike them; .ci/run plays deploy/namespaces.toml on nodes that are.
+ * JVM here, so that nobody can strike them; .ci/run plays a scenario on nodes that are.
  */
 @Timeout(180)
 @EnabledOnOs({OS.LINUX, OS.MAC})

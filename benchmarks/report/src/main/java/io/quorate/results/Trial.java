@@ -1,6 +1,5 @@
 package io.quorate.results;
 
-import io.quorate.results.Measure;
 import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;

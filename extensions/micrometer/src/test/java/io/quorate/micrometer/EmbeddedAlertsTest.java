@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 /** The series in the tests of the alert rules are those that embedded members export. */
 class EmbeddedAlertsTest {
-    private static final Path TESTS = Path.of("..", "deploy", "monitoring", "alerts.test.yml");
+    private static final Path TESTS = Path.of("../../server/deploy/monitoring/alerts.test.yml");
     /** Finds the name, the labels after those of the scrape, and the last value. */
     private static final Pattern SERIES =
             Pattern.compile("'(quorate_\\w+)\\{.*(group=.*)}', values: .*\\b(\\d+)x\\d+'");

@@ -1,6 +1,6 @@
 # A member of Quorate, built from its sources alone. From the root of the repository:
 #
-#   docker build -f deploy/Dockerfile -t quorate:0.1.0 .
+#   docker build -f server/deploy/Dockerfile -t quorate:0.1.0 .
 #
 # On the host alpha, with the archive's conf/member.properties in /etc/quorate:
 #

@@ -8,11 +8,12 @@
     <groupId>io.quorate</groupId>
     <artifactId>quorate-parent</artifactId>
     <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
-  <artifactId>quorate-micrometer</artifactId>
-  <name>Quorate for Micrometer</name>
-  <description>The metrics of a member as Micrometer's meters.</description>
+  <artifactId>quorate-locks</artifactId>
+  <name>Quorate locks</name>
+  <description>Sessions, locks, leadership and watches on a Quorate cluster.</description>
 
   <properties>
     <api.first-releases.phase>none</api.first-releases.phase>
@@ -25,20 +26,15 @@
       <artifactId>consensus-core</artifactId>
     </dependency>
     <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-core</artifactId>
-      <version>${micrometer.version}</version>
-    </dependency>
-    <dependency>
       <groupId>io.quorate</groupId>
       <artifactId>consensus-core</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-registry-prometheus</artifactId>
-      <version>${micrometer.version}</version>
+      <groupId>io.quorate</groupId>
+      <artifactId>quorate-junit</artifactId>
+      <version>${project.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
@@ -59,7 +55,7 @@
         <configuration>
           <archive>
             <manifestEntries>
-              <Automatic-Module-Name>io.quorate.micrometer</Automatic-Module-Name>
+              <Automatic-Module-Name>io.quorate.locks</Automatic-Module-Name>
             </manifestEntries>
           </archive>
         </configuration>
