@@ -136,6 +136,12 @@
             <configuration>
               <finalName>benchmarks</finalName>
               <createDependencyReducedPom>false</createDependencyReducedPom>
+              <artifactSet>
+                <!-- consensus-core holds their classes. -->
+                <excludes>
+                  <exclude>io.quorate:core-*</exclude>
+                </excludes>
+              </artifactSet>
               <filters>
                 <filter>
                   <artifact>org.webjars:echarts</artifact>

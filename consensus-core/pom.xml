@@ -10,76 +10,35 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
 
-  <artifactId>consensus-core</artifactId>
-  <name>Quorate core</name>
-  <description>Raft itself, the node that runs it, its ports and a simulator.</description>
+  <artifactId>core-layers</artifactId>
+  <packaging>pom</packaging>
+  <name>Quorate core: layers</name>
+  <description>The parent of the core's layers. They are published as one jar, which "all" makes.</description>
 
-  <properties>
-    <maven.deploy.skip>false</maven.deploy.skip>
-    <!-- Several of its test classes do little but wait for election timeouts. -->
-    <test.jvms>3</test.jvms>
-  </properties>
-
-  <dependencies>
-    <dependency>
-      <groupId>org.agrona</groupId>
-      <artifactId>agrona</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.slf4j</groupId>
-      <artifactId>slf4j-nop</artifactId>
-      <scope>test</scope>
-    </dependency>
-  </dependencies>
+  <modules>
+    <module>raft</module>
+    <module>log</module>
+    <module>node</module>
+    <module>services</module>
+    <module>sim</module>
+    <module>all</module>
+  </modules>
 
   <build>
-    <resources>
-      <resource>
-        <directory>src/main/resources</directory>
-        <filtering>true</filtering>
-      </resource>
-      <resource>
-        <directory>${maven.multiModuleProjectDirectory}</directory>
-        <targetPath>META-INF</targetPath>
-        <includes>
-          <include>LICENSE</include>
-        </includes>
-      </resource>
-    </resources>
     <plugins>
-      <!--
-        No module descriptor: programs on the module path that have none themselves would no longer
-        find this module, as only automatic modules are resolved for them.
-      -->
+      <!-- Test helpers, and the contract suites that adapters inherit. -->
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <id>default-jar</id>
-            <configuration>
-              <archive>
-                <manifestEntries>
-                  <Automatic-Module-Name>consensus.core</Automatic-Module-Name>
-                </manifestEntries>
-              </archive>
-            </configuration>
-          </execution>
-          <!-- The contract suites of the ports, for the adapters to inherit. -->
-          <execution>
             <goals>
               <goal>test-jar</goal>
             </goals>
+            <configuration>
+              <skipIfEmpty>true</skipIfEmpty>
+            </configuration>
           </execution>
         </executions>
-      </plugin>
-      <plugin>
-        <groupId>com.github.siom79.japicmp</groupId>
-        <artifactId>japicmp-maven-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

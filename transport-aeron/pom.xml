@@ -37,7 +37,13 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>consensus-core</artifactId>
+      <artifactId>core-raft</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
+      <artifactId>core-node</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

@@ -32,7 +32,7 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>consensus-core</artifactId>
+      <artifactId>core-raft</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>

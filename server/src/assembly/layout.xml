@@ -17,7 +17,7 @@
     </file>
     <!-- The parent's jvm.flags, as the core's jar has them too. -->
     <file>
-      <source>${project.basedir}/../consensus-core/src/main/resources/io/quorate/jvm.flags</source>
+      <source>${project.basedir}/../consensus-core/raft/src/main/resources/io/quorate/jvm.flags</source>
       <outputDirectory>lib</outputDirectory>
       <filtered>true</filtered>
     </file>
@@ -65,6 +65,7 @@
       <useProjectArtifact>false</useProjectArtifact>
       <excludes>
         <exclude>io.quorate:consensus-core</exclude>
+        <exclude>io.quorate:core-*</exclude>
       </excludes>
     </dependencySet>
   </dependencySets>

@@ -35,7 +35,7 @@ class SecurityPageTest {
     void eachPromiseNamesATestThatExists() throws IOException {
         final Map<String, Path> sources = new HashMap<>();
         for (final String module : MODULES) {
-            try (Stream<Path> files = Files.walk(ROOT.resolve(module + "/src/test/java"))) {
+            try (Stream<Path> files = Files.walk(ROOT.resolve(module))) {
                 files.forEach(file -> sources.put(file.getFileName().toString(), file));
             }
         }

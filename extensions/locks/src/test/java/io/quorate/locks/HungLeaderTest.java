@@ -3,8 +3,8 @@ package io.quorate.locks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.Await;
 import io.quorate.client.QuorateClient;
+import io.quorate.node.AwaitCluster;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.RaftNode;
 import io.quorate.port.Durability;
@@ -53,7 +53,7 @@ class HungLeaderTest {
     @Test
     void itKeepsItsLockAndGoesOnWithTheNextLeader() throws InterruptedException {
         List.of(1, 2, 3).forEach(this::launch);
-        Await.clusterIdentity(nodes);
+        AwaitCluster.identity(nodes);
         try (QuorateClient other = QuorateClient.builder(config(1)).connect();
                 QuorateClient client = QuorateClient.builder(config(1))
                         .responseTimeout(Duration.ofHours(1)).connect();

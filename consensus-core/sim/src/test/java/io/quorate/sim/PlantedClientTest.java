@@ -1,0 +1,126 @@
+package io.quorate.sim;
+
+import io.quorate.PlantedFields;
+import io.quorate.port.ForwardingLog;
+import io.quorate.port.ForwardingStateMachine;
+import io.quorate.port.LogStorage;
+import io.quorate.port.StateMachine;
+import io.quorate.port.Storage;
+import io.quorate.raft.Role;
+import io.quorate.sim.cluster.PlantedBug;
+import io.quorate.sim.cluster.SimulatedNode;
+import io.quorate.wire.EntryType;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+
+/** Bugs between clients and the log: in the client, in batches of commands, in sessions' time. */
+class PlantedClientTest {
+    /**
+     * Its session has ended, and the answer to its newest attempt was lost. The client then tells a
+     * refusal, or sends the command again. Few seeds have that, and one member runs them fastest.
+     */
+    @Test
+    void aCommandWithoutAnAnswerThatCountsAsNotExecutedIsFound(final TestInfo test) {
+        new BugHunt(test).assertFound("I12 .* (was told|and again) .*", seed -> Simulation.of(seed)
+                .nodes(1).minutes(1).with(Fault.CLIENT).plant(new MessageForger() {
+                    @Override
+                    void onCycle(final SimulatedNode node) {
+                        final Object talk =
+                                PlantedFields.get(node.sim().clients.get(node.sim()
+                                .clients.size() - 1), "client.agent.connection");
+                        if ((boolean) PlantedFields.get(talk, "session.isEnded")) {
+                            trustSilence((Object[]) PlantedFields.get(talk, "window.calls"));
+                        }
+                    }
+                }));
+    }
+
+    private static void trustSilence(final Object[] calls) {
+        for (final Object call : calls) {
+            final Enum<?> execution =
+                    call == null ? null : (Enum<?>) PlantedFields.get(call, "execution");
+            if (execution != null && execution.name().equals("AWAITS_ANSWER")) {
+                PlantedFields.set(call, "execution", Enum.valueOf(execution.getDeclaringClass(),
+                        "NOT_EXECUTED"));
+            }
+        }
+    }
+
+    /** The command behind the long one is taken to have the same index. */
+    @Test
+    void aBatchThatOutlivesACommandTooLongForItIsFound(final TestInfo test) {
+        new BugHunt(test).assertFound("(answers|I11).*", seed -> Simulation.of(seed).minutes(1)
+                .with(Fault.MIXED_TRAFFIC).plant(new PlantedBug() {
+                    @Override
+                    public Storage storage(final SimulatedNode node, final Storage storage) {
+                        return new Storage(new Miscounting(node, storage.log()), storage.votes(),
+                                storage.snapshots());
+                    }
+                }));
+    }
+
+    /** A leader counts the frame after a long command as if that command were not there. */
+    private static final class Miscounting extends ForwardingLog {
+        private static final int BATCH_MAX = 2_000;
+        private final SimulatedNode node;
+        private long longIndex;
+
+        Miscounting(final SimulatedNode node, final LogStorage log) {
+            super(log);
+            this.node = node;
+        }
+
+        @Override
+        public long append(final long term, final int type, final int count,
+                final DirectBuffer payload, final int offset, final int length) {
+            final long index = super.append(term, type, count, payload, offset, length);
+            final boolean isBehindLong = longIndex != 0 && index - count == longIndex;
+            final boolean isCommand = type == EntryType.COMMAND && node.role() == Role.LEADER;
+            longIndex = isCommand && length > BATCH_MAX ? index : 0;
+            return isBehindLong && isCommand ? index - 1 : index;
+        }
+    }
+
+    /** No session ends until the others' clocks have come as far. */
+    @Test
+    void aSessionClockThatFollowsTheHighestWallClockIsFound(final TestInfo test) {
+        new BugHunt(test).assertFound("I13 .* a session for a new client.*",
+                seed -> Simulation.of(seed).minutes(1).with(Fault.WALL_CLOCK_STEP)
+                        .plant(new MessageForger() {
+                            @Override
+                            void onCycle(final SimulatedNode node) {
+                                final Object clock =
+                                        PlantedFields.get(node.agent(), "cycle.pipeline.clock");
+                                PlantedFields.set(clock, "isSet", true);
+                                PlantedFields.set(clock, "baseNs", node.clock().nanoTime());
+                                PlantedFields.set(clock, "baseMs", Math.max(
+                                        node.agent().sessions().nowMs(),
+                                        node.clock().both().wall().time()));
+                            }
+                        }));
+    }
+
+    @Test
+    void aQueryThatEndsItsMemberIsFound(final TestInfo test) {
+        new BugHunt(test).assertFound("a member ended.*", seed -> Simulation.of(seed).minutes(1)
+                .with(Fault.LONG_ANSWER).plant(new PlantedBug() {
+                    @Override
+                    public StateMachine stateMachine(final SimulatedNode node,
+                            final StateMachine machine) {
+                        return new ForwardingStateMachine(machine) {
+                            @Override
+                            public int query(final DirectBuffer query, final int offset,
+                                    final int length, final MutableDirectBuffer reply) {
+                                final int written = super.query(query, offset, length, reply);
+                                if (written > node.sim().ingress.maxReplyLength()) {
+                                    throw new InternalError("an answer too long");
+                                }
+                                return written;
+                            }
+                        };
+                    }
+                }));
+    }
+}
