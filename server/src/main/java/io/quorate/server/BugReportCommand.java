@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.client.QuorateClient;
 import io.quorate.node.ProcessReport;
-import io.quorate.node.health.ProcessReportCollector;
+import io.quorate.node.status.ProcessReportCollector;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.server.ParallelMemberQuery.Said;
 import java.io.IOException;

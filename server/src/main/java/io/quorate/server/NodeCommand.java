@@ -9,7 +9,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.Threading;
 import io.quorate.node.config.ConfigFileReader;
 import io.quorate.node.config.Settings;
-import io.quorate.node.health.ProcessReportCollector;
+import io.quorate.node.status.ProcessReportCollector;
 import io.quorate.port.StorageException;
 import io.quorate.port.TransportException;
 import io.quorate.server.monitoring.MonitoringServer;

@@ -1,6 +1,6 @@
 package io.quorate.server;
 
-import io.quorate.node.health.ProcessReportCollector;
+import io.quorate.node.status.ProcessReportCollector;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Instant;

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.Quorate;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
-import io.quorate.node.health.ProcessReportCollector;
+import io.quorate.node.status.ProcessReportCollector;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

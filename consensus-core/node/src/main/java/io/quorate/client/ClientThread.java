@@ -2,7 +2,7 @@ package io.quorate.client;
 
 import io.quorate.Internal;
 import io.quorate.node.ReadLevel;
-import io.quorate.node.launch.Destination;
+import io.quorate.node.engine.Destination;
 import io.quorate.waits.LoopThread;
 import io.quorate.waits.WaitGuard;
 import java.util.function.Supplier;

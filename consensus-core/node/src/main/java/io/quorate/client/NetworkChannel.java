@@ -1,7 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.node.Outcome;
-import io.quorate.node.launch.Destination;
+import io.quorate.node.engine.Destination;
 import io.quorate.port.ClientTransport;
 import io.quorate.port.Liveness;
 import io.quorate.port.Transport;

@@ -1,6 +1,6 @@
 package io.quorate.node;
 
-import io.quorate.node.local.ReplyRing;
+import io.quorate.node.engine.ReplyRing;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 

@@ -1,6 +1,6 @@
 package io.quorate.node;
 
-import io.quorate.node.reads.QueryFailureText;
+import io.quorate.node.engine.QueryFailureText;
 
 /**
  * The state machine threw an exception as it applied a committed entry, so the member has stopped:

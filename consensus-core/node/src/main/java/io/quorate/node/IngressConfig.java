@@ -1,7 +1,7 @@
 package io.quorate.node;
 
-import io.quorate.node.apply.EntryExecutor;
-import io.quorate.node.requests.IncomingRequest;
+import io.quorate.node.engine.EntryExecutor;
+import io.quorate.node.engine.IncomingRequest;
 import io.quorate.session.SessionLimits;
 import io.quorate.wire.SessionEntry;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.quorate.node;
 
 import io.quorate.Internal;
-import io.quorate.node.access.MemberSecurity;
-import io.quorate.node.cycle.DutyCycle;
-import io.quorate.node.health.HealthyLeaderPolicy;
-import io.quorate.node.metrics.MetricsSampler;
+import io.quorate.node.engine.DutyCycle;
+import io.quorate.node.engine.HealthyLeaderPolicy;
+import io.quorate.node.engine.MemberSecurity;
+import io.quorate.node.engine.MetricsSampler;
 import io.quorate.port.DiskProbe;
 import io.quorate.port.Liveness;
 import io.quorate.port.StateMachine;

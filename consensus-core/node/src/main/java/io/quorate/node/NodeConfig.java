@@ -6,7 +6,7 @@ import io.quorate.detector.Detection;
 import io.quorate.node.config.ConfigFileReader;
 import io.quorate.node.config.DirectorySettingParser;
 import io.quorate.node.config.Settings;
-import io.quorate.node.requests.IncomingRequest;
+import io.quorate.node.engine.IncomingRequest;
 import io.quorate.port.Durability;
 import io.quorate.port.StorageFactory;
 import io.quorate.port.TransportFactory.Peer;

@@ -1,9 +1,9 @@
 package io.quorate.node;
 
 import io.quorate.Internal;
-import io.quorate.node.counters.CounterValues;
-import io.quorate.node.counters.CountersFile;
-import io.quorate.node.counters.CountersFileCreator;
+import io.quorate.node.status.CounterValues;
+import io.quorate.node.status.CountersFile;
+import io.quorate.node.status.CountersFileCreator;
 import io.quorate.raft.Role;
 import java.nio.file.Path;
 import org.agrona.BitUtil;

@@ -1,7 +1,7 @@
 package io.quorate.node;
 
-import io.quorate.node.metrics.MetricCatalog;
-import io.quorate.node.metrics.MetricsSampler;
+import io.quorate.node.engine.MetricCatalog;
+import io.quorate.node.engine.MetricsSampler;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

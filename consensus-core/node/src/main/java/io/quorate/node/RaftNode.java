@@ -2,11 +2,11 @@ package io.quorate.node;
 
 import io.quorate.Internal;
 import io.quorate.Uninterrupted;
-import io.quorate.node.apply.StateMachineCloser;
-import io.quorate.node.events.StartAndCloseLogger;
-import io.quorate.node.launch.MemberThread;
-import io.quorate.node.launch.NodeLauncher;
-import io.quorate.node.launch.NodeRunner;
+import io.quorate.node.engine.MemberThread;
+import io.quorate.node.engine.NodeLauncher;
+import io.quorate.node.engine.NodeRunner;
+import io.quorate.node.engine.StateMachineCloser;
+import io.quorate.node.status.StartAndCloseLogger;
 import io.quorate.port.StateMachine;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.Role;

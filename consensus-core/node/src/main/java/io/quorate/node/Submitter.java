@@ -1,8 +1,8 @@
 package io.quorate.node;
 
-import io.quorate.node.local.LocalSubmitters;
-import io.quorate.node.local.ReplyRing;
-import io.quorate.node.requests.RequestRingLayout;
+import io.quorate.node.engine.LocalSubmitters;
+import io.quorate.node.engine.ReplyRing;
+import io.quorate.node.engine.RequestRingLayout;
 import io.quorate.wire.ClientRequest;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;

@@ -5,7 +5,7 @@ import static io.quorate.node.InlineCluster.MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.requests.IncomingRequest;
+import io.quorate.node.engine.IncomingRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
-import io.quorate.node.counters.CountersFile;
+import io.quorate.node.status.CountersFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -16,7 +16,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A transport that a test can cut: then nothing is heard, and what is said is lost. */
-final class CuttableTransport extends ForwardingTransport {
+public final class CuttableTransport extends ForwardingTransport {
     private Runnable duringPoll = () -> {};
     private boolean isCut;
     private boolean losesBodies;
@@ -31,11 +31,11 @@ final class CuttableTransport extends ForwardingTransport {
     private boolean refusesReplies;
     private byte[] replied = {};
 
-    CuttableTransport(final Transport transport) {
+    public CuttableTransport(final Transport transport) {
         super(transport);
     }
 
-    void cut(final boolean cut) {
+    public void cut(final boolean cut) {
         isCut = cut;
     }
 
@@ -65,7 +65,7 @@ final class CuttableTransport extends ForwardingTransport {
     }
 
     /** Hears what a client is answered. */
-    void onReply(final BiConsumer<Long, ClientReply> handler) {
+    public void onReply(final BiConsumer<Long, ClientReply> handler) {
         onReply = handler;
     }
 
@@ -75,7 +75,7 @@ final class CuttableTransport extends ForwardingTransport {
     }
 
     /** Something that a client says. */
-    void hearClient(final long client, final Message message, final DirectBuffer body) {
+    public void hearClient(final long client, final Message message, final DirectBuffer body) {
         message.seal(body.capacity());
         final byte[] frame = new byte[message.fixedLength() + body.capacity()];
         message.buffer().getBytes(0, frame, 0, message.fixedLength());
@@ -121,12 +121,12 @@ final class CuttableTransport extends ForwardingTransport {
     }
 
     /** Whether the connections to clients are full. */
-    void refuseReplies(final boolean on) {
+    public void refuseReplies(final boolean on) {
         refusesReplies = on;
     }
 
     /** How often clients were spoken to. */
-    int batches() {
+    public int batches() {
         return batches;
     }
 

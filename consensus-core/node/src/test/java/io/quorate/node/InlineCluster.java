@@ -20,16 +20,16 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 /** Nodes in one thread, over loopback, whose time is a number that the test moves. */
-final class InlineCluster implements AutoCloseable {
-    static final long MS = 1_000_000;
+public final class InlineCluster implements AutoCloseable {
+    public static final long MS = 1_000_000;
     static final long HEARTBEAT = 10 * MS;
     static final long TIMEOUT_MIN = 100 * MS;
     static final long TIMEOUT_MAX = 200 * MS;
-    static final int MAX_COMMAND = 256;
+    public static final int MAX_COMMAND = 256;
     static final int MAX_ENTRY = MAX_COMMAND + SessionEntry.HEAD_LENGTH;
     static final int MAX_UNCOMMITTED = 64;
     /** Answers each command with the command itself. */
-    static final StateMachine ECHO = (index, command, offset, length, reply) -> {
+    public static final StateMachine ECHO = (index, command, offset, length, reply) -> {
         reply.putBytes(0, command, offset, length);
         return length;
     };
@@ -103,19 +103,19 @@ final class InlineCluster implements AutoCloseable {
     }
 
     /** Members that send writes on to their leader. */
-    static InlineCluster forwarding(final int size, final IntFunction<StateMachine> machines) {
+    public static InlineCluster forwarding(final int size, final IntFunction<StateMachine> machines) {
         return new InlineCluster(size, machines, id -> new MemoryLog(1 << 20, MAX_ENTRY),
                 MAX_UNCOMMITTED, SnapshotPolicy.OFF, limits(true));
     }
 
     /** Members that send writes on to their leader, and refuse what is more than that. */
-    static InlineCluster limited(final int size, final IntFunction<StateMachine> machines,
+    public static InlineCluster limited(final int size, final IntFunction<StateMachine> machines,
             final AdmissionLimits admission) {
         return new InlineCluster(size, machines, id -> new MemoryLog(1 << 20, MAX_ENTRY),
                 MAX_UNCOMMITTED, SnapshotPolicy.OFF, id -> limits(true).apply(id).with(admission));
     }
 
-    static InlineCluster of(final int size) {
+    public static InlineCluster of(final int size) {
         return new InlineCluster(size, id -> ECHO);
     }
 
@@ -133,12 +133,12 @@ final class InlineCluster implements AutoCloseable {
         return disks.get(id - 1).log();
     }
 
-    NodeAgent node(final int id) {
+    public NodeAgent node(final int id) {
         return nodes.get(id - 1);
     }
 
     /** One cycle of each node that runs; returns how much was done. */
-    int cycle() {
+    public int cycle() {
         int work = 0;
         for (int i = 0; i < nodes.size(); i++) {             // an iterator would be allocated
             work += nodes.get(i).isStopped() ? 0 : nodes.get(i).doWork();
@@ -155,7 +155,7 @@ final class InlineCluster implements AutoCloseable {
     }
 
     /** Lets time pass until it is so, or fails after a simulated minute. */
-    InlineCluster runUntil(final BooleanSupplier condition) {
+    public InlineCluster runUntil(final BooleanSupplier condition) {
         final long deadlineNs = nowNs + 60_000 * MS;
         while (!condition.getAsBoolean()) {
             if (nowNs > deadlineNs) {
@@ -175,7 +175,7 @@ final class InlineCluster implements AutoCloseable {
     }
 
     /** Elects a leader whom all follow, and returns it. */
-    NodeAgent lead() {
+    public NodeAgent lead() {
         runUntil(() -> leader() != null && nodes.stream().allMatch(node -> node.isStopped()
                 || node.raft().leaderId() == id(leader())
                         && node.appliedIndex() == leader().raft().lastIndex()));
@@ -183,7 +183,7 @@ final class InlineCluster implements AutoCloseable {
     }
 
     /** The leader of the newest term, or null. */
-    NodeAgent leader() {
+    public NodeAgent leader() {
         NodeAgent newest = null;
         for (final NodeAgent node : nodes) {
             if (!node.isStopped() && node.raft().role() == Role.LEADER
@@ -203,11 +203,11 @@ final class InlineCluster implements AutoCloseable {
         return nodes.indexOf(node) + 1;
     }
 
-    CuttableTransport transportOf(final NodeAgent node) {
+    public CuttableTransport transportOf(final NodeAgent node) {
         return transports.get(nodes.indexOf(node));
     }
 
-    NodeCounters countersOf(final NodeAgent node) {
+    public NodeCounters countersOf(final NodeAgent node) {
         return counters.get(nodes.indexOf(node));
     }
 

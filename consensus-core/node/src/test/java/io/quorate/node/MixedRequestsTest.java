@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.apply.EntryExecutor;
+import io.quorate.node.engine.EntryExecutor;
 import io.quorate.port.StateMachine;
 import io.quorate.session.SessionLimits;
 import io.quorate.storage.memory.MemoryLog;

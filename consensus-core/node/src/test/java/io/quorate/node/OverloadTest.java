@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.admission.AdmissionControl;
+import io.quorate.node.engine.AdmissionControl;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

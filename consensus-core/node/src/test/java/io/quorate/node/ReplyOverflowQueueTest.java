@@ -6,9 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import io.quorate.Await;
-import io.quorate.node.local.LocalSubmitters;
-import io.quorate.node.requests.IncomingRequest;
-import io.quorate.node.requests.RequestRingLayout;
+import io.quorate.node.engine.IncomingRequest;
+import io.quorate.node.engine.LocalSubmitters;
+import io.quorate.node.engine.OutgoingReply;
+import io.quorate.node.engine.RequestRingLayout;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Arrays;

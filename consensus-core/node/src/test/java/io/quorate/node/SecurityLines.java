@@ -2,7 +2,7 @@ package io.quorate.node;
 
 import io.quorate.Await;
 import io.quorate.LogLines;
-import io.quorate.node.events.SecurityLog;
+import io.quorate.node.status.SecurityLog;
 import java.lang.System.Logger.Level;
 import java.util.List;
 

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.Await;
 import io.quorate.LogLines;
 import io.quorate.client.QuorateClient;
-import io.quorate.node.events.SecurityLog;
+import io.quorate.node.status.SecurityLog;
 import io.quorate.security.KeyList;
 import io.quorate.security.Keyring;
 import io.quorate.security.OwnKey;

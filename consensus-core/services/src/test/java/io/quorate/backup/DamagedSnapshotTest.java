@@ -9,7 +9,7 @@ import io.quorate.kv.KeyValueStore;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.RaftNode;
-import io.quorate.node.events.NodeEventLogger;
+import io.quorate.node.status.NodeEventLogger;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

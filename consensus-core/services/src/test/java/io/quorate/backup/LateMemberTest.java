@@ -14,7 +14,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.RaftNode;
 import io.quorate.node.Recovery;
-import io.quorate.node.events.NodeEventLogger;
+import io.quorate.node.status.NodeEventLogger;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -16,7 +16,7 @@ import io.quorate.node.Outcome;
 import io.quorate.node.RaftNode;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
-import io.quorate.node.launch.Destination;
+import io.quorate.node.engine.Destination;
 import io.quorate.raft.Role;
 import io.quorate.typed.Codec;
 import io.quorate.typed.Command;

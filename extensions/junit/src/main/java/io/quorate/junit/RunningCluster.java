@@ -4,7 +4,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.node.ClusterConfig;
 import io.quorate.node.FreePorts;
 import io.quorate.node.NodeCounter;
-import io.quorate.node.launch.Destination;
+import io.quorate.node.engine.Destination;
 import io.quorate.port.Durability;
 import io.quorate.port.StateMachine;
 import io.quorate.port.TransportFactory.Peer;

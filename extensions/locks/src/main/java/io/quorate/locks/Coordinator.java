@@ -14,7 +14,7 @@ import io.quorate.locks.state.CoordinatorTables;
 import io.quorate.locks.state.SessionOwnerMonitor;
 import io.quorate.node.LaunchListener;
 import io.quorate.node.RaftNode;
-import io.quorate.node.reads.LoggedQueries;
+import io.quorate.node.engine.LoggedQueries;
 import io.quorate.port.CloseableStateMachine;
 import io.quorate.port.CommandValidator;
 import io.quorate.port.ForwardingStateMachine;

@@ -1,6 +1,6 @@
 package io.quorate.sim.cluster;
 
-import io.quorate.node.reads.LoggedQueries;
+import io.quorate.node.engine.LoggedQueries;
 import io.quorate.port.CommandValidator;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.GrowingStateMachine;

@@ -2,7 +2,7 @@ package io.quorate.sim.faults;
 
 import io.quorate.node.NodeAgent;
 import io.quorate.node.NodeCounters;
-import io.quorate.node.access.MemberSecurity;
+import io.quorate.node.engine.MemberSecurity;
 import io.quorate.port.Transport;
 import io.quorate.security.KeyList;
 import io.quorate.security.Keyring;

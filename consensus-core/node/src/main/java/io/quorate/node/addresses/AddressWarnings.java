@@ -1,0 +1,136 @@
+package io.quorate.node.addresses;
+
+import io.quorate.node.Explanation;
+import io.quorate.node.status.NodeLoggerFacade;
+import io.quorate.raft.Configuration;
+import io.quorate.raft.Raft;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * Names clones, and members that listen where nobody looks for them, with the remedy. Each is
+ * logged once when it appears, and is part of the node's explanation while it lasts.
+ */
+public final class AddressWarnings {
+    private final Raft raft;
+    private final PeerAddresses addresses;
+    private List<String> logged = List.of();
+    private long seenTicks;
+
+    public AddressWarnings(final Raft raft, final PeerAddresses addresses) {
+        this.raft = raft;
+        this.addresses = addresses;
+    }
+
+    /** Logs new warnings. Checks once a tick, and allocates only while something is wrong. */
+    public void logNew(final NodeLoggerFacade log) {
+        if (seenTicks == addresses.ticks()) {
+            return;
+        }
+        seenTicks = addresses.ticks();
+        if (isAnythingWrong() || !logged.isEmpty()) {
+            final List<String> now = sentences();
+            now.stream().filter(sentence -> !logged.contains(sentence))
+                    .forEach(sentence -> log.warn("sees that " + sentence));
+            logged = now;
+        }
+    }
+
+    /** A copy of that explanation with the current warnings added. */
+    public Explanation addTo(final Explanation explanation) {
+        final List<Explanation.Finding> findings = new ArrayList<>(explanation.findings());
+        sentences().forEach(sentence -> findings.add(
+                new Explanation.Finding(Explanation.Subject.ADDRESSES, sentence, List.of())));
+        return new Explanation(explanation.node(), explanation.cluster(), findings);
+    }
+
+    private boolean isAnythingWrong() {
+        for (final PeerAddressChooser route : addresses.routes()) {
+            if (hasDouble(route) || isElsewhere(route)) {
+                return true;
+            }
+        }
+        return isUnreached();
+    }
+
+    private List<String> sentences() {
+        final List<String> sentences = new ArrayList<>();
+        for (final PeerAddressChooser route : addresses.routes()) {
+            if (hasDouble(route)) {
+                sentences.add(ofDouble(route));
+            } else if (isElsewhere(route)) {
+                sentences.add(ofElsewhere(route));
+            }
+        }
+        if (isUnreached()) {
+            sentences.add(ofUnreached());
+        }
+        return sentences;
+    }
+
+    private static boolean hasDouble(final PeerAddressChooser route) {
+        final PeerProcess rival = route.processes.rival();
+        return route.isAnswered() && rival != null && route.hasStorage(rival)
+                && (!rival.ownAddress().isEmpty()
+                        || rival.ageTicks() > 2 * PeerAddressChooser.TICKS_PER_TRY);
+    }
+
+    private static String ofDouble(final PeerAddressChooser route) {
+        final PeerProcess member = route.processes.answering();
+        final String here = route.candidates().contains(member.ownAddress()) ? member.ownAddress()
+                : member.reachedAt();
+        final String there = route.processes.rival().ownAddress();
+        return "two processes are member " + route.id + ": one answers at " + here
+                + ", and another process with the same identity, a clone or an old copy, "
+                + (there.isEmpty() ? "sends from elsewhere and is ignored; find it and stop it"
+                        : "listens at " + there + " and is ignored; stop it, or stop the first for"
+                                + " good and run: " + move(route.id, there));
+    }
+
+    private static boolean isElsewhere(final PeerAddressChooser route) {
+        final PeerProcess other = route.processes.other();
+        return route.isMember() && !route.isAnswered() && other != null && route.hasStorage(other)
+                && other.ageTicks() > PeerAddressChooser.TICKS_PER_TRY && !other.ownAddress()
+                        .isEmpty()
+                && !route.candidates().contains(other.ownAddress());
+    }
+
+    private static String ofElsewhere(final PeerAddressChooser route) {
+        final String there = route.processes.other().ownAddress();
+        return "member " + route.id + " does not answer at "
+                + String.join(" or ", route.candidates()) + ", and a process with its identity"
+                + " says that it listens at " + there + "; if the member has moved there, run: "
+                + move(route.id, there);
+    }
+
+    /**
+     * Whether this member receives nothing, and listens at an address other than the one in its
+     * log.
+     */
+    private boolean isUnreached() {
+        final Configuration.Member recorded = raft.configuration().member(addresses.self());
+        if (recorded == null || recorded.address().isEmpty() || raft.leaderId() != 0
+                || recorded.address().equals(addresses.ownAddress())
+                || addresses.ticks() <= 3 * PeerAddressChooser.TICKS_PER_TRY) {
+            return false;
+        }
+        for (final PeerAddressChooser route : addresses.routes()) {
+            if (!route.isSilent()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private String ofUnreached() {
+        return "no member reaches it at " + addresses.ownAddress() + ", and its log has it at "
+                + raft.configuration().member(addresses.self()).address() + "; if its directory is"
+                + " a copy of one in use, stop it; if it has moved, put the new address into the"
+                + " others' files, or run: " + move(addresses.self(), addresses.ownAddress());
+    }
+
+    private static String move(final int id, final String address) {
+        return "members move " + id + " "
+                + (AddressChangeDetector.isWildcard(address) ? "HOST:PORT" : address);
+    }
+}

@@ -1,0 +1,150 @@
+package io.quorate.node.engine;
+
+import io.quorate.node.NodeCounter;
+import io.quorate.node.Outcome;
+import io.quorate.node.status.CounterValues;
+import io.quorate.port.SenderListener;
+import io.quorate.port.Transport;
+import io.quorate.security.Keyring;
+import io.quorate.security.Right;
+import io.quorate.security.SecurityMode;
+import io.quorate.security.TrustedKey;
+import io.quorate.wire.ClientRequest;
+import java.lang.System.Logger.Level;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * Decides whether the sender of a request has the right to it, by this member's own list. It counts
+ * and logs refusals, and logs what operators ask for. It allocates only for those. For the node's
+ * thread.
+ */
+public final class AccessControl {
+    private static final long LOG_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+
+    private final Keyring keyring;
+    private final Transport transport;
+    private final CounterValues counters;
+    private final NanoClock clock;
+    private final BiConsumer<Level, String> log;
+    private final Right ofClearText;                     // null: none
+    private long refusalDueNs;
+    private long unloggedRefusals;
+    private String lastOrder = "";
+    private long lastOrderNs;
+
+    AccessControl(final Keyring keyring, final Transport transport, final CounterValues counters,
+            final NanoClock clock, final BiConsumer<Level, String> log) {
+        this.keyring = keyring;
+        this.transport = transport;
+        this.counters = counters;
+        this.clock = clock;
+        this.log = log;
+        refusalDueNs = clock.nanoTime();
+        // While members are accepted in clear text, anybody could call itself one.
+        ofClearText = keyring.members() == SecurityMode.ACCEPTED ? Right.MEMBER
+                : keyring.clients() == SecurityMode.ACCEPTED ? Right.WRITE : null;
+    }
+
+    /**
+     * Checks that a client has the right to make this request. A key that was just removed from the
+     * list has no rights, even while its connection is open.
+     *
+     * @param key the client's authenticated key; null for clear text
+     * @return null if the request is allowed; else the refusal, whose index is the missing right
+     */
+    public OutgoingReply checkClient(final long client, final TrustedKey key,
+            final ClientRequest request) {
+        final Right held = key == null ? ofClearText : listedRight(key);
+        final Right needed = RequiredRights.of(request.kind(), request.level(), request.session());
+        final String name = key == null ? SenderListener.UNKNOWN : key.name();
+        if (held == null || !held.includes(needed)) {
+            return deny(name, place(client), held, needed,
+                    RequiredRights.describe(request.kind(), request.session()));
+        }
+        if (needed == Right.ADMIN) {
+            logOrder(who(name) + place(client),
+                    RequiredRights.describe(request.kind(), request.session())
+                            + RequiredRights.argument(request.kind(), request.buffer(),
+                                    ClientRequest.bodyOffset(), request.bodyLength()));
+        }
+        return null;
+    }
+
+    /** The key's right according to the newest list; null if the key is no longer listed. */
+    private Right listedRight(final TrustedKey key) {
+        final TrustedKey listed = keyring.list().find(key.key());
+        return listed != null && listed.name().equals(key.name()) ? listed.right() : null;
+    }
+
+    /**
+     * Checks the rights of a write that a member has forwarded. A write without a sender's name
+     * gets the rights of clear text, never those of the forwarding member.
+     *
+     * @return null if the request is allowed; else the refusal, whose index is the missing right
+     */
+    public OutgoingReply checkForwarded(final int memberId, final String name, final int kind,
+            final long session) {
+        final Right held = rightOf(name);
+        final Right needed = RequiredRights.of(kind, 0, session);
+        return held != null && held.includes(needed) ? null
+                : deny(name, " through member " + memberId, held, needed,
+                        RequiredRights.describe(kind, session));
+    }
+
+    /** Checks and logs a command for operators only; returns the refusal, or null if allowed. */
+    public OutgoingReply checkOrder(final String name, final String action) {
+        final Right held = rightOf(name);
+        if (held == null || !held.includes(Right.ADMIN)) {
+            return deny(name, "", held, Right.ADMIN, action);
+        }
+        logOrder(who(name), action);
+        return null;
+    }
+
+    private Right rightOf(final String name) {
+        return name.equals(SenderListener.UNKNOWN) ? ofClearText
+                : name.equals(SenderListener.MEMBER) ? Right.MEMBER : keyring.list().rightOf(name);
+    }
+
+    private String place(final long client) {
+        final String address = transport.clientAddress(client);
+        return address.isEmpty() ? "" : " at " + address;
+    }
+
+    private static String who(final String name) {
+        return name.equals(SenderListener.UNKNOWN) ? "a client without a key" : name;
+    }
+
+    private OutgoingReply deny(final String name, final String place, final Right held,
+            final Right needed, final String action) {
+        final String why = " needs the right " + needed.label() + " to " + action + ", and "
+                + (held != null ? "has " + held.label()
+                        : name.equals(SenderListener.UNKNOWN) ? "has none" : "is not listed");
+        counters.increment(NodeCounter.DENIED);
+        final long nowNs = clock.nanoTime();
+        if (nowNs - refusalDueNs >= 0) {
+            log.accept(Level.WARNING, "has refused a request: " + who(name) + place + why
+                    + (unloggedRefusals == 0 ? ""
+                            : "; " + unloggedRefusals + " more were refused since the last line"));
+            refusalDueNs = nowNs + LOG_INTERVAL_NS;
+            unloggedRefusals = 0;
+        } else {
+            unloggedRefusals++;
+        }
+        return OutgoingReply.of(Outcome.REFUSED, needed.code(), who(name) + why
+                + "; use a key that has this right in the members' security.keys");
+    }
+
+    /** Logs an operator's request. Repeats by the same client are logged once a second at most. */
+    private void logOrder(final String sender, final String action) {
+        final String order = "is asked by " + sender + " to " + action;
+        final long nowNs = clock.nanoTime();
+        if (!order.equals(lastOrder) || nowNs - lastOrderNs >= LOG_INTERVAL_NS) {
+            lastOrder = order;
+            lastOrderNs = nowNs;
+            log.accept(Level.INFO, order);
+        }
+    }
+}

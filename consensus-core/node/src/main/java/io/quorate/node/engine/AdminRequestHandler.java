@@ -1,0 +1,299 @@
+package io.quorate.node.engine;
+
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.quorate.Quorate;
+import io.quorate.node.ChangeAnswer;
+import io.quorate.node.ConfigException;
+import io.quorate.node.Explanation;
+import io.quorate.node.MemberStatus;
+import io.quorate.node.NodeConfigBuilder;
+import io.quorate.node.NodeCounter;
+import io.quorate.node.NodeCounters;
+import io.quorate.node.Outcome;
+import io.quorate.node.addresses.AddressChangeDetector;
+import io.quorate.node.addresses.AddressChangeGuard;
+import io.quorate.node.addresses.PeerAddresses;
+import io.quorate.node.status.CountersAndReportCodec;
+import io.quorate.node.status.ExplanationCodec;
+import io.quorate.node.status.ProcessReportCollector;
+import io.quorate.node.status.SecurityStatusCodec;
+import io.quorate.port.LogStorage;
+import io.quorate.raft.Configuration;
+import io.quorate.raft.MemberRole;
+import io.quorate.raft.MembershipChange;
+import io.quorate.raft.Raft;
+import io.quorate.raft.Role;
+import io.quorate.raft.TransferOutcome;
+import io.quorate.wire.ClientRequest;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Carries out administrative requests, of clients and of other threads: status, members, change of
+ * members, transfer of leadership, snapshot, skip of an entry, founding, upgrade. Each is answered
+ * once it is done, and none is forwarded. It allocates.
+ *
+ * <p><b>Admin requests are client requests.</b> Status, members, membership changes, leadership
+ * transfers and snapshots use the client protocol and are never forwarded. A change is sent once
+ * and answered when it is done, so a lost answer never leads to a second transfer.
+ */
+public final class AdminRequestHandler {
+    private static final int TASKS_MAX = 1024;           // clients' requests beyond it are refused
+    private static final String VERSION = Quorate.version();
+
+    private final int self;
+    private final Raft raft;
+    private final LogStorage log;
+    private final RequestPipeline pipeline;
+    private final SnapshotManager snapshots;
+    private final NodeCounters counters;
+    private final Supplier<Explanation> explanation;
+    private final AdminMailbox mailbox = new AdminMailbox();
+    private final PeerAddresses addresses;
+    private final AddressChangeGuard moveGuard;
+    private final AddressChangeDetector movedMembers;
+    private final BackupRequestHandler backups;
+
+    public AdminRequestHandler(final int self, final Raft raft, final LogStorage log,
+            final RequestPipeline pipeline, final PeerAddresses addresses,
+            final SnapshotManager snapshots, final NodeCounters counters,
+            final Supplier<Explanation> explanation) {
+        this.self = self;
+        this.raft = raft;
+        this.log = log;
+        this.pipeline = pipeline;
+        this.snapshots = snapshots;
+        this.counters = counters;
+        this.explanation = explanation;
+        this.addresses = addresses;
+        moveGuard = new AddressChangeGuard(raft, addresses);
+        movedMembers = new AddressChangeDetector(raft, addresses);
+        backups = new BackupRequestHandler(raft, snapshots, pipeline.router);
+    }
+
+    /** Returns the mailbox to which other threads post tasks. */
+    public AdminMailbox mailbox() {
+        return mailbox;
+    }
+
+    /**
+     * Runs the tasks; returns how much was done. Between the changes that were asked for, a leader
+     * records members' new addresses. Call it after {@link Raft#onTime}.
+     */
+    @SuppressWarnings("FutureReturnValueIgnored")        // a refused move is tried again later
+    public int runTasks(final long nowNs) {
+        backups.onTime(nowNs);
+        final long lastIndex = raft.lastIndex();
+        final MembershipChange moves =
+                mailbox.isRunning(MembershipChangeTask.class) ? null : movedMembers.poll();
+        if (moves != null) {
+            change(moves);
+        }
+        return mailbox.poll() + (raft.lastIndex() == lastIndex ? 0 : 1);
+    }
+
+    /** Any thread: changes the members. */
+    public CompletableFuture<ChangeAnswer> change(final MembershipChange change) {
+        return mailbox.post(new MembershipChangeTask(raft, addresses, moveGuard, change));
+    }
+
+    /** Any thread: transfers leadership. */
+    public CompletableFuture<TransferOutcome> transfer(final int toId) {
+        return mailbox.post(new LeadershipTransferTask(raft, toId));
+    }
+
+    /** Any thread: founds the cluster without its silent members. */
+    public CompletableFuture<Void> found() {
+        return mailbox.post(new ForcedBootstrapTask(self, raft));
+    }
+
+    /** Any thread: upgrades the cluster. */
+    public CompletableFuture<Void> upgrade() {
+        return mailbox.post(new UpgradeTask(raft));
+    }
+
+    /** Any thread: explains the node's state; the result is null if the node has stopped. */
+    public CompletableFuture<Explanation> explain() {
+        return mailbox.post(new AdminTask<>() {
+            @Override
+            protected void poll() {
+                complete(explanation.get());
+            }
+
+            @Override
+            protected void onStopped() {
+                complete(null);
+            }
+        });
+    }
+
+    /** Handles a client's request that is neither a read nor becomes an entry. */
+    @SuppressWarnings("FutureReturnValueIgnored")        // a failure becomes a refusal
+    public void take(final IncomingRequest request) {
+        final long requester = request.requester;
+        final long correlation = request.correlation;
+        final Consumer<OutgoingReply> answer = reply -> {
+            if (!pipeline.submitters.isStopped()) {
+                pipeline.router.send(requester, correlation, raft.leaderId(), reply);
+            }
+        };
+        switch (request.kind) {
+            case ClientRequest.STATUS -> answer.accept(describe(request));
+            case ClientRequest.MEMBERS -> answer.accept(members(request));
+            case ClientRequest.SNAPSHOT -> answer.accept(snapshot());
+            case ClientRequest.BACKUP -> answer.accept(backups.answer(request));
+            default -> (mailbox.size() < TASKS_MAX ? begin(request) : now(Outcome.BACK_PRESSURED))
+                    .exceptionally(AdminRequestHandler::refusal).thenAccept(answer);
+        }
+    }
+
+    /** Begins a request that needs a task. If the future fails, the request is refused. */
+    private CompletableFuture<OutgoingReply> begin(final IncomingRequest request) {
+        return switch (request.kind) {
+            case ClientRequest.CHANGE -> onChange(request);
+            case ClientRequest.TRANSFER -> onTransfer(request);
+            case ClientRequest.SKIP -> onSkip(request);
+            case ClientRequest.FOUND ->
+                found().thenApply(done -> OutgoingReply.of(Outcome.ANSWERED));
+            case ClientRequest.UPGRADE -> onUpgrade();
+            default -> now(Outcome.UNSUPPORTED);
+        };
+    }
+
+    /** Answers a status request; its level field selects the content, such as the counters. */
+    private OutgoingReply describe(final IncomingRequest request) {
+        return switch (request.level) {
+            case ExplanationCodec.LEVEL ->
+                whole(request, 0, ExplanationCodec.encode(explanation.get()));
+            case CountersAndReportCodec.COUNTERS_LEVEL ->
+                whole(request, 0, CountersAndReportCodec.encodeCounters(counters::get));
+            case CountersAndReportCodec.REPORT_LEVEL ->
+                whole(request, 0, CountersAndReportCodec.encode(ProcessReportCollector.report()));
+            case SecurityStatusCodec.LEVEL ->
+                whole(request, 0, SecurityStatusCodec.encode(pipeline.guard.status()));
+            default -> status();
+        };
+    }
+
+    private OutgoingReply status() {
+        final byte[] status = new byte[MemberStatus.LENGTH];
+        final Configuration.Member member = raft.configuration().member(self);
+        MemberStatus.write(new UnsafeBuffer(status), self,
+                member == null ? MemberRole.NONE : member.before(), counters, VERSION);
+        return OutgoingReply.of(Outcome.ANSWERED, counters.get(NodeCounter.APPLIED_INDEX), status);
+    }
+
+    /**
+     * Returns a reply that lists the members. While the log has no configuration, only a leader
+     * answers, with the members from its configuration file.
+     */
+    private OutgoingReply members(final IncomingRequest request) {
+        return raft.configurationIndex() == 0 && raft.role() != Role.LEADER
+                ? OutgoingReply.of(Outcome.NOT_LEADER)
+                : whole(request, raft.configurationIndex(),
+                        raft.configuration().encode().byteArray());
+    }
+
+    /**
+     * Creates a reply with {@code body}. If the body is too long for a local submitter, answers
+     * {@code UNSUPPORTED} rather than cut it.
+     */
+    private OutgoingReply whole(final IncomingRequest request, final long index,
+            final byte[] body) {
+        return RequesterIds.isSubmitter(request.requester)
+                && body.length > pipeline.router.longestReplyTo(request.requester)
+                        ? OutgoingReply.of(Outcome.UNSUPPORTED)
+                        : OutgoingReply.of(Outcome.ANSWERED, index, body);
+    }
+
+    private OutgoingReply snapshot() {
+        snapshots.ask();
+        return OutgoingReply.of(Outcome.ANSWERED, counters.get(NodeCounter.APPLIED_INDEX), "");
+    }
+
+    private CompletableFuture<OutgoingReply> onSkip(final IncomingRequest request) {
+        if (request.length != Long.BYTES && request.length != Long.BYTES + 1) {
+            return now(Outcome.UNSUPPORTED);
+        }
+        final long index = request.buffer.getLong(request.offset, LITTLE_ENDIAN);
+        if (pipeline.sessions.hasSkipped(index)) {       // so a request may be given again
+            return completedFuture(OutgoingReply.of(Outcome.ANSWERED, 0, "agreed before"));
+        }
+        return mailbox.post(new SkipEntryTask(raft, log, pipeline.pending, index,
+                request.length > Long.BYTES));
+    }
+
+    private CompletableFuture<OutgoingReply> onChange(final IncomingRequest request) {
+        final MembershipChange change;
+        try {
+            change = MembershipChange.decode(request.buffer, request.offset, request.length);
+            requireAddresses(change);
+        } catch (final IllegalArgumentException | IllegalStateException | ConfigException e) {
+            return CompletableFuture.failedFuture(e);
+        }
+        return change(change).thenApply(AdminRequestHandler::changed);
+    }
+
+    /** Throws if a change contains an invalid address, which would stop the other members. */
+    private void requireAddresses(final MembershipChange change) {
+        final Configuration.Member member = raft.configuration().member(self);
+        final boolean needsAddress = member != null && !member.address().isEmpty();
+        for (final MembershipChange.Wanted wanted : change.members()) {
+            if (needsAddress || !wanted.address().isEmpty()) {
+                NodeConfigBuilder.requireAddress(wanted.id(), wanted.address());
+            }
+        }
+    }
+
+    private static OutgoingReply changed(final ChangeAnswer told) {
+        if (told.code() == Raft.NOT_LEADER) {
+            return OutgoingReply.of(Outcome.NOT_LEADER);
+        } else if (told.code() == Raft.BACK_PRESSURED) {
+            return OutgoingReply.of(Outcome.BACK_PRESSURED);
+        }
+        return told.isDone()
+                ? OutgoingReply.of(Outcome.ANSWERED, told.code(), told.toString())
+                : OutgoingReply.refused(told.toString());
+    }
+
+    private CompletableFuture<OutgoingReply> onTransfer(final IncomingRequest request) {
+        if (request.length != Integer.BYTES) {
+            return now(Outcome.UNSUPPORTED);
+        }
+        return raft.role() != Role.LEADER ? now(Outcome.NOT_LEADER)
+                : transfer(request.buffer.getInt(request.offset, LITTLE_ENDIAN))
+                        .thenApply(this::transferred);
+    }
+
+    private OutgoingReply transferred(final TransferOutcome outcome) {
+        return switch (outcome) {
+            case DONE -> OutgoingReply.of(Outcome.ANSWERED, 0, outcome.name());
+            case LOST -> OutgoingReply.refused(outcome + ": member " + raft.leaderId()
+                    + " leads in term " + raft.term() + " (0 is none)");
+            default -> OutgoingReply.refused(outcome.name());
+        };
+    }
+
+    private CompletableFuture<OutgoingReply> onUpgrade() {
+        final UpgradeTask task = new UpgradeTask(raft);
+        return mailbox.post(task).handle((done, failure) -> failure == null
+                ? OutgoingReply.of(Outcome.ANSWERED)
+                : task.isLeader ? refusal(failure)
+                : OutgoingReply.of(Outcome.NOT_LEADER));
+    }
+
+    private static OutgoingReply refusal(final Throwable failure) {
+        return OutgoingReply.refused(
+                (failure instanceof CompletionException ? failure.getCause() : failure)
+                        .getMessage());
+    }
+
+    private static CompletableFuture<OutgoingReply> now(final Outcome outcome) {
+        return completedFuture(OutgoingReply.of(outcome));
+    }
+}

@@ -1,0 +1,153 @@
+package io.quorate.node.engine;
+
+import io.quorate.node.AdmissionLimits;
+import io.quorate.node.Breaker;
+import io.quorate.node.HeapGauge;
+import io.quorate.node.NodeCounter;
+import io.quorate.node.Overload;
+import io.quorate.node.status.CounterValues;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Refuses requests that would use too much memory, with one circuit breaker for each resource, as
+ * Elasticsearch does. The refusal names the breaker and its numbers.
+ *
+ * <p>It reads no clock and allocates nothing. Entries of the leader itself, and requests that open,
+ * keep or close a session, are counted but never refused.
+ *
+ * <p><b>Overload is refused with a reason.</b> A node counts requests in flight, uncommitted
+ * commands, unapplied entries and heap use. A request that would exceed a limit is answered at once
+ * with {@code OVERLOADED}, the breaker's name, its use and its limit. Raft's own entries and
+ * session entries are never refused, so an overloaded cluster still elects leaders and keeps its
+ * clients. Nothing is reserved and given back: the queues in which requests wait know their bytes.
+ * A command of the leader counts twice for the total limit: in flight and in the log.
+ */
+public final class AdmissionControl {
+    /** How long {@link #recent} reports a refusal. */
+    public static final long RECENT_NS = TimeUnit.SECONDS.toNanos(10);
+
+    private final CounterValues counters;
+    private final LongSupplier inFlight;
+    private final LongSupplier uncommitted;
+    private final UnappliedBytes unapplied;
+    private final UnsafeBuffer refusal = new UnsafeBuffer(new byte[Overload.LENGTH]);
+    private final long inFlightMax;
+    private final long uncommittedMax;
+    private final long backlogMax;
+    private final long totalMax;
+    private HeapGauge heap = HeapGauge.none();
+    private long backlogBytes;
+    private long trips;
+    private long seenTrips;
+    private long trippedNs;                              // when the newest of them was seen
+
+    /**
+     * Creates the breakers.
+     *
+     * @param inFlight    bytes of the requests that were accepted and are not yet answered
+     * @param uncommitted bytes of the commands that this leader has appended and not yet committed
+     */
+    public AdmissionControl(final AdmissionLimits limits, final LongSupplier inFlight,
+            final LongSupplier uncommitted, final UnappliedBytes unapplied,
+            final CounterValues counters) {
+        this.counters = counters;
+        this.inFlight = inFlight;
+        this.uncommitted = uncommitted;
+        this.unapplied = unapplied;
+        inFlightMax = limits.of(Breaker.IN_FLIGHT);
+        uncommittedMax = limits.of(Breaker.UNCOMMITTED);
+        backlogMax = limits.of(Breaker.BACKLOG);
+        totalMax = limits.of(Breaker.TOTAL);
+    }
+
+    /** Sets the gauge of the heap to check. By default the heap is not checked. */
+    public void watch(final HeapGauge gauge) {
+        heap = gauge;
+    }
+
+    /** Whether this node can accept a request of that many bytes. If not, see {@link #refusal}. */
+    public boolean admits(final int bytes) {
+        final long inFlightBytes = inFlight.getAsLong();
+        return has(Breaker.IN_FLIGHT, inFlightBytes, bytes, inFlightMax)
+                && has(Breaker.TOTAL, inFlightBytes + uncommitted.getAsLong() + backlogBytes, bytes,
+                        totalMax)
+                && has(Breaker.HEAP, heap.usedBytes(), bytes, heap.limitBytes());
+    }
+
+    /**
+     * Whether this leader can append a command of that many bytes. If not, see {@link #refusal}.
+     */
+    public boolean admitsCommand(final int bytes) {
+        return has(Breaker.UNCOMMITTED, uncommitted.getAsLong(), bytes, uncommittedMax)
+                && has(Breaker.BACKLOG, backlogBytes, bytes, backlogMax);
+    }
+
+    /**
+     * Returns how many bytes of commands this leader can append without tripping a circuit breaker.
+     * The total breaker counts each byte twice: as in flight, and as uncommitted.
+     */
+    public long roomForCommands() {
+        final long inFlightBytes = inFlight.getAsLong();
+        final long uncommittedBytes = uncommitted.getAsLong();
+        final long total = (totalMax - inFlightBytes - uncommittedBytes - backlogBytes) / 2;
+        return Math.min(Math.min(inFlightMax - inFlightBytes, uncommittedMax - uncommittedBytes),
+                Math.min(Math.min(total, backlogMax - backlogBytes),
+                        heap.limitBytes() - heap.usedBytes()));
+    }
+
+    private boolean has(final Breaker breaker, final long used, final long asked,
+            final long limit) {
+        if (used <= limit - asked) {
+            return true;
+        }
+        Overload.write(refusal, breaker, used, asked, limit);
+        counters.increment(breaker.trips());
+        trips++;
+        return false;
+    }
+
+    /** The {@link Overload} of the newest request that was refused. */
+    public DirectBuffer refusal() {
+        return refusal;
+    }
+
+    /**
+     * Why a request was refused within the last {@link #RECENT_NS}; null if none was. Allocates.
+     */
+    public Overload recent(final long nowNs) {
+        return seenTrips == 0 || nowNs - trippedNs > RECENT_NS ? null
+                : Overload.read(refusal, Overload.LENGTH);
+    }
+
+    /**
+     * Updates the bytes in use, once in a cycle.
+     *
+     * @param appliedBytes  bytes of all entries that were applied since the start
+     * @param restoredIndex the last entry of the newest snapshot that was restored
+     */
+    public void updateUsage(final long nowNs, final long commitIndex,
+            final long appliedIndex, final long appliedBytes, final long restoredIndex) {
+        heap.measureIfDue(nowNs);
+        trippedNs = trips == seenTrips ? trippedNs : nowNs;
+        seenTrips = trips;
+        backlogBytes = unapplied.recount(appliedIndex, appliedBytes, restoredIndex, commitIndex);
+        publish(inFlight.getAsLong(), uncommitted.getAsLong());
+    }
+
+    /** Releases everything, as the node has stopped. */
+    public void stop() {
+        backlogBytes = 0;
+        publish(0, 0);
+    }
+
+    private void publish(final long inFlightBytes, final long uncommittedBytes) {
+        counters.set(NodeCounter.IN_FLIGHT_BYTES, inFlightBytes);
+        counters.set(NodeCounter.UNCOMMITTED_BYTES, uncommittedBytes);
+        counters.set(NodeCounter.BACKLOG_BYTES, backlogBytes);
+        counters.set(NodeCounter.TOTAL_BYTES, inFlightBytes + uncommittedBytes + backlogBytes);
+        counters.set(NodeCounter.HEAP_BYTES, heap.usedBytes());
+    }
+}

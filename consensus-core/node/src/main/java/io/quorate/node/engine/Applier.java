@@ -1,0 +1,247 @@
+package io.quorate.node.engine;
+
+import io.quorate.node.IngressConfig;
+import io.quorate.port.BatchListener;
+import io.quorate.port.LogStorage;
+import io.quorate.port.StateMachine;
+import io.quorate.raft.Configuration;
+import io.quorate.raft.FormatUpgrade;
+import io.quorate.session.SessionTable;
+import io.quorate.wire.CommandRun;
+import io.quorate.wire.EntryFrame;
+import io.quorate.wire.EntryType;
+import io.quorate.wire.SessionEntry;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Reads committed entries from log memory, applies them to the state machine, and passes the
+ * replies on. Each cycle has a time budget, so that a slow state machine delays neither heartbeats
+ * nor elections.
+ */
+public final class Applier {
+    private static final int RUN_BYTES = 64 << 10;
+    private static final int STRIDE_MIN = 8;            // entries between two readings of the clock
+    private static final int STRIDE_MAX = 64;
+
+    private final LogStorage log;
+    private final PendingCommands pending;
+    private final NanoClock clock;
+    private final long budgetNs;
+    private final SessionTable table;
+    private final EntryExecutor executor;
+    private final TimeAndTimerDispatcher time;
+    private final MembershipNotifier members;
+    private final HistoryStarter histories;
+    private final BatchListener batches;                 // null if the state machine has none
+    private final UnsafeBuffer run = new UnsafeBuffer(0, 0);
+    private int stride;                  // entries until the clock is read again
+    private long nextLook;               // the clock is read after this entry
+    private long lookedNs;
+    private boolean isAwaited;           // a snapshot waits for the end of a frame
+    private int nth;                     // entries of the current frame that are applied
+    private int next;                    // offset of the next command in that frame
+    private long limit = Long.MAX_VALUE; // the entry after it is held
+    private long appliedIndex;
+    private long appliedBytes;
+    private long restoredIndex;
+    private long leaderTerm;             // of the last leader's first entry that is applied
+    private boolean isAnnounced;         // the state machine knows time and members
+
+    /** How long one cycle may apply entries, by that clock. */
+    public record Budget(NanoClock clock, long ns) {
+    }
+
+    public Applier(final LogStorage log, final StateMachine stateMachine, final SessionTable table,
+            final PendingCommands pending, final Budget budget,
+            final IngressConfig limits, final TimeAndTimerDispatcher time,
+            final FormatUpgrade upgrade) {
+        this.log = log;
+        this.time = time;
+        members = new MembershipNotifier(stateMachine);
+        histories = new HistoryStarter(stateMachine, table, upgrade);
+        batches = stateMachine.ability(BatchListener.class);
+        this.pending = pending;
+        clock = budget.clock();
+        budgetNs = budget.ns();
+        this.table = table;
+        executor = new EntryExecutor(log, stateMachine, table, time, limits,
+                upgrade::isInEffectAt);
+        appliedIndex = log.firstIndex() - 1;
+        executor.limitReplies(appliedIndex);
+    }
+
+    /**
+     * Continues applying after {@code index}, the last entry of a state that was just restored.
+     *
+     * @param configuration the last one in the log up to there, encoded; empty if there is none
+     */
+    public void skipTo(final long index, final DirectBuffer configuration) {
+        members.onRestored(configuration);
+        isAnnounced = false;
+        nth = 0;
+        appliedIndex = Math.max(appliedIndex, index);
+        restoredIndex = index;
+        executor.limitReplies(appliedIndex);
+        pending.skippedTo(index);
+    }
+
+    /** Applies entries up to {@code commitIndex}, as far as the time budget allows. */
+    public int apply(final long commitIndex) {
+        if (!isAnnounced) {
+            isAnnounced = true;
+            time.onRestored();
+            members.tell();
+        }
+        if (appliedIndex >= commitIndex) {
+            return 0;
+        }
+        limit = executor.held.limit(appliedIndex, commitIndex);
+        final long last = Math.min(limit, commitIndex);
+        if (appliedIndex == last) {
+            return 0;
+        }
+        final long before = appliedIndex;
+        isAwaited &= nth > 0;
+        lookedNs = clock.nanoTime();
+        final long deadlineNs = lookedNs + budgetNs;
+        stride = stride == 1 ? 1 : STRIDE_MIN;           // the next entries may be slower
+        nextLook = Math.min(appliedIndex + stride, limit);
+        boolean isInTime = true;
+        while (isInTime && appliedIndex < last) {
+            log.read(appliedIndex + 1, last, RUN_BYTES, run);
+            isInTime = applyRun(deadlineNs);
+        }
+        if (batches != null) {
+            batches.onBatchEnd(appliedIndex);
+        }
+        return (int) Math.min(appliedIndex - before, Integer.MAX_VALUE);
+    }
+
+    private boolean applyRun(final long deadlineNs) {
+        int at = 0;
+        boolean isInTime = true;
+        while (isInTime && at < run.capacity() && appliedIndex < limit) {
+            final int count = EntryFrame.count(run, at);
+            at += count == 1 ? applyEntry(at) : applyCommands(at, count);
+            isInTime = !(isAwaited && nth == 0) && (appliedIndex < nextLook || look(deadlineNs));
+        }
+        return isInTime;
+    }
+
+    /**
+     * Returns whether applying has stopped at a frame boundary, which a snapshot needs. If not,
+     * makes the next cycle stop at the end of the current frame.
+     */
+    public boolean hasWholeFrames() {
+        isAwaited = nth > 0;
+        return !isAwaited;
+    }
+
+    /**
+     * Returns whether this cycle has time left for more entries. Reading the clock is costly, so it
+     * is done less often while entries are fast.
+     */
+    private boolean look(final long deadlineNs) {
+        final long nowNs = clock.nanoTime();
+        stride = nowNs - lookedNs < budgetNs / STRIDE_MAX ? Math.min(2 * stride, STRIDE_MAX) : 1;
+        nextLook = Math.min(appliedIndex + stride, limit);
+        lookedNs = nowNs;
+        if (stride == 1) {
+            pending.flush();                             // replies must not wait for slow entries
+        }
+        return nowNs - deadlineNs < 0;
+    }
+
+    /** Applies an entry that has a frame of its own; returns the frame's length. */
+    private int applyEntry(final int at) {
+        final long term = EntryFrame.term(run, at);
+        final int type = EntryFrame.type(run, at);
+        final int payload = at + EntryFrame.HEADER_LENGTH;
+        final int length = EntryFrame.payloadLength(run, at);
+        final int frameLength = EntryFrame.frameLength(length);
+        appliedIndex++;
+        appliedBytes += frameLength;
+        if (type == EntryType.NO_OP) {
+            leaderTerm = term;
+        } else if (type == EntryType.CONFIGURATION) {
+            histories.onConfiguration(appliedIndex, term,
+                    Configuration.decode(run, payload, length));
+            members.onConfiguration(run, payload, length);
+        }
+        executor.execute(appliedIndex, type, run, payload, length);
+        pending.applied(appliedIndex, term, executor.reply);
+        return frameLength;
+    }
+
+    /**
+     * Applies commands that share a frame, until it is time to read the clock. Returns the frame's
+     * length once all are applied, and 0 before.
+     */
+    private int applyCommands(final int at, final int count) {
+        final long term = EntryFrame.term(run, at);
+        final boolean isOfSession = EntryFrame.type(run, at) == EntryType.SESSION_COMMAND;
+        final int payload = at + EntryFrame.HEADER_LENGTH;
+        int place = nth > 0 ? at + next
+                : isOfSession ? payload + SessionEntry.HEAD_LENGTH : payload;
+        do {
+            final int command = CommandRun.commandOffset(place);
+            final int length = CommandRun.commandLength(run, place);
+            final long index = ++appliedIndex;
+            if (isOfSession) {
+                executor.executeInSession(nth > 0 ? table.onNextCommand()
+                        : table.onEntry(index, EntryType.SESSION_COMMAND, run, payload),
+                        index, run, command, length);
+            } else {
+                executor.executeWithoutSession(index, run, command, length);
+            }
+            pending.applied(index, term, executor.reply);
+            place += CommandRun.lengthOf(length);
+        } while (++nth < count && appliedIndex < nextLook);
+        if (nth < count) {
+            next = place - at;
+            return 0;
+        }
+        nth = 0;
+        final int frameLength = EntryFrame.frameLengthAt(run, at);
+        appliedBytes += frameLength;
+        return frameLength;
+    }
+
+    /** Whether there are committed entries that can be applied now. */
+    public boolean isBehind(final long commitIndex) {
+        return appliedIndex < commitIndex
+                && executor.held.limit(appliedIndex, commitIndex) > appliedIndex;
+    }
+
+    /** Bytes of all frames that were applied since the start. */
+    public long appliedBytes() {
+        return appliedBytes;
+    }
+
+    /** The last entry of the newest snapshot that was restored since the start; 0 if none was. */
+    public long restoredIndex() {
+        return restoredIndex;
+    }
+
+    /** The last entry that was applied. */
+    public long appliedIndex() {
+        return appliedIndex;
+    }
+
+    /** The term of the newest applied entry that began a leader's term; 0 if there is none. */
+    public long leaderTerm() {
+        return leaderTerm;
+    }
+
+    /** The last configuration in the log that was applied, encoded; empty before the first. */
+    public DirectBuffer configuration() {
+        return members.configuration();
+    }
+
+    /** Commands that the state machine has executed since the start. */
+    public long executed() {
+        return executor.executed;
+    }
+}

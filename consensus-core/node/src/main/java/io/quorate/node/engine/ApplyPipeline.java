@@ -1,0 +1,148 @@
+package io.quorate.node.engine;
+
+import io.quorate.node.Clocks;
+import io.quorate.node.IngressConfig;
+import io.quorate.node.SnapshotPolicy;
+import io.quorate.node.status.NodeLoggerFacade;
+import io.quorate.port.CommandValidator;
+import io.quorate.port.StateMachine;
+import io.quorate.port.Storage;
+import io.quorate.port.UpgradeListener;
+import io.quorate.raft.FormatUpgrade;
+import io.quorate.raft.Raft;
+import io.quorate.raft.RaftConfig;
+import io.quorate.wire.Message;
+import io.quorate.wire.UpgradeEntry;
+
+/**
+ * Creates and connects the parts that keep the state machine up to date, and calls them in order.
+ * <pre>
+ *   SnapshotManager            restores and takes snapshots
+ *   Applier                    applies entries
+ *   StoredNodeState            commits a store
+ *   LeadershipNotifier         tells who leads
+ *   ReplicatedClockCorrector   appends what is due for the date and for timers
+ * </pre>
+ */
+public final class ApplyPipeline {
+    private static final int BUDGETS_PER_HEARTBEAT = 4;
+
+    public final NodeLoggerFacade notices;
+    public final Applier applier;
+    public final SnapshotManager snapshots;
+    public final MetricsSampler sampler;
+    private final Raft raft;
+    private final RequestPipeline requests;
+    private final StoredNodeState committed;
+    private final LeadershipNotifier leadership;
+    private final StateMachineCloser closer;
+    private final UpgradeListener upgrades;              // null if there is none
+    private int toldVersion = Message.VERSION;
+    private long limit = Long.MAX_VALUE;                 // of the entries that a store may contain
+
+    private record Versions(FormatUpgrade upgrade, Applier applier)
+            implements
+                CommandValidator.Versions {
+        @Override
+        public int applied() {
+            return upgrade.versionAt(applier.appliedIndex());
+        }
+
+        @Override
+        public int appended() {
+            return upgrade.versionInLog();
+        }
+    }
+
+    public ApplyPipeline(final RaftConfig config, final IngressConfig limits,
+            final SnapshotPolicy policy,
+            final Storage storage, final StateMachine stateMachine, final Clocks clocks,
+            final RequestPipeline requests, final Raft raft) {
+        this.raft = raft;
+        this.requests = requests;
+        notices = requests.notices;
+        applier = new Applier(raft.storedDamage().checkedLog(), stateMachine, requests.sessions,
+                requests.pending,
+                new Applier.Budget(clocks.monotonic(),
+                        config.heartbeatNs() / BUDGETS_PER_HEARTBEAT),
+                limits, requests.time, raft.upgrade());
+        final CommandValidator validator = stateMachine.ability(CommandValidator.class);
+        if (validator != null) {
+            validator.onStart(new Versions(raft.upgrade(), applier), requests.validator != null);
+        }
+        committed = new StoredNodeState(config.clusterId(), storage.log(), requests.sessions,
+                requests.time.records(), applier, stateMachine);
+        snapshots = new SnapshotManager(policy, config.clusterId(), storage, raft, applier,
+                new SnapshotContents(requests.sessions, requests.time.records(), stateMachine),
+                clocks.monotonic(), notices);
+        snapshots.start(committed);
+        leadership = new LeadershipNotifier(raft, stateMachine);
+        upgrades = stateMachine.ability(UpgradeListener.class);
+        closer = new StateMachineCloser(stateMachine);
+        sampler = new MetricsSampler(config.self(), raft, applier, clocks.monotonic());
+    }
+
+    /** Applies what is committed, within the time budget; returns how much was done. */
+    public int doWork(final long nowNs) {
+        sampler.sample(nowNs);
+        int work = snapshots.doWork(nowNs);
+        if (!snapshots.isRestoring()) {
+            tellUpgrade();
+            limit = committed.limit(raft.durableIndex());
+            work += sampler.apply(lastToApply());
+            committed.checkpoint();
+            leadership.notifyChanges(applier.leaderTerm(), applier.restoredIndex());
+            work += requests.date.checkDate(nowNs, applier.appliedIndex());
+            work += requests.timeEntries.proposeIfDue(applier.appliedIndex());
+        }
+        requests.room.onApplied(applier.appliedIndex(), snapshots.isRestoring());
+        return work;
+    }
+
+    private void tellUpgrade() {
+        while (upgrades != null && toldVersion < raft.upgrade().versionAt(raft.commitIndex())) {
+            final long index = raft.upgrade().index(++toldVersion);
+            if (toldVersion == UpgradeEntry.FIRST_VERSION) {
+                upgrades.onUpgrade(index);
+            }
+            upgrades.onUpgrade(toldVersion, index);
+        }
+    }
+
+    /**
+     * Tells the state machine that this member no longer leads, as the node stops.
+     *
+     * @param reason collects the state machine's exception as suppressed; if null, the exception is
+     *     thrown
+     */
+    public void stop(final Throwable reason) {
+        try {
+            leadership.stop();
+        } catch (final RuntimeException e) {
+            if (reason == null) {
+                throw e;
+            }
+            reason.addSuppressed(e);
+        }
+    }
+
+    /** Makes the last calls of the state machine: ends leadership and snapshot, then closes it. */
+    public void close() {
+        try (closer) {
+            try {
+                stop(null);
+            } finally {
+                snapshots.close();
+            }
+        }
+    }
+
+    private long lastToApply() {
+        return Math.min(raft.commitIndex(), limit);
+    }
+
+    /** Whether there is work to do at once. */
+    public boolean isBusy() {
+        return applier.isBehind(lastToApply()) || snapshots.isBusy();
+    }
+}

@@ -1,0 +1,120 @@
+package io.quorate.node.engine;
+
+import io.quorate.node.ClusterHealth;
+import io.quorate.node.NodeCounter;
+import io.quorate.node.NodeCounters;
+import io.quorate.node.status.CounterValues;
+import io.quorate.port.GrowingStateMachine;
+import io.quorate.port.Liveness;
+import io.quorate.port.Storage;
+import io.quorate.port.Transport;
+import io.quorate.port.TransportCounters;
+import io.quorate.raft.Raft;
+import io.quorate.raft.Role;
+
+/** Copies the state of the node's parts into its counters, at the end of each cycle. */
+public final class CounterPublisher {
+    private final NodeCounters published;
+    private final CounterValues counters;
+    private final Raft raft;
+    private final Storage storage;
+    private final Transport transport;
+    private final RequestPipeline pipeline;
+    private final Applier applier;
+    private final SnapshotManager snapshots;
+    private final ElectionStepTimes elections;
+
+    public CounterPublisher(final NodeCounters counters, final Raft raft, final Storage storage,
+            final Transport transport, final RequestPipeline pipeline, final Applier applier,
+            final SnapshotManager snapshots) {
+        published = counters;
+        this.counters = counters.values();
+        this.raft = raft;
+        this.storage = storage;
+        this.transport = transport;
+        this.pipeline = pipeline;
+        this.applier = applier;
+        this.snapshots = snapshots;
+        elections = new ElectionStepTimes(this.counters);
+    }
+
+    /** Reads all parts of the node, then lets any thread see the values. */
+    @SuppressWarnings("EnumOrdinal")
+    public void publish(final HealthyLeaderPolicy health, final Liveness liveness,
+            final long nowNs) {
+        final TransportCounters lost = transport.counters();
+        counters.set(NodeCounter.ROLE, raft.role().ordinal());
+        counters.set(NodeCounter.TERM, raft.term());
+        counters.set(NodeCounter.LEADER, raft.leaderId());
+        counters.set(NodeCounter.LAST_INDEX, raft.lastIndex());
+        counters.set(NodeCounter.LAST_TERM, raft.status().lastTerm());
+        counters.set(NodeCounter.TERM_BEFORE_LAST, raft.status().termBeforeLast());
+        counters.set(NodeCounter.DURABLE_INDEX, raft.durableIndex());
+        counters.set(NodeCounter.COMMIT_INDEX, raft.commitIndex());
+        counters.set(NodeCounter.APPLIED_INDEX, applier.appliedIndex());
+        counters.set(NodeCounter.EXECUTED, applier.executed());
+        counters.set(NodeCounter.FIRST_INDEX, storage.log().firstIndex());
+        counters.set(NodeCounter.SNAPSHOT_INDEX, snapshots.newestIndex());
+        snapshots.progress().publish(counters);
+        counters.set(NodeCounter.CONFIRMED_ROUND, raft.reads().confirmedRound());
+        counters.set(NodeCounter.INACTIVE_PEERS, raft.status().inactivePeers());
+        counters.set(NodeCounter.CONFIGURATION_INDEX, raft.configurationIndex());
+        counters.set(NodeCounter.CLUSTER, ClusterHealth.of(raft).ordinal());
+        counters.set(NodeCounter.FORMAT_VERSION, raft.upgrade().versionAt(raft.commitIndex()));
+        counters.set(NodeCounter.UPGRADED, raft.upgrade().isInEffectAt(raft.commitIndex()) ? 1 : 0);
+        publishHealth(health);
+        publishDamage();
+        publishState(pipeline.room.machine());
+        counters.set(NodeCounter.READS_WAITING, pipeline.reads.waiting());
+        counters.set(NodeCounter.SESSIONS, pipeline.sessions.size());
+        counters.set(NodeCounter.MALFORMED_ENTRIES, raft.malformed());
+        counters.set(NodeCounter.STALE_INCARNATION, raft.status().staleReplies());
+        counters.set(NodeCounter.REFUSED, raft.refused());
+        counters.set(NodeCounter.TRANSPORT_LOST, lost.lost());
+        counters.set(NodeCounter.TRANSPORT_REFUSED, lost.refused());
+        counters.set(NodeCounter.TRANSPORT_RECONNECTS, lost.reconnects());
+        counters.set(NodeCounter.TRANSPORT_ERRORS, lost.errors());
+        counters.set(NodeCounter.TRANSPORT_REJECTED, lost.rejected());
+        counters.set(NodeCounter.LEADER_HEARD_NS, raft.status().leaderHeardNs());
+        counters.set(NodeCounter.LEADER_SUSPECTED_NS, raft.status().leaderSuspectedNs());
+        counters.set(NodeCounter.LINK_ENDED_NS, liveness.endedNs());
+        elections.publish(raft, nowNs);
+        published.publish();
+    }
+
+    /** Resets the counters that are only true while the node runs, and publishes them. */
+    @SuppressWarnings("EnumOrdinal")
+    void publishNoLeader() {
+        counters.set(NodeCounter.ROLE, Role.FOLLOWER.ordinal());
+        counters.set(NodeCounter.LEADER, 0);
+        counters.set(NodeCounter.CLUSTER, ClusterHealth.RED.ordinal());
+        counters.set(NodeCounter.CONFIRMED_ROUND, 0);
+        counters.set(NodeCounter.INACTIVE_PEERS, 0);
+        counters.set(NodeCounter.READS_WAITING, 0);
+        published.publish();
+    }
+
+    private void publishDamage() {
+        counters.set(NodeCounter.DAMAGE_IN_LOG, raft.storedDamage().inLog());
+        counters.set(NodeCounter.DAMAGE_IN_SNAPSHOTS, raft.storedDamage().inSnapshots());
+        counters.set(NodeCounter.DAMAGE_RECEIVED,
+                raft.receivedDamage().count() + counters.get(NodeCounter.CORRUPT));
+    }
+
+    private void publishState(final GrowingStateMachine machine) {
+        if (machine != null) {
+            counters.set(NodeCounter.STATE_ITEMS, machine.items());
+            counters.set(NodeCounter.STATE_BYTES, machine.usedBytes());
+            counters.set(NodeCounter.STATE_LIMIT, raft.stateLimits().own());
+        }
+    }
+
+    @SuppressWarnings("EnumOrdinal")
+    private void publishHealth(final HealthyLeaderPolicy health) {
+        final HealthMonitor monitor = health.monitor();
+        counters.set(NodeCounter.HAND_OVERS, health.transfers());
+        counters.set(NodeCounter.HEALTH, monitor.health().ordinal());
+        counters.set(NodeCounter.DISK_WAIT_US, monitor.diskNs() / 1000);
+        counters.set(NodeCounter.APPLY_WAIT_US, monitor.applyNs() / 1000);
+    }
+}

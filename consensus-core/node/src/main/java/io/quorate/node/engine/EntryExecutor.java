@@ -1,0 +1,213 @@
+package io.quorate.node.engine;
+
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+import io.quorate.node.ApplyException;
+import io.quorate.node.IngressConfig;
+import io.quorate.node.Outcome;
+import io.quorate.port.LogStorage;
+import io.quorate.port.SenderListener;
+import io.quorate.port.StateMachine;
+import io.quorate.session.SessionAction;
+import io.quorate.session.SessionTable;
+import io.quorate.wire.EntryFrame;
+import io.quorate.wire.EntryType;
+import io.quorate.wire.SessionEntry;
+import java.nio.charset.StandardCharsets;
+import java.util.function.LongPredicate;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Executes one entry at a time, and fills in its {@link #reply}. Each command of a session reaches
+ * the state machine once, however often its client has sent it; a repetition gets the reply of the
+ * first execution (thesis §6.3).
+ *
+ * <p><b>No request stops a member.</b> A query that throws, or whose answer is too long, fails for
+ * its caller only. A command whose answer is too long is executed and answered with
+ * {@code ANSWER_TOO_LONG}. The reply buffer grows during the call, because members with different
+ * {@code max-reply} would otherwise execute different parts of a command. Only a state machine that
+ * throws from {@code apply} stops its member. The cluster can then skip that entry: operators hold
+ * it on each member ({@code hold-entries}), and commit a decision to skip it. An offline tool could
+ * write a decision that a running leader contradicts.
+ */
+public final class EntryExecutor {
+    /** Bytes of the reply to opening a session: its timeout in milliseconds, its window. */
+    public static final int OPENED_LENGTH = 12;
+
+    private static final DirectBuffer NOT_KEPT = new UnsafeBuffer(("its reply was lost and not"
+            + " kept, as sessions held all of session.replies; raise that")
+            .getBytes(StandardCharsets.UTF_8));
+
+    /** The reply to the entry that was executed last. */
+    final OutgoingReply reply = new OutgoingReply();
+    final EntriesAwaitingSkip held;
+    /** Commands that the state machine has executed since the start. */
+    long executed;
+
+    private final LogStorage log;
+    private final StateMachine stateMachine;
+    private final SenderListener senders;                // null if the state machine is none
+    private final SessionTable table;
+    private final TimeAndTimerDispatcher time;
+    private final boolean isTimed;
+    private final IngressConfig limits;
+    private final LongPredicate isUpgradedAt;
+    private final ReplyBuffer buffer;
+    private final int maxReplyLength;
+
+    EntryExecutor(final LogStorage log, final StateMachine stateMachine, final SessionTable table,
+            final TimeAndTimerDispatcher time, final IngressConfig limits,
+            final LongPredicate isUpgradedAt) {
+        this.log = log;
+        this.stateMachine = stateMachine;
+        this.table = table;
+        this.time = time;
+        this.limits = limits;
+        this.isUpgradedAt = isUpgradedAt;
+        senders = stateMachine.ability(SenderListener.class);
+        isTimed = time.isNeeded();
+        held = new EntriesAwaitingSkip(log, table, limits.held());
+        maxReplyLength = limits.maxReplyLength();
+        buffer = new ReplyBuffer(maxReplyLength, limits.replyCapacity());
+    }
+
+    /**
+     * Sets the maximum length of the state machine's replies after that entry. The limit comes from
+     * the log, so it is the same on all members.
+     */
+    void limitReplies(final long index) {
+        buffer.limit(table.maxReply() >= 0 ? table.maxReply()
+                : limits.maxCommandReply(isUpgradedAt.test(index)));
+    }
+
+    /** Executes an entry that has a frame of its own. */
+    void execute(final long index, final int type, final DirectBuffer payload, final int at,
+            final int length) {
+        if (SessionEntry.isOne(type)) {
+            executeInSession(onSessionEntry(index, type, payload, at, length), index, payload,
+                    at + SessionEntry.HEAD_LENGTH, length - SessionEntry.HEAD_LENGTH);
+        } else if (type == EntryType.COMMAND) {
+            executeWithoutSession(index, payload, at, length);
+        } else {
+            reply.set(Outcome.COMMITTED, index, buffer, 0);
+            if (type == EntryType.DATE) {
+                time.onDate(index, payload, at, length);
+            } else if (type == EntryType.SKIP) {
+                held.onDecision(index, payload, at);
+            }
+            held.skipIfHeld(index, time);
+        }
+        if (type == EntryType.SESSION_OPEN || type == EntryType.NO_OP) {     // the upgrade is one
+            limitReplies(index);
+        }
+        if (isTimed && SessionEntry.hasStamp(type)) {
+            advanceTime(index, length);
+        }
+    }
+
+    private SessionAction onSessionEntry(final long index, final int type,
+            final DirectBuffer payload, final int at, final int length) {
+        if (!SessionEntry.isWhole(type, length)) {
+            throw new IllegalStateException("entry " + index + " of type " + type + " has only "
+                    + length + " bytes: no leader of this version wrote it");
+        }
+        if (type == EntryType.SESSION_OPEN) {
+            table.limitReplies(SessionEntry.maxReply(payload, at, length));
+            table.limitKeptBytes(SessionEntry.keptBytes(payload, at, length));
+        }
+        final SessionAction action = table.onEntry(index, type, payload, at);
+        if (action == SessionAction.OPENED) {
+            table.own(SessionEntry.owner(payload, at, length));
+        }
+        return action;
+    }
+
+    /** Does what the table of sessions has decided for an entry. */
+    void executeInSession(final SessionAction action, final long index, final DirectBuffer frames,
+            final int command, final int length) {
+        switch (action) {
+            case EXECUTE -> answer(index,
+                    table.keepReply(index, buffer, feed(index, true, frames, command, length)));
+            case REPEAT -> answer(table.repeatedIndex(), table.repeat(buffer));
+            case OPENED -> {
+                buffer.putLong(0, table.timeoutMs(), LITTLE_ENDIAN);
+                buffer.putInt(Long.BYTES, table.window(), LITTLE_ENDIAN);
+                answer(table.idOpenedAt(index), OPENED_LENGTH);
+            }
+            case DONE -> answer(index, 0);
+            case EXPIRED -> reply.set(Outcome.SESSION_EXPIRED);
+            case OUT_OF_SEQUENCE -> reply.set(Outcome.OUT_OF_SEQUENCE);
+            case FULL -> reply.set(Outcome.SESSIONS_FULL);
+        }
+        held.skipIfHeld(index, time);
+    }
+
+    /** Executes a command without a session. Its reply is not kept. */
+    void executeWithoutSession(final long index, final DirectBuffer frames, final int command,
+            final int length) {
+        final int replied = feed(index, false, frames, command, length);
+        answer(index, replied > maxReplyLength ? SessionTable.TOO_LONG : replied);
+    }
+
+    /**
+     * Fills in the reply; a negative {@code length} is a marker such as
+     * {@link SessionTable#SKIPPED}.
+     */
+    private void answer(final long index, final int length) {
+        if (length >= 0) {
+            reply.set(Outcome.COMMITTED, index, buffer, length);
+        } else if (length == SessionTable.SKIPPED) {
+            reply.set(Outcome.UNSUPPORTED);
+        } else {
+            reply.set(Outcome.ANSWER_TOO_LONG, index, NOT_KEPT,
+                    length == SessionTable.NOT_KEPT ? NOT_KEPT.capacity() : 0);
+        }
+    }
+
+    /** Hands a command to the state machine; returns the length of its reply. */
+    private int feed(final long index, final boolean isOfSession, final DirectBuffer frames,
+            final int command, final int length) {
+        if (held.skipIfHeld(index, time)) {
+            return SessionTable.SKIPPED;
+        }
+        if (isTimed) {
+            advanceTime(index, length);
+        }
+        final int replied;
+        try {
+            if (senders != null) {
+                senders.onSender(isOfSession ? table.owner() : SenderListener.MEMBER);
+            }
+            replied = stateMachine.apply(index, frames, command, length, buffer);
+        } catch (final InternalError e) {                // a page of a mapped file cannot be read
+            throw e;
+        } catch (final Throwable reason) {
+            throw failure(index, length, reason);
+        }
+        if (replied < 0) {
+            throw failure(index, length, new IllegalStateException("it returned " + replied
+                    + " as the length of its answer"));
+        }
+        executed++;
+        return replied;
+    }
+
+    /** Tells the state machine the time of an entry, and lets timers expire. */
+    private void advanceTime(final long index, final int length) {
+        try {
+            time.advance(index);
+        } catch (final InternalError | ApplyException e) {   // an unreadable page; or a timer
+            throw e;
+        } catch (final Throwable reason) {
+            throw failure(index, length, reason);
+        }
+    }
+
+    private ApplyException failure(final long index, final int length, final Throwable reason) {
+        final UnsafeBuffer frame = new UnsafeBuffer(0, 0);
+        log.read(index, index, 1, frame);
+        return new ApplyException(index, EntryFrame.term(frame, 0),
+                EntryFrame.type(frame, 0) == EntryType.SESSION_COMMAND, length, reason);
+    }
+}

@@ -1,0 +1,167 @@
+package io.quorate.node.engine;
+
+import io.quorate.node.NodeCounter;
+import io.quorate.node.Outcome;
+import io.quorate.node.status.CounterValues;
+import io.quorate.port.Transport;
+import io.quorate.raft.Raft;
+import io.quorate.wire.ClientReply;
+import io.quorate.wire.ClientRequest;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Requests that this member has forwarded to its leader, and their replies. Their numbers rise, so
+ * the oldest times out first:
+ * <pre>
+ *      first            next
+ *   ─────┼───────────────┼────────►  numbers; a ring of slots
+ * </pre>
+ * If the leader changes or the timeout passes, the outcome is unknown: the request may have been
+ * executed. A session can send it again without harm. Requests are sent at once, and refused if the
+ * connection to the leader is full.
+ *
+ * <p><b>A forwarded write is accepted at most once.</b> A follower forwards writes with the
+ * leader's term and a number that rises as long as its storage is open. The leader ignores other
+ * terms and numbers that it has seen. It stays silent instead of refusing, because a refusal would
+ * claim that the write was not accepted. An unanswered write is {@code INDETERMINATE} after four
+ * election timeouts. With {@code writes = redirect} the follower refuses and names the leader.
+ */
+public final class ForwardedRequests {
+    private static final int PLACES = 1 << 14;
+    private static final int MASK = PLACES - 1;
+
+    private final Raft raft;
+    private final Transport transport;
+    private final CounterValues counters;
+    private final RequestAuthorizer guard;
+    private final ForwardedWriteCodec onBehalf = new ForwardedWriteCodec();
+    private final ClientRequest message;
+    private final long timeoutNs;
+    private final long[] requesters = new long[PLACES];
+    private final long[] correlations = new long[PLACES];
+    private final int[] sizes = new int[PLACES];         // 0 where the reply has come
+    private final long[] deadlinesNs = new long[PLACES];
+    private final UnsafeBuffer copy = new UnsafeBuffer(0, 0);
+    private final OutgoingReply passedOn = new OutgoingReply();
+    private final ResponseRouter router;
+    private long first;
+    private long next;
+    private long bytes;
+    private long term;                   // of the leader that all of it was sent to
+    private int leaderId;
+    private long nowNs;
+
+    /**
+     * Creates an empty table.
+     *
+     * @param message    reused for each request that is sent
+     * @param timeoutNs the timeout, after which the outcome is {@link Outcome#INDETERMINATE}
+     */
+    public ForwardedRequests(final Raft raft, final Transport transport,
+            final CounterValues counters, final RequestAuthorizer guard,
+            final ClientRequest message, final ResponseRouter router, final long timeoutNs,
+            final long nowNs) {
+        this.raft = raft;
+        this.transport = transport;
+        this.counters = counters;
+        this.guard = guard;
+        this.message = message;
+        this.router = router;
+        this.timeoutNs = timeoutNs;
+        this.nowNs = nowNs;
+        first = raft.incarnation().firstRequestNumber();
+        next = first;
+    }
+
+    /** Sends a request to the leader; {@link Outcome#ACCEPTED} if a reply will follow. */
+    Outcome forward(final IncomingRequest request) {
+        expire(nowNs);
+        if (leaderId == 0 || raft.membership().hasLeft(raft.commitIndex())) {
+            return Outcome.NOT_LEADER;
+        }
+        if (next - first == PLACES || !send(request)) {
+            return Outcome.BACK_PRESSURED;
+        }
+        requesters[(int) next & MASK] = request.requester;
+        correlations[(int) next & MASK] = request.correlation;
+        sizes[(int) next & MASK] = request.bytes();
+        bytes += request.bytes();
+        deadlinesNs[(int) next & MASK] = nowNs + timeoutNs;
+        next++;
+        counters.increment(NodeCounter.FORWARDED);
+        return Outcome.ACCEPTED;
+    }
+
+    private boolean send(final IncomingRequest request) {
+        message.term(term).correlation(next).session(request.session)
+                .seq(request.seq, request.firstOutstanding);
+        final String name = guard.nameFor(request, leaderId);
+        if (!name.isEmpty()) {
+            return onBehalf.send(transport, leaderId, message, name, request);
+        }
+        message.kind(request.kind, request.level)
+                .body(request.buffer, request.offset, request.length);
+        return transport.send(leaderId, message, request.buffer, request.offset,
+                request.length);
+    }
+
+    /** Passes the leader's reply on to the client. */
+    void onReply(final ClientReply reply) {
+        final long number = reply.correlation();
+        final Outcome outcome = Outcome.ofCode(reply.outcome());
+        if (!reply.isSound() || outcome == null || outcome == Outcome.ACCEPTED
+                || outcome == Outcome.STOPPED || number < first || number >= next) {
+            counters.increment(NodeCounter.MALFORMED);
+            return;
+        }
+        if (isWaiting(number)) {
+            copy.wrap(reply.buffer(), ClientReply.bodyOffset(), reply.bodyLength());
+            answer(number, passedOn.set(outcome, reply.index(), copy,
+                    outcome == Outcome.NOT_LEADER ? 0 : reply.bodyLength()));
+        }
+    }
+
+    /** Answers requests that have timed out or whose leader is gone; returns how many. */
+    int expire(final long now) {
+        nowNs = now;
+        final int reachable = raft.status().reachableLeader();
+        final boolean isOver = raft.term() != term || reachable != leaderId;
+        term = raft.term();
+        leaderId = reachable;
+        int expired = 0;
+        while (first < next && (isOver || !isWaiting(first)
+                || nowNs - deadlinesNs[(int) first & MASK] >= 0)) {
+            if (isWaiting(first)) {
+                answer(first, passedOn.set(Outcome.INDETERMINATE));
+                expired++;
+            }
+            first++;
+        }
+        return expired;
+    }
+
+    private boolean isWaiting(final long number) {
+        return sizes[(int) number & MASK] != 0;
+    }
+
+    private void answer(final long number, final OutgoingReply reply) {
+        final int at = (int) number & MASK;
+        bytes -= sizes[at];
+        sizes[at] = 0;
+        router.send(requesters[at], correlations[at], leaderId, reply);
+    }
+
+    /** Returns the bytes of the unanswered requests, as the circuit breakers count them. */
+    long bytes() {
+        return bytes;
+    }
+
+    /** Returns the earlier of the oldest request's timeout and {@code otherwise}. */
+    public long nextDeadlineNs(final long otherwise) {
+        if (first == next) {
+            return otherwise;
+        }
+        final long deadlineNs = deadlinesNs[(int) first & MASK];
+        return otherwise - deadlineNs < 0 ? otherwise : deadlineNs;
+    }
+}

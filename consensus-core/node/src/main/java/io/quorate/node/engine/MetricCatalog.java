@@ -1,0 +1,144 @@
+package io.quorate.node.engine;
+
+import io.quorate.node.Breaker;
+import io.quorate.node.Metric.Kind;
+import io.quorate.node.Metric;
+import io.quorate.node.NodeCounter;
+import io.quorate.node.NodeCounters;
+import io.quorate.raft.Role;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.LongSupplier;
+
+/** Names and describes the metrics of a member, and says where their values come from. */
+public final class MetricCatalog {
+    private static final String PREFIX = "quorate.";
+    private static final String NO_UNIT = "";
+    private static final String BYTES = "bytes";
+    private static final double NS_PER_SECOND = 1e9;
+    private static final List<NodeCounter> ANSWERS = List.of(NodeCounter.COMMITTED,
+            NodeCounter.ANSWERED, NodeCounter.NOT_LEADER, NodeCounter.BACK_PRESSURED,
+            NodeCounter.OVERLOADED, NodeCounter.INDETERMINATE, NodeCounter.SESSION_EXPIRED,
+            NodeCounter.SESSIONS_FULL, NodeCounter.TOO_LARGE);
+
+    private final List<Metric> all = new ArrayList<>();
+    private final NodeCounters counters;
+
+    private MetricCatalog(final NodeCounters counters) {
+        this.counters = counters;
+    }
+
+    /** All metrics but those of followers. */
+    public static List<Metric> of(final NodeCounters counters, final MetricsSampler sampler) {
+        final MetricCatalog catalog = new MetricCatalog(counters);
+        catalog.addLeadership(sampler);
+        catalog.addLog(sampler);
+        catalog.addRequests();
+        catalog.addSecurity();
+        catalog.addDamage("log", NodeCounter.DAMAGE_IN_LOG);
+        catalog.addDamage("snapshot", NodeCounter.DAMAGE_IN_SNAPSHOTS);
+        catalog.addDamage("received", NodeCounter.DAMAGE_RECEIVED);
+        return List.copyOf(catalog.all);
+    }
+
+    public static Metric lag(final int follower, final MetricsSampler sampler) {
+        return new Metric(Kind.GAUGE, PREFIX + "follower.lag", "entries",
+                "Entries of the leader that a follower has not stored; NaN on other members.",
+                Map.of("follower", Integer.toString(follower)), () -> sampler.lag(follower),
+                () -> 0);
+    }
+
+    private void addLeadership(final MetricsSampler sampler) {
+        gauge("running", "1 until this member fails or is closed, then 0.",
+                () -> isRunning() ? 1 : 0);
+        gauge("leading", "1 while this member leads, else 0.",
+                () -> counters.role() == Role.LEADER ? 1 : 0);
+        gauge("leader", "The id of the leader; 0 while none is known.", of(NodeCounter.LEADER));
+        gauge("term", "The newest term that this member knows.", of(NodeCounter.TERM));
+        add(Kind.COUNTER, "elections", NO_UNIT, "Terms that began since this member started.",
+                Map.of(), () -> counters.get(NodeCounter.TERM) - sampler.firstTerm);
+        gauge("cluster.health", "0 green, 1 yellow (a voter is missing or behind), 2 red (no"
+                + " leader, or this member has stopped).", of(NodeCounter.CLUSTER));
+        all.add(new Metric(Kind.GAUGE, PREFIX + "member.health", NO_UNIT, "0 healthy, 1 slow disk,"
+                + " 2 slow state machine, 3 late duty cycle; NaN once it has stopped.", Map.of(),
+                () -> isRunning() ? (double) counters.get(NodeCounter.HEALTH) : Double.NaN,
+                () -> 0));
+    }
+
+    private void addLog(final MetricsSampler sampler) {
+        gauge("index.last", "The last entry of the log.", of(NodeCounter.LAST_INDEX));
+        gauge("index.commit", "The last committed entry.", of(NodeCounter.COMMIT_INDEX));
+        gauge("index.applied", "The last applied entry.", of(NodeCounter.APPLIED_INDEX));
+        gauge("index.snapshot", "The last entry of the newest snapshot.",
+                of(NodeCounter.SNAPSHOT_INDEX));
+        add(Kind.COUNTER, "commits", NO_UNIT, "Committed commands that this member has executed.",
+                Map.of(), of(NodeCounter.EXECUTED));
+        add(Kind.COUNTER, "applied", BYTES, "Bytes of the committed entries that were applied.",
+                Map.of(), sampler::appliedBytes);
+        timer("sync.time", "From appending an entry until it is durable here; sampled.",
+                sampler.sync);
+        timer("commit.time", "From appending an entry until it is committed, on the leader;"
+                + " sampled.", sampler.commit);
+        timer("apply.time", "A batch of commands in the state machine.", sampler.apply);
+    }
+
+    private void addRequests() {
+        gauge("sessions", "Open sessions of clients.", of(NodeCounter.SESSIONS));
+        for (final NodeCounter answer : ANSWERS) {
+            add(Kind.COUNTER, "answers", NO_UNIT, "Requests that this member has answered.",
+                    Map.of("outcome", answer.name().toLowerCase(Locale.ROOT)), of(answer));
+        }
+        for (final Breaker breaker : Breaker.values()) {
+            final Map<String, String> tag = Map.of("breaker", breaker.label());
+            add(Kind.GAUGE, "breaker.used", BYTES, "Bytes that a circuit breaker counts.", tag,
+                    of(breaker.used()));
+            add(Kind.COUNTER, "breaker.trips", NO_UNIT, "Requests that a circuit breaker refused.",
+                    tag, of(breaker.trips()));
+        }
+    }
+
+    private void addSecurity() {
+        add(Kind.COUNTER, "security.denied.requests", NO_UNIT, "Requests that were refused because"
+                + " their key lacks the right.", Map.of(), of(NodeCounter.DENIED));
+        add(Kind.COUNTER, "security.rejected.frames", NO_UNIT, "Frames without a listed key,"
+                + " repeated or damaged.", Map.of(), of(NodeCounter.TRANSPORT_REJECTED));
+        add(Kind.COUNTER, "security.refused.lists", NO_UNIT, "New lists of keys that were refused.",
+                Map.of(), of(NodeCounter.KEY_LISTS_REFUSED));
+        gauge("security.list.outdated", "1 while the newest list of keys is refused, else 0.",
+                of(NodeCounter.KEY_LIST_OUTDATED));
+        gauge("security.keys.unused", "1 if the settings name keys but do not set security.",
+                of(NodeCounter.KEYS_UNUSED));
+        gauge("security.cleartext.connections", "Connections in clear text although security is"
+                + " on.", of(NodeCounter.CLEAR_TEXT));
+    }
+
+    private void addDamage(final String place, final NodeCounter counter) {
+        add(Kind.COUNTER, "damage", NO_UNIT, "Failed checksums: in this member's log, in its"
+                + " snapshots, or in what it received.", Map.of("place", place), of(counter));
+    }
+
+    private boolean isRunning() {
+        return counters.get(NodeCounter.STOPPED) == 0;
+    }
+
+    private LongSupplier of(final NodeCounter counter) {
+        return () -> counters.get(counter);
+    }
+
+    private void gauge(final String name, final String description, final LongSupplier value) {
+        add(Kind.GAUGE, name, NO_UNIT, description, Map.of(), value);
+    }
+
+    private void add(final Kind kind, final String name, final String unit,
+            final String description, final Map<String, String> tags, final LongSupplier value) {
+        all.add(new Metric(kind, PREFIX + name, unit, description, tags,
+                () -> (double) value.getAsLong(), () -> 0));
+    }
+
+    private void timer(final String name, final String description, final DurationMetric time) {
+        all.add(new Metric(Kind.TIMER, PREFIX + name, "seconds", description, Map.of(),
+                () -> time.totalNs() / NS_PER_SECOND, time::count));
+    }
+}

@@ -1,0 +1,134 @@
+package io.quorate.node.engine;
+
+import io.quorate.raft.Configuration;
+import io.quorate.raft.Raft;
+import io.quorate.raft.Role;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.concurrent.NanoClock;
+
+/**
+ * Measures what a node's counters lack: times, bytes and the lag of followers. It does nothing
+ * until metrics are asked for, and then allocates only when the members change. The node's thread
+ * calls {@link #sample} and {@link #apply(long)}; any thread reads.
+ */
+public final class MetricsSampler {
+    private static final long LAG_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
+    private static final long UNKNOWN = -1;
+
+    private record Follower(int id, AtomicLong lag) {
+    }
+
+    final DurationMetric sync = new DurationMetric();
+    public final DurationMetric commit = new DurationMetric();
+    public final DurationMetric apply = new DurationMetric();
+    public final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    final long firstTerm;
+    private final int self;
+    private final Raft raft;
+    private final Applier applier;
+    private final NanoClock clock;
+    private final AtomicLong appliedBytes = new AtomicLong();
+    private volatile boolean isOn;
+    private volatile List<Follower> followers = List.of();
+    private long configurationIndex;
+    private long configurationTerm;      // another leader may replace the entry at that index
+    private long laggedNs;
+
+    public MetricsSampler(final int self, final Raft raft, final Applier applier,
+            final NanoClock clock) {
+        this.self = self;
+        this.raft = raft;
+        this.applier = applier;
+        this.clock = clock;
+        firstTerm = raft.term();
+        listFollowers();
+    }
+
+    /** Any thread: begins to measure. */
+    public void turnOn() {
+        isOn = true;
+    }
+
+    /** Looks at the log's positions, once in a duty cycle. */
+    public void sample(final long nowNs) {
+        if (isOn) {
+            sampleNow(nowNs);
+        }
+    }
+
+    private void sampleNow(final long nowNs) {
+        final boolean isLeader = raft.role() == Role.LEADER;
+        sync.follow(nowNs, raft.lastIndex(), raft.durableIndex());
+        if (isLeader) {
+            commit.follow(nowNs, raft.lastIndex(), raft.commitIndex());
+        } else {
+            commit.skipTo(raft.lastIndex());
+        }
+        appliedBytes.setRelease(applier.appliedBytes());
+        if (Math.abs(nowNs - laggedNs) >= LAG_INTERVAL_NS) {
+            laggedNs = nowNs;
+            sampleLags(isLeader);
+        }
+    }
+
+    private void sampleLags(final boolean isLeader) {
+        if (configurationIndex != raft.configurationIndex() || configurationTerm != raft.term()) {
+            listFollowers();
+        }
+        final List<Follower> all = followers;
+        for (int i = 0; i < all.size(); i++) {
+            final Follower follower = all.get(i);
+            follower.lag.setRelease(isLeader
+                    ? raft.lastIndex() - raft.status().matchIndex(follower.id) : UNKNOWN);
+        }
+    }
+
+    /** Makes the lag of all followers unknown, as this member has stopped. */
+    public void forgetLags() {
+        followers.forEach(follower -> follower.lag.setRelease(UNKNOWN));
+    }
+
+    private void listFollowers() {
+        configurationIndex = raft.configurationIndex();
+        configurationTerm = raft.term();
+        final List<Integer> ids = raft.configuration().members().stream()
+                .map(Configuration.Member::id).filter(id -> id != self).toList();
+        if (!ids.equals(others())) {
+            followers = ids.stream().map(id -> new Follower(id, new AtomicLong(UNKNOWN))).toList();
+            listeners.forEach(listener -> ForkJoinPool.commonPool().execute(listener));
+        }
+    }
+
+    /** Applies entries up to {@code lastIndex}, and measures the time taken if there are any. */
+    public int apply(final long lastIndex) {
+        if (!isOn || applier.appliedIndex() >= lastIndex) {
+            return applier.apply(lastIndex);
+        }
+        final long beganNs = clock.nanoTime();
+        final int applied = applier.apply(lastIndex);
+        if (applied > 0) {
+            apply.add(clock.nanoTime() - beganNs);
+        }
+        return applied;
+    }
+
+    /** The ids of the other members. */
+    public List<Integer> others() {
+        return followers.stream().map(Follower::id).toList();
+    }
+
+    /** Entries that a follower lacks; NaN unless this member leads. */
+    public double lag(final int id) {
+        return followers.stream().filter(follower -> follower.id == id)
+                .mapToLong(follower -> follower.lag.get()).filter(lag -> lag != UNKNOWN)
+                .asDoubleStream().findFirst().orElse(Double.NaN);
+    }
+
+    public long appliedBytes() {
+        return appliedBytes.get();
+    }
+}

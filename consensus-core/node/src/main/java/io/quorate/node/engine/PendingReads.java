@@ -1,0 +1,304 @@
+package io.quorate.node.engine;
+
+import io.quorate.node.Clocks;
+import io.quorate.node.IngressConfig;
+import io.quorate.node.NodeCounter;
+import io.quorate.node.Outcome;
+import io.quorate.node.ReadLevel;
+import io.quorate.node.status.CounterValues;
+import io.quorate.port.SenderListener;
+import io.quorate.port.StateMachine;
+import io.quorate.port.Transport;
+import io.quorate.raft.Raft;
+import io.quorate.raft.Reads;
+import io.quorate.raft.Role;
+import io.quorate.security.TrustedKey;
+import org.agrona.BitUtil;
+import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
+import org.agrona.ExpandableRingBuffer.MessageConsumer;
+import org.agrona.ExpandableRingBuffer;
+import org.agrona.MutableDirectBuffer;
+
+/**
+ * Answers reads. A read that needs no confirmation is answered at once. The others wait, in order,
+ * until they are confirmed and the entries that they must see are applied.
+ * <pre>
+ *   local, bounded and fresh, by a lease ──────────────────────────────► StateMachine.query
+ *   linearizable, and all others ──► │ number │ number │ ... waiting ──►        "
+ * </pre>
+ * The queue is limited, and refuses reads beyond that. When term, role or leader change, all
+ * waiting reads are refused, and the reply names the leader to retry with.
+ *
+ * <p><b>Lease reads depend on a watched clock.</b> A leader holds a lease while the newest round
+ * that a quorum acknowledged was sent less than 90 % of the promise ago. The 10 % cover clocks
+ * whose rates are wrong by 4 % on either side, and a suspend too short to notice. There is no lease
+ * while the newest configuration is uncommitted, nor for the rest of a term in which the leader
+ * ordered a transfer. The monotonic clock stops while a machine is suspended, so the wall clock is
+ * compared with it ({@code SuspendDetector}). A wall clock that is set back during the suspend
+ * hides it. {@code LeaseTest} shows both sides of the bound. A hypervisor may stop both clocks,
+ * which nothing in the guest can notice. So a leader asks for promises only on proven bare metal,
+ * or on the operator's word ({@code LeaseClockGuard}).
+ *
+ * <p><b>Bounded reads count from the question.</b> A bounded read is answered locally if a
+ * read-index request or a round of this node was confirmed, and sent less than
+ * {@code read.staleness} ago. Counting from the receipt of a leader's message would be wrong: the
+ * message may have waited longer than the bound.
+ */
+public final class PendingReads {
+    /** What a read counts for the circuit breakers beside its query, in bytes. */
+    public static final int OVERHEAD = 16;
+    /** Of replies to waiting reads in one cycle, so that long ones do not hold up heartbeats. */
+    private static final long CYCLE_BYTES = 4 << 20;
+    private static final int REQUESTER = 0;              // the head of a query that waits
+    private static final int CORRELATION = 8;
+    private static final int NUMBER = 16;
+    private static final int HEAD_LENGTH = 24;
+    private static final int QUEUE_BYTES = 4 << 10;      // initial size, small enough for a cache
+    // the ring takes records of an eighth of its size
+    private static final int MESSAGES_PER_RING = 8;
+
+    private final Raft raft;
+    private final Reads reads;
+    private final StateMachine stateMachine;
+    private final SenderListener senders;                // null if the state machine is none
+    private final Transport transport;
+    private final ResponseRouter router;
+    private final OutgoingReply answer = new OutgoingReply();
+    private final CounterValues counters;
+    private final SuspendDetector watch;
+    private final long stalenessNs;
+    private final ExpandableRingBuffer waiting;
+    private final MessageConsumer onReleased = this::onReleased;
+    private final MessageConsumer onRefused = (buffer, offset, length, headOffset) -> {
+        remove(buffer, offset, length);
+        refuse(Outcome.NOT_LEADER);
+        return true;
+    };
+    private final ExpandableArrayBuffer record = new ExpandableArrayBuffer();
+    private final LongPollQueries held;
+    private final ReadGate gate = new ReadGate();
+    private final int maxReplyLength;
+    private ReplyBuffer reply;                           // null until a query needs it
+    private long appliedIndex;
+    private boolean isWhole;                             // false while a snapshot is restored
+    private long epoch;
+    private long waitingReads;
+    private long waitingBytes;
+    private long repliedBytes;                           // since the current queue's turn began
+    private long requester;                              // of the read that is being answered
+    private long correlation;
+
+    public PendingReads(final Raft raft, final StateMachine stateMachine,
+            final ResponseRouter router, final CounterValues counters, final Clocks clocks,
+            final IngressConfig limits, final long spanNs, final Transport transport) {
+        this.transport = transport;
+        senders = stateMachine.ability(SenderListener.class);
+        this.raft = raft;
+        this.stateMachine = stateMachine;
+        this.router = router;
+        this.counters = counters;
+        held = new LongPollQueries(stateMachine, clocks.monotonic());
+        stalenessNs = limits.stalenessNs();
+        reads = raft.reads();
+        watch = new SuspendDetector(clocks, reads, gate, spanNs);
+        epoch = reads.epoch();
+        final int capacity = Math.max(limits.ringBytes(), BitUtil.findNextPositivePowerOfTwo(
+                MESSAGES_PER_RING * (limits.maxCommandLength() + HEAD_LENGTH)));
+        waiting = new ExpandableRingBuffer(QUEUE_BYTES, capacity, true);
+        maxReplyLength = limits.maxReplyLength();
+    }
+
+    /**
+     * Answers a read or queues it. The query's bytes are not needed after this returns.
+     *
+     * @param level how current the answer must be; null if that is unknown here
+     */
+    public void onRead(final long who, final long number, final ReadLevel level,
+            final DirectBuffer query, final int offset, final int length) {
+        answerTo(who, number);
+        if (level == null) {
+            refuse(Outcome.UNSUPPORTED);
+        } else if (!isWhole && level == ReadLevel.LOCAL) {
+            refuse(Outcome.BACK_PRESSURED);
+        } else if (isWhole && isFree(level)) {
+            answer(query, offset, length, true);
+        } else {
+            refuseOutdated();
+            answerTo(who, number);
+            wait(level, query, offset, length);
+        }
+    }
+
+    private void answerTo(final long who, final long number) {
+        requester = who;
+        correlation = number;
+    }
+
+    /** Returns the detector that notices when the machine was suspended. */
+    public SuspendDetector watch() {
+        return watch;
+    }
+
+    /** Whether a read of that level can be answered without confirmation. */
+    private boolean isFree(final ReadLevel level) {
+        return switch (level) {
+            case LOCAL -> true;
+            case BOUNDED -> gate.isFresh(watch.nanoTime(), stalenessNs);
+            case LEASE -> appliedIndex >= reads.leaseIndex() && reads.holdsLease(watch.nanoTime());
+            case LINEARIZABLE -> false;
+        };
+    }
+
+    private void wait(final ReadLevel level, final DirectBuffer query, final int offset,
+            final int length) {
+        final long number = reads.join(level == ReadLevel.LEASE);
+        if (number < 0) {
+            refuse(Outcome.NOT_LEADER);
+            return;
+        }
+        record.putLong(REQUESTER, requester);
+        record.putLong(CORRELATION, correlation);
+        record.putLong(NUMBER, number);
+        record.putBytes(HEAD_LENGTH, query, offset, length);
+        if (!waiting.append(record, 0, HEAD_LENGTH + length)) {
+            refuse(Outcome.BACK_PRESSURED);
+            return;
+        }
+        waitingReads++;
+        waitingBytes += length + OVERHEAD;
+        if (level == ReadLevel.LEASE && raft.role() == Role.LEADER) {
+            counters.increment(NodeCounter.LEASE_MISSED);
+        }
+    }
+
+    /**
+     * Answers reads that are confirmed and whose entries are applied.
+     *
+     * @param isMachineWhole false while a snapshot is restored; no read is answered then
+     * @param limit          the largest number of reads to answer
+     * @return how many reads were answered or refused
+     */
+    public int answerReads(final long applied, final boolean isMachineWhole, final int limit) {
+        appliedIndex = applied;
+        isWhole = isMachineWhole;
+        final int refused = refuseOutdated();
+        if (!isWhole) {
+            return refused;
+        }
+        gate.update(reads, applied);
+        repliedBytes = 0;
+        return refused + waiting.consume(onReleased, limit) + answerHeld(limit);
+    }
+
+    private int answerHeld(final int limit) {
+        repliedBytes = 0;
+        for (int count = 0; count < limit; count++) {
+            final LongPollQueries.Query query = repliedBytes < CYCLE_BYTES ? held.poll() : null;
+            if (query == null) {
+                return count;
+            }
+            answerTo(query.requester(), query.correlation());
+            answer(query.bytes(), 0, query.bytes().capacity(), false);
+        }
+        return limit;
+    }
+
+    /** Returns when the next held query times out, or {@code otherwiseNs} if that is earlier. */
+    public long nextDeadlineNs(final long otherwiseNs) {
+        return held.nextDeadlineNs(otherwiseNs);
+    }
+
+    private boolean onReleased(final MutableDirectBuffer buffer, final int offset,
+            final int length, final int headOffset) {
+        if (buffer.getLong(offset + NUMBER) > gate.released() || repliedBytes >= CYCLE_BYTES) {
+            return false;
+        }
+        remove(buffer, offset, length);
+        answer(buffer, offset + HEAD_LENGTH, length - HEAD_LENGTH, true);
+        return true;
+    }
+
+    /**
+     * Stops counting a queued read as waiting, and makes its requester the receiver of the next
+     * answer.
+     */
+    private void remove(final DirectBuffer buffer, final int offset, final int length) {
+        waitingReads--;
+        waitingBytes -= length - HEAD_LENGTH + OVERHEAD;
+        answerTo(buffer.getLong(offset + REQUESTER), buffer.getLong(offset + CORRELATION));
+    }
+
+    /** Returns the bytes of the waiting reads, as the circuit breakers count them. */
+    public long bytes() {
+        return waitingBytes;
+    }
+
+    /** Reads that are not yet answered. */
+    public long waiting() {
+        return waitingReads;
+    }
+
+    private int refuseOutdated() {
+        if (reads.epoch() == epoch) {
+            return 0;
+        }
+        epoch = reads.epoch();
+        gate.nextEpoch();
+        return waiting.consume(onRefused, Integer.MAX_VALUE);
+    }
+
+    private void refuse(final Outcome outcome) {
+        send(answer.set(outcome));
+    }
+
+    private void answer(final DirectBuffer query, final int offset, final int length,
+            final boolean mayHold) {
+        if (reply == null) {
+            reply = new ReplyBuffer(maxReplyLength, 0);
+        }
+        final int replied;
+        try {
+            if (senders != null) {
+                senders.onSender(senderName());
+            }
+            if (mayHold && held.hold(requester, correlation, query, offset, length)) {
+                return;
+            }
+            replied = stateMachine.query(query, offset, length, reply);
+        } catch (final InternalError e) {                // a page of a mapped file that is gone
+            throw e;
+        } catch (final Throwable reason) {        // a read changes nothing, so only this read fails
+            fail(QueryFailureText.thrown(reason));
+            return;
+        }
+        if (replied >= 0 && replied <= maxReplyLength) {
+            repliedBytes += replied;
+            send(answer.set(Outcome.ANSWERED, appliedIndex, reply, replied));
+        } else if (replied == StateMachine.NO_QUERIES) {
+            refuse(Outcome.UNSUPPORTED);
+        } else {
+            fail(QueryFailureText.length(replied, maxReplyLength));
+        }
+    }
+
+    /** Returns the name of the current query's sender, from the key of its connection. */
+    private String senderName() {
+        if (RequesterIds.isSubmitter(requester)) {
+            return SenderListener.MEMBER;
+        }
+        final TrustedKey key = transport.clientKey(requester);
+        return key == null ? SenderListener.UNKNOWN : key.name();
+    }
+
+    private void fail(final String why) {
+        if (reply.hasGrown()) {
+            reply = null;
+        }
+        send(OutgoingReply.refused(why));
+    }
+
+    private void send(final OutgoingReply outgoing) {
+        router.send(requester, correlation, raft.leaderId(), outgoing);
+    }
+}

@@ -1,0 +1,105 @@
+package io.quorate.node.engine;
+
+import io.quorate.port.SnapshotPart;
+import io.quorate.port.SnapshotSink;
+import io.quorate.wire.SnapshotBuilder;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Passes a state machine's records on to the builder. A long record waits here, with all that come
+ * after it, and is passed on a piece in each duty cycle. Older builds read no pieces, so until the
+ * cluster is upgraded each record must fit into one block.
+ */
+final class RecordSplitter implements SnapshotSink {
+    private static final int PIECE_BYTES = 64 << 10;
+    private static final int ARRAY_LENGTH_MAX = Integer.MAX_VALUE - 8;
+
+    /** A record is too long for a cluster that is not upgraded. */
+    static final class TooLongException extends IllegalArgumentException {
+        private static final long serialVersionUID = 1L;
+
+        TooLongException(final int length) {
+            super("its state machine writes a record of " + length + " bytes, and older builds read"
+                    + " 16 MiB at most: run `quorate client FILE upgrade`, or write several"
+                    + " records");
+        }
+    }
+
+    private final SnapshotBuilder builder;
+    private final Queue<DirectBuffer> waiting = new ArrayDeque<>();
+    private boolean mayDivide;
+    private int done;                                    // bytes of the first that waits
+
+    RecordSplitter(final SnapshotBuilder builder) {
+        this.builder = builder;
+    }
+
+    /** A buffer of any length, on the heap if an array can be that long. */
+    static UnsafeBuffer allocate(final int length) {
+        return length <= ARRAY_LENGTH_MAX ? new UnsafeBuffer(new byte[length])
+                : new UnsafeBuffer(ByteBuffer.allocateDirect(length));
+    }
+
+    /** Starts a snapshot, in which records may be divided if the cluster is upgraded. */
+    void begin(final boolean isUpgraded) {
+        mayDivide = isUpgraded;
+    }
+
+    @Override
+    public void put(final DirectBuffer record, final int offset, final int length) {
+        if (waiting.isEmpty() && length <= SnapshotPart.MAX_RECORD_LENGTH) {
+            builder.put(record, offset, length);
+            return;
+        }
+        if (!mayDivide) {
+            throw new TooLongException(length);
+        }
+        final UnsafeBuffer copy = allocate(length);
+        copy.putBytes(0, record, offset, length);
+        waiting.add(copy);
+    }
+
+    @Override
+    public void putUnchanging(final DirectBuffer record, final int offset, final int length) {
+        if (mayDivide && length > PIECE_BYTES) {
+            waiting.add(new UnsafeBuffer(record, offset, length));
+        } else {
+            put(record, offset, length);
+        }
+    }
+
+    /** Whether all records were passed on. */
+    boolean isEmpty() {
+        return waiting.isEmpty();
+    }
+
+    /** Passes about {@link #PIECE_BYTES} of the queued records to the builder. */
+    void writeSlice() {
+        int bytes = 0;
+        while (bytes < PIECE_BYTES && !waiting.isEmpty()) {
+            final DirectBuffer record = waiting.peek();
+            final int length = Math.min(PIECE_BYTES, record.capacity() - done);
+            if (length == record.capacity()) {
+                builder.put(record, 0, length);
+            } else {
+                builder.putPiece(record, done, length);
+            }
+            bytes += Integer.BYTES + length;
+            done += length;
+            if (done == record.capacity()) {
+                waiting.remove();
+                done = 0;
+            }
+        }
+    }
+
+    /** Drops the queued records. */
+    void clear() {
+        waiting.clear();
+        done = 0;
+    }
+}

@@ -1,0 +1,182 @@
+package io.quorate.node.engine;
+
+import io.quorate.node.Outcome;
+import io.quorate.port.OperatorCommands;
+import io.quorate.port.SenderListener;
+import io.quorate.port.Transport;
+import io.quorate.raft.Raft;
+import io.quorate.raft.Role;
+import io.quorate.security.SecurityStatus;
+import io.quorate.security.TrustedKey;
+import io.quorate.session.HistoryState;
+import io.quorate.session.SessionTable;
+import io.quorate.wire.ClientRequest;
+import org.agrona.DirectBuffer;
+
+/**
+ * Stands at the doors for clients and for other members, and refuses what their rights do not
+ * allow. A submitter of this process passes unchecked. Until {@link #turnOn} all requests pass.
+ *
+ * <p>A leader also keeps sessions apart. It turns a request for another owner's session into one
+ * for a session that never existed, so the two cannot be told from each other.
+ */
+public final class RequestAuthorizer implements AutoCloseable {
+    private static final long NO_SUCH_SESSION = Long.MAX_VALUE;
+
+    private final Raft raft;
+    private final SessionTable sessions;
+    private final ResponseRouter router;
+    private final Transport transport;
+    private final OperatorCommands orders;               // null if the state machine has none
+    private MemberSecurity security;                     // these two are null while it is off
+    private AccessControl access;
+    private String sender = SenderListener.UNKNOWN;      // of the request that came in last
+    private long appliedIndex;
+    private SecurityStatus statusWhileOff = SecurityStatus.OFF;
+
+    RequestAuthorizer(final Raft raft, final SessionTable sessions, final ResponseRouter router,
+            final Transport transport, final OperatorCommands orders) {
+        this.orders = orders;
+        this.transport = transport;
+        this.raft = raft;
+        this.sessions = sessions;
+        this.router = router;
+    }
+
+    /** Checks requests from now on. Call it before the first cycle. */
+    public void turnOn(final MemberSecurity member) {
+        security = member;
+        access = member.access();
+    }
+
+    /** Whether security is on. */
+    public boolean isOn() {
+        return access != null;
+    }
+
+    /**
+     * Records the applied index and runs the periodic security checks. Call it at the end of a
+     * cycle while security is on.
+     */
+    public void onCycle(final long nowNs, final long applied) {
+        appliedIndex = applied;
+        security.onTime(nowNs);
+    }
+
+    /** Makes {@link #status} show that the settings name keys but do not turn them on. */
+    public void reportUnusedKeys() {
+        statusWhileOff = SecurityStatus.KEYS_UNUSED;
+    }
+
+    /** Returns this member's security status. */
+    public SecurityStatus status() {
+        return isOn() ? security.status() : statusWhileOff;
+    }
+
+    /** Whether a client's request is permitted; if not, sends the refusal. */
+    boolean admitsClient(final IncomingRequest request, final ClientRequest message) {
+        final TrustedKey key = transport.clientKey(request.requester);
+        sender = key == null ? SenderListener.UNKNOWN : key.name();
+        return admits(request, access.checkClient(request.requester, key, message));
+    }
+
+    /** Checks the rights of a write that a member has forwarded in that sender's name. */
+    boolean admitsForwarded(final IncomingRequest request, final int memberId, final String name) {
+        sender = name;
+        return admits(request,
+                access.checkForwarded(memberId, name, request.kind, request.session));
+    }
+
+    /** Describes a command that needs the right admin; null for others. */
+    String orderIn(final DirectBuffer command, final int offset, final int length) {
+        return orders == null ? null : orders.orderIn(command, offset, length);
+    }
+
+    /** Whether the sender may write this very command; if not, sends the refusal. */
+    boolean admitsContent(final IncomingRequest request) {
+        final String order = orderIn(request.buffer, request.offset, request.length);
+        final OutgoingReply denial =
+                order == null ? null : access.checkOrder(senderOf(request), order);
+        if (denial != null) {
+            router.send(request.requester, request.correlation, denial);
+        }
+        return denial == null;
+    }
+
+    /** Whether a request is permitted; if not, sends {@code denial} or another refusal. */
+    private boolean admits(final IncomingRequest request, final OutgoingReply denial) {
+        if (denial != null) {
+            refuse(request, denial);
+            return false;
+        }
+        final long session = request.session;
+        if (session == 0 || raft.role() != Role.LEADER || sender.equals(SenderListener.MEMBER)) {
+            return true;
+        }
+        final long openedIndex = session - sessions.history().id();
+        if (mayOpenLater(openedIndex)) {
+            refuse(request, OutgoingReply.of(Outcome.BACK_PRESSURED));
+            return false;
+        }
+        final String owner = sessions.ownerOf(session);
+        if (openedIndex > appliedIndex || !(owner.isEmpty() || owner.equals(sender))) {
+            request.session = NO_SUCH_SESSION;
+        }
+        return true;
+    }
+
+    /**
+     * Whether a new leader may have yet to apply the entry that opens a session. An index outside
+     * the log is that of another history, which may begin with a configuration that is not applied.
+     */
+    private boolean mayOpenLater(final long openedIndex) {
+        if (openedIndex > 0 && openedIndex <= raft.lastIndex()) {
+            return openedIndex > appliedIndex;
+        }
+        return raft.configurationIndex() > appliedIndex
+                && raft.upgrade().isInLog(HistoryState.FIRST_VERSION);
+    }
+
+    /** Refuses a request, or each command of a run. */
+    private void refuse(final IncomingRequest request, final OutgoingReply refusal) {
+        do {
+            router.send(request.requester, request.correlation, refusal);
+            request.next();
+        } while (request.isInRun());
+    }
+
+    /** Turns a permitted read into this member's own command, whose reply goes to the reader. */
+    void adoptAsCommand(final IncomingRequest read) {
+        sender = SenderListener.MEMBER;
+        read.kind = ClientRequest.COMMAND;
+        read.level = 0;
+        read.session = 0;
+        read.seq = 0;
+        read.firstOutstanding = 0;
+    }
+
+    private String senderOf(final IncomingRequest request) {
+        return RequesterIds.isSubmitter(request.requester) ? SenderListener.MEMBER : sender;
+    }
+
+    /** The owner for a new session: its sender, or none without security or the upgrade. */
+    String ownerFor(final IncomingRequest open) {
+        return isOn() && raft.upgrade().isInLog() ? senderOf(open) : SenderListener.UNKNOWN;
+    }
+
+    /**
+     * Returns the sender's name to attach to a forwarded request. Empty if there is none, or if the
+     * leader may be an old build.
+     */
+    String nameFor(final IncomingRequest request, final int leaderId) {
+        return isOn() && (raft.upgrade().isInLog() || transport.memberKey(leaderId) != null)
+                ? senderOf(request) : SenderListener.UNKNOWN;
+    }
+
+    @Override
+    public void close() {
+        if (security != null) {
+            security.close();
+        }
+    }
+}

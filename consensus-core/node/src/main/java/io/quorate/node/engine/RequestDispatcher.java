@@ -1,0 +1,205 @@
+package io.quorate.node.engine;
+
+import io.quorate.node.IngressConfig;
+import io.quorate.node.NodeCounter;
+import io.quorate.node.Outcome;
+import io.quorate.node.ReadLevel;
+import io.quorate.node.status.CounterValues;
+import io.quorate.port.ClientHandler;
+import io.quorate.port.SenderListener;
+import io.quorate.raft.Raft;
+import io.quorate.raft.Role;
+import io.quorate.wire.ClientRequest;
+import io.quorate.wire.Message;
+import io.quorate.wire.MessageType;
+import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.Long2LongHashMap;
+
+/**
+ * Checks the frames of clients, and decides what happens to each request. This member answers reads
+ * itself. A write is appended if this member leads; otherwise it is forwarded to the leader, or
+ * refused with the leader's address. All other requests are administrative. What another member has
+ * forwarded is never forwarded again.
+ */
+public final class RequestDispatcher implements ClientHandler {
+    private final Raft raft;
+    private final Proposer proposer;
+    private final LeaderAnnouncer announcer;
+    private final PendingReads reads;
+    private final LoggedQueries loggedQueries;           // null if there are none
+    private final ForwardedRequests forwarded;
+    private final ResponseRouter router;
+    private final RequestAuthorizer guard;
+    private final ForwardedWriteCodec onBehalf = new ForwardedWriteCodec();
+    private final AdmissionControl admission;
+    private final StateSizeLimiter room;
+    private final CounterValues counters;
+    private final long clusterId;
+    private final boolean isForwarding;
+    private final int maxCommandLength;
+    private final ClientRequest message = new ClientRequest();
+    private final IncomingRequest received = new IncomingRequest();
+    private final OutgoingReply refusal = new OutgoingReply();
+    private final Long2LongHashMap newest = new Long2LongHashMap(0);   // by member and incarnation
+    private long newestTerm;
+    private Consumer<IncomingRequest> admin;
+
+    RequestDispatcher(final Raft raft, final long clusterId, final RequestPipeline parts,
+            final CounterValues counters, final IngressConfig limits) {
+        this.raft = raft;
+        this.clusterId = clusterId;
+        this.counters = counters;
+        proposer = parts.proposer;
+        announcer = parts.announcer;
+        reads = parts.reads;
+        loggedQueries = parts.loggedQueries;
+        forwarded = parts.forwarded;
+        router = parts.router;
+        guard = parts.guard;
+        admission = parts.admission;
+        room = parts.room;
+        isForwarding = limits.isForwarding();
+        maxCommandLength = limits.maxCommandLength();
+    }
+
+    /** Sets the handler of administrative requests. Call it before the first request. */
+    public void adminHandler(final Consumer<IncomingRequest> handler) {
+        admin = handler;
+    }
+
+    /** Handles a frame from a client, which may only send requests. */
+    @Override
+    public void onFrame(final long client, final DirectBuffer buffer, final int offset,
+            final int length) {
+        final Message.Validity validity = Message.validate(buffer, offset, length, clusterId);
+        if (validity != Message.Validity.SOUND) {
+            counters.countDropped(validity);
+            return;
+        }
+        message.wrap(buffer, offset, length);
+        if (Message.typeOf(buffer, offset) != MessageType.CLIENT_REQUEST || !message.isSound()) {
+            counters.increment(NodeCounter.MALFORMED);
+            return;
+        }
+        received.wrap(client, message);
+        if (!raft.cluster().isTargetOf(message)) {
+            // The reply names this member's cluster, so the client notices.
+            counters.increment(NodeCounter.WRONG_CLUSTER);
+            router.send(client, received.correlation, Outcome.NOT_LEADER);
+            return;
+        }
+        if (received.kind == ClientRequest.COMMANDS) {
+            received.beginRun();
+        }
+        if (guard.isOn() && !guard.admitsClient(received, message)) {
+            return;
+        }
+        if (received.isInRun()) {
+            takeRun(received);
+        } else {
+            take(received);
+        }
+    }
+
+    /**
+     * Handles a request that another member has forwarded. A request for another term, or one that
+     * was seen before, is dropped without a reply: a refusal would claim that it was not executed.
+     */
+    void onForwarded(final ClientRequest request) {
+        if (!request.isSound()) {
+            counters.increment(NodeCounter.MALFORMED);
+        } else if (raft.role() == Role.LEADER && request.term() == raft.term() && isNew(request)) {
+            received.wrap(RequesterIds.ofMember(request.from()), request);
+            final String name = request.kind() == ClientRequest.ON_BEHALF
+                    ? onBehalf.unwrap(received) : SenderListener.UNKNOWN;
+            if (name == null) {
+                counters.increment(NodeCounter.MALFORMED);
+            } else if (received.entryType() == 0) {
+                router.send(received.requester, received.correlation, Outcome.UNSUPPORTED);
+            } else if (!guard.isOn() || guard.admitsForwarded(received, request.from(), name)) {
+                take(received);
+            }
+        }
+    }
+
+    /**
+     * Returns whether a forwarded request is not a duplicate. Each process of a member numbers its
+     * requests in rising order.
+     */
+    private boolean isNew(final ClientRequest request) {
+        if (newestTerm != request.term()) {
+            newestTerm = request.term();
+            newest.clear();
+        }
+        final long sender = (long) request.from() << 32 | request.incarnation();
+        final boolean isNew = request.correlation() > newest.get(sender);
+        if (isNew) {
+            newest.put(sender, request.correlation());
+        }
+        return isNew;
+    }
+
+    /** Handles a run of commands: a frame at a time where possible, otherwise one by one. */
+    void takeRun(final IncomingRequest run) {
+        while (run.isInRun()) {
+            if (!proposer.proposeFrame(run)) {
+                take(run);
+                run.next();
+            }
+        }
+    }
+
+    /**
+     * Handles one request. Circuit breakers apply only to commands and reads, so that session
+     * upkeep and admin requests always get through.
+     */
+    void take(final IncomingRequest request) {
+        final boolean isRead = request.kind == ClientRequest.READ;
+        if (request.length > maxCommandLength) {
+            router.send(request.requester, request.correlation, Outcome.TOO_LARGE);
+        } else if ((isRead || request.kind == ClientRequest.COMMAND)
+                && !admission.admits(request.bytes())) {
+            refuse(request, Outcome.OVERLOADED, admission.refusal());
+        } else if (isRead && loggedQueries != null
+                && loggedQueries.isLogged(request.buffer, request.offset, request.length)) {
+            guard.adoptAsCommand(request);
+            write(request);
+        } else if (isRead) {
+            reads.onRead(request.requester, request.correlation,
+                    ReadLevel.ofCode(request.level), request.buffer, request.offset,
+                    request.length);
+        } else if (request.entryType() != 0) {
+            write(request);
+        } else {
+            announcer.onAdminRequest(request);
+            admin.accept(request);
+        }
+    }
+
+    private void write(final IncomingRequest request) {
+        if (guard.isOn() && !guard.admitsContent(request)) {
+            return;
+        }
+        Outcome outcome = proposer.propose(request);
+        if (outcome == Outcome.NOT_LEADER && isForwarding) {
+            outcome = forwarded.forward(request);
+        }
+        if (outcome == Outcome.OVERLOADED) {
+            refuse(request, outcome, admission.refusal());
+        } else if (outcome == Outcome.TOO_LARGE) {
+            refuse(request, outcome, room.refusal());
+        } else if (outcome == Outcome.REFUSED) {
+            router.send(request.requester, request.correlation,
+                    OutgoingReply.refused(proposer.refusal()));
+        } else if (outcome != Outcome.ACCEPTED) {
+            router.send(request.requester, request.correlation, outcome);
+        }
+    }
+
+    private void refuse(final IncomingRequest request, final Outcome outcome,
+            final DirectBuffer why) {
+        router.send(request.requester, request.correlation,
+                refusal.set(outcome, 0, why, why.capacity()));
+    }
+}

@@ -1,0 +1,77 @@
+package io.quorate.node.engine;
+
+import io.quorate.port.SnapshotPart;
+import io.quorate.port.SnapshotSink;
+import io.quorate.port.SnapshotView;
+import io.quorate.port.StateMachine;
+import io.quorate.session.SessionTable;
+import io.quorate.wire.SnapshotBlock;
+import java.util.stream.Stream;
+import org.agrona.DirectBuffer;
+
+/** Everything that a snapshot contains: the sessions, date and timers, and the state machine. */
+public final class SnapshotContents {
+    private final SessionTable sessions;
+    private final ClockAndTimersCodec time;
+    private final StateMachine stateMachine;
+
+    public SnapshotContents(final SessionTable sessions, final ClockAndTimersCodec time,
+            final StateMachine stateMachine) {
+        this.sessions = sessions;
+        this.time = time;
+        this.stateMachine = stateMachine;
+        requireWhole(stateMachine.getClass());
+    }
+
+    /**
+     * Throws if the state machine can take snapshots but not restore them, as it could not restart.
+     */
+    private static void requireWhole(final Class<?> machine) {
+        if (isOwn(machine, "snapshot")) {
+            for (final String name : new String[] {"beginRestore", "restore"}) {
+                if (!isOwn(machine, name)) {
+                    throw new IllegalArgumentException(machine.getName() + " has snapshot() and no "
+                            + name + "(), so it could not start from its own snapshots; add "
+                            + name + "(), or remove snapshot() to keep the log whole");
+                }
+            }
+        }
+    }
+
+    private static boolean isOwn(final Class<?> machine, final String name) {
+        return Stream.of(machine.getMethods()).anyMatch(method -> method.getName().equals(name)
+                && method.getDeclaringClass() != SnapshotPart.class);
+    }
+
+    /** A view of the state machine as it is now; null if it has no snapshots. */
+    SnapshotView machine() {
+        return stateMachine.snapshot();
+    }
+
+    /** Writes all sessions and timers, which are small compared to the state machine. */
+    void putSessions(final SnapshotSink sink) {
+        try (SnapshotView view = sessions.snapshot()) {
+            view.write(sink, Integer.MAX_VALUE);
+        }
+        time.putAll(sink);
+    }
+
+    /** Clears the state before a snapshot is restored. */
+    void beginRestore() {
+        sessions.beginRestore();
+        time.clear();
+        stateMachine.beginRestore();
+    }
+
+    /** Restores a record of that section. */
+    void restore(final int section, final DirectBuffer record, final int offset,
+            final int length) {
+        if (section == SnapshotBlock.MACHINE) {
+            stateMachine.restore(record, offset, length);
+        } else if (ClockAndTimersCodec.isOne(record, offset)) {
+            time.restore(record, offset, length);
+        } else {
+            sessions.restore(record, offset, length);
+        }
+    }
+}

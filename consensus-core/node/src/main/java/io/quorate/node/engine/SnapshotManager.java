@@ -1,0 +1,288 @@
+package io.quorate.node.engine;
+
+import io.quorate.node.SnapshotPolicy;
+import io.quorate.node.status.NodeLoggerFacade;
+import io.quorate.port.Snapshot;
+import io.quorate.port.Storage;
+import io.quorate.raft.Compaction;
+import io.quorate.raft.Raft;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Takes snapshots of the applied state, drops the entries that a snapshot replaces, and restores a
+ * snapshot after a restart or when the leader has sent one. All of it is done in slices, one in
+ * each duty cycle.
+ *
+ * <p>A snapshot is a sequence of blocks with a checksum each, written to a temporary file, synced
+ * and renamed. Chronicle storage uses the same file format, because a snapshot needs none of a
+ * queue's features.
+ *
+ * <p>A state machine writes records and gets the same records back, so the node can spread writing
+ * and restoring over many cycles. With a byte stream each state machine would need its own framing.
+ *
+ * <p>A transfer is identified by last index, length and digest. The receiver acknowledges what it
+ * has written, and another leader with the same snapshot continues there. Entries behind a snapshot
+ * that is being sent stay in the leader's log, for at most four newer snapshots.
+ *
+ * <p>A snapshot that finds no disk space, or that the state machine cannot give, is abandoned and
+ * tried again later; the log is still complete.
+ *
+ * <p>A long record is stored in pieces and joined for the state machine, so no block and no duty
+ * cycle grows with the state.
+ *
+ * <p>A member restores in slices of time and stores new entries in between, so no leader keeps its
+ * log for it. Its acknowledgements say that it restores: it is then not made a voter, not chosen as
+ * successor, and may be silent for longer.
+ */
+public final class SnapshotManager {
+    private static final int RETAINED = 4;    // newer snapshots that may be taken during a transfer
+
+    private final long clusterId;
+    private final Storage storage;
+    private final Raft raft;
+    private final Applier applier;
+    private final SnapshotTaker taker;
+    private final SnapshotRestorer restorer;
+    private final SnapshotSchedule schedule;
+    private final SnapshotLoadProgress progress;
+    private final long[] recent = new long[RETAINED];    // last entries of the newest snapshots
+    private StoredNodeState committed;                   // null until the start
+    private int taken;
+    private boolean takesNone;                           // the state machine has no snapshots
+    private volatile boolean isAsked;
+    private boolean isOwed;                    // a requested snapshot was begun and is not finished
+    private long owedIndex;                    // it must cover this entry
+    private long purgedTo;
+
+    public SnapshotManager(final SnapshotPolicy policy, final long clusterId, final Storage storage,
+            final Raft raft, final Applier applier, final SnapshotContents contents,
+            final NanoClock clock, final NodeLoggerFacade notices) {
+        this.clusterId = clusterId;
+        this.storage = storage;
+        this.raft = raft;
+        this.applier = applier;
+        taker = new SnapshotTaker(clusterId, storage.snapshots(), contents, notices);
+        restorer = new SnapshotRestorer(contents, clock);
+        schedule = new SnapshotSchedule(policy, applier, clock.nanoTime());
+        progress = new SnapshotLoadProgress(notices);
+        raft.compaction().watchRestore(() -> isRestoring() || isLogAhead());
+    }
+
+    /**
+     * Loads the initial state: from the state machine's own store, or else from the newest
+     * snapshot.
+     */
+    public void start(final StoredNodeState stored) {
+        committed = stored;
+        if (committed.restore(new StoreOriginCheck(clusterId, storage, raft))) {
+            raft.alreadyCommitted(applier.appliedIndex());
+            noteNewest();
+            schedule.onContinued(storage.log());
+        } else if (storage.snapshots().newest() != null) {
+            beginRestore();
+        } else if (storage.log().firstIndex() > 1) {
+            throw new IllegalStateException("the log begins with entry "
+                    + storage.log().firstIndex() + " and no snapshot says what was before it; bring"
+                    + " snapshots/ back as it was, or, if there are other members, move this one's"
+                    + " directory away and let it rejoin");
+        }
+    }
+
+    /** Requests a snapshot as soon as possible, whatever the policy says. Any thread. */
+    public void ask() {
+        isAsked = true;
+    }
+
+    /** Whether a snapshot was requested and can be begun now. */
+    public boolean isAsked() {
+        return isAsked && hasNewState() && storage.snapshots().isReady();
+    }
+
+    /** Whether a snapshot is being restored. Nothing may be applied or queried then. */
+    public boolean isRestoring() {
+        return restorer.snapshot() != null;
+    }
+
+    /** Whether the next cycle has work to do at once. */
+    public boolean isBusy() {
+        return isRestoring() || taker.isUnderWay() && taker.isBusy();
+    }
+
+    /** The last entry that the newest snapshot covers; 0 while there is none. */
+    public long newestIndex() {
+        return schedule.newestIndex();
+    }
+
+    /** The newest snapshot; null while there is none. */
+    public Snapshot newest() {
+        return storage.snapshots().newest();
+    }
+
+    /** The cluster id in the snapshots. */
+    public long clusterId() {
+        return clusterId;
+    }
+
+    /** The last entry that a snapshot would cover if it was begun now. */
+    public long appliedIndex() {
+        return applier.appliedIndex();
+    }
+
+    /** Returns how many bytes of the snapshot in progress are written; 0 if none is in progress. */
+    public long writtenBytes() {
+        return taker.writtenBytes();
+    }
+
+    /** Whether the state machine is known not to support snapshots. */
+    public boolean takesNone() {
+        return takesNone;
+    }
+
+    /** How far a snapshot is received or restored. */
+    public SnapshotLoadProgress progress() {
+        return progress;
+    }
+
+    /** Does the next slice of work. */
+    public int doWork(final long nowNs) {
+        storage.log().noteCommitted(raft.commitIndex());
+        if (isLogAhead() && isToRestore(storage.snapshots().newest())) {
+            beginRestore();
+        }
+        noteProgress(nowNs);
+        if (isRestoring()) {
+            return restore();
+        }
+        if (taker.isUnderWay()) {
+            final int work = taker.write(nowNs) + noteNewest();
+            isOwed &= taker.isUnderWay() || newestIndex() < owedIndex;
+            return work;
+        }
+        final int purged = purge();      // first, as under load one snapshot may follow another
+        return isDue(nowNs) && applier.hasWholeFrames() && begin(nowNs) ? 1 : purged;
+    }
+
+    private void noteProgress(final long nowNs) {
+        if (raft.compaction().isReceiving()) {
+            final Compaction.Reception coming = raft.compaction().reception();
+            progress.onReceived(coming.lastIndex(), coming.written(), coming.length(), nowNs);
+        } else if (isRestoring()) {
+            progress.onRestored(restorer.snapshot().lastIndex(), restorer.restoredBytes(),
+                    restorer.snapshot().length(), nowNs);
+        } else {
+            progress.clear();
+        }
+    }
+
+    /** Closes the state machine's view of a snapshot that is not finished, as the node ends. */
+    public void close() {
+        if (taker.isUnderWay()) {
+            taker.end();
+        }
+    }
+
+    /** Whether a snapshot has replaced entries that are not applied. */
+    private boolean isLogAhead() {
+        return applier.appliedIndex() + 1 < storage.log().firstIndex();
+    }
+
+    /**
+     * Returns whether to start restoring {@code newest}: its last entry is committed, and it is not
+     * being restored already.
+     */
+    private boolean isToRestore(final Snapshot newest) {
+        return newest != restorer.snapshot() && newest.lastIndex() <= raft.commitIndex();
+    }
+
+    private void beginRestore() {
+        if (taker.isUnderWay()) {
+            taker.end();
+        }
+        committed.onRestoreBegun();
+        restorer.begin(storage.snapshots().newest());
+        noteNewest();
+    }
+
+    private int restore() {
+        if (restorer.restoreSlice()) {
+            final long index = restorer.snapshot().lastIndex();
+            applier.skipTo(index, configurationAsOf(index));
+            schedule.onRestored();
+            restorer.end();
+            progress.clear();
+        }
+        return 1;
+    }
+
+    /** Returns the encoded configuration in effect at {@code index}; empty if the log had none. */
+    private DirectBuffer configurationAsOf(final long index) {
+        return raft.compaction().configurationIndexAsOf(index) == 0 ? new UnsafeBuffer(new byte[0])
+                : raft.compaction().configurationAsOf(index);
+    }
+
+    /** Whether a snapshot would be newer than the newest, or replace a damaged one. */
+    private boolean hasNewState() {
+        return !takesNone && (applier.appliedIndex() > newestIndex()
+                || applier.appliedIndex() == newestIndex()
+                        && raft.storedDamage().isSnapshotDamaged()
+                        && storage.snapshots().canReplaceNewest());
+    }
+
+    private boolean isDue(final long nowNs) {
+        return hasNewState() && applier.appliedIndex() <= raft.commitIndex()
+                && !raft.compaction().isReceiving()
+                && (isAsked || isWanted(nowNs)) && storage.snapshots().isReady();
+    }
+
+    private boolean isWanted(final long nowNs) {
+        if (taker.hasFailed()) {
+            return taker.isRetryDue(nowNs);
+        }
+        return isOwed || schedule.isDue(nowNs)
+                || raft.storedDamage().isRepairedBySnapshotOf(applier.appliedIndex());
+    }
+
+    private boolean begin(final long nowNs) {
+        if (isAsked) {
+            isAsked = false;
+            isOwed = true;                               // it is retried if the disk fails
+            owedIndex = applier.appliedIndex();
+        }
+        schedule.onBegun(nowNs);
+        takesNone = !taker.begin(applier.appliedIndex(), raft, nowNs);
+        return !takesNone;
+    }
+
+    /** Notices a snapshot that has become durable, taken here or sent by the leader. */
+    private int noteNewest() {
+        final Snapshot newest = storage.snapshots().newest();
+        if (newest == null || newest.lastIndex() == newestIndex()) {
+            return 0;
+        }
+        schedule.onNewest(newest);
+        taker.forgetFailures();
+        recent[taken++ % RETAINED] = newest.lastIndex();
+        return 1;
+    }
+
+    /**
+     * Purges the log entries that the newest snapshot covers. Keeps a reserve for followers that
+     * lag, and the entries that a peer needs after the snapshot it is being sent. That peer's
+     * entries are kept only until {@link #RETAINED} newer snapshots exist.
+     */
+    private int purge() {
+        noteNewest();
+        final long inTransfer = Math.max(raft.compaction().lowestIndexInTransfer(),
+                recent[taken % RETAINED]);
+        final long purgeable = Math.min(Math.min(schedule.purgeableIndex(), inTransfer),
+                Math.min(raft.durableIndex(), applier.appliedIndex()));
+        if (purgeable <= purgedTo) {
+            return 0;
+        }
+        purgedTo = purgeable;
+        storage.log().purgeTo(purgeable);
+        return 1;
+    }
+}

@@ -1,0 +1,149 @@
+package io.quorate.node.status;
+
+import io.quorate.FileErrorMessages;
+import io.quorate.linux.Mounts;
+import io.quorate.node.ConfigException;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.MappedByteBuffer;
+import java.nio.channels.FileChannel.MapMode;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.EnumSet;
+import org.agrona.BitUtil;
+import org.agrona.BufferUtil;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.status.CountersManager;
+import org.agrona.concurrent.status.CountersReader;
+
+/**
+ * Counters in a mapped file, so that other processes can watch a node.
+ * <pre>
+ *  0        4         8          12                64
+ *  +--------+---------+----------+-----------------+------------------+------------------+
+ *  | magic  | version | counters |        0        | metadata of each |  value of each   |
+ *  +--------+---------+----------+-----------------+------------------+------------------+
+ *                                                    512 bytes          128 bytes
+ * </pre>
+ * Metadata and values have the layout of Agrona's {@link CountersReader}. The file is created anew
+ * at each start, and unmapped when it is garbage-collected. On a file system that copies on write
+ * the counters are in memory, and a {@link CountersFileWriter} writes them to the file.
+ */
+public final class CountersFile {
+    private static final String NAME = "counters.dat";
+    private static final int MAGIC = 0x51524354;         // "QRCT"
+    private static final int VERSION = 1;
+    private static final int HEADER_LENGTH = 64;
+
+    private final UnsafeBuffer file;
+    private final int count;
+    private final CountersFileWriter copier;                 // null if the file is mapped
+
+    private CountersFile(final UnsafeBuffer file, final int count,
+            final CountersFileWriter copier) {
+        this.file = file;
+        this.count = count;
+        this.copier = copier;
+    }
+
+    /**
+     * Creates a new file in that directory, with room for that many counters. It cannot be read
+     * before it is {@linkplain #complete complete}.
+     */
+    public static CountersFile create(final Path directory, final int count) throws IOException {
+        return create(directory, count, Mounts.read().isCopiedOnWrite(directory));
+    }
+
+    static CountersFile create(final Path directory, final int count, final boolean isCopied)
+            throws IOException {
+        final Path path = directory.resolve(NAME);
+        Files.deleteIfExists(path);          // processes that read the old file keep their mapping
+        final UnsafeBuffer file = allocate(path, length(count), isCopied);
+        file.putInt(4, VERSION);
+        file.putInt(8, count);
+        return new CountersFile(file, count,
+                isCopied ? new CountersFileWriter(path, file, valuesOffset(count)) : null);
+    }
+
+    private static int valuesOffset(final int count) {
+        return HEADER_LENGTH + count * CountersReader.METADATA_LENGTH;
+    }
+
+    private static int length(final int count) {
+        return valuesOffset(count) + count * CountersReader.COUNTER_LENGTH;
+    }
+
+    /** Creates a manager that allocates counters in this file. */
+    public CountersManager manager() {
+        return new CountersManager(metadata(), values());
+    }
+
+    /** Marks the file as readable, as all counters are allocated. */
+    public void complete() {
+        file.putIntVolatile(0, MAGIC);
+        if (copier != null) {
+            copier.copy();
+        }
+    }
+
+    /**
+     * Returns the copier that writes the counters to the file; null if the file is memory-mapped.
+     */
+    CountersFileWriter copier() {
+        return copier;
+    }
+
+    private static UnsafeBuffer allocate(final Path path, final int length, final boolean isCopied)
+            throws IOException {
+        try (FileChannel channel = FileChannel.open(path, EnumSet.of(StandardOpenOption.CREATE_NEW,
+                StandardOpenOption.READ, StandardOpenOption.WRITE))) {
+            final ByteBuffer zeros = ByteBuffer.allocate(length);   // no holes: a full disk is
+            while (zeros.hasRemaining()) {                          // told of now, not by a signal
+                channel.write(zeros);
+            }
+            return new UnsafeBuffer(isCopied
+                    ? BufferUtil.allocateDirectAligned(length, BitUtil.CACHE_LINE_LENGTH)
+                    : channel.map(MapMode.READ_WRITE, 0, length));
+        } catch (final IOException e) {
+            Files.deleteIfExists(path);
+            throw FileErrorMessages.naming(path, e);
+        }
+    }
+
+    /** Reads the counters in that directory, whether the node runs or not. */
+    public static CountersReader read(final Path directory) {
+        final Path path = directory.resolve(NAME);
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+            final MappedByteBuffer mapped = channel.map(MapMode.READ_ONLY, 0, channel.size());
+            final UnsafeBuffer file = new UnsafeBuffer(mapped);
+            if (file.capacity() >= HEADER_LENGTH && file.getIntVolatile(0) == MAGIC
+                    && file.getInt(4) > VERSION) {
+                throw new ConfigException(path + " was written by a newer version of Quorate, in"
+                        + " format " + file.getInt(4) + "; this one reads up to " + VERSION
+                        + ": read it with the newer version");
+            }
+            if (file.capacity() < HEADER_LENGTH || file.getIntVolatile(0) != MAGIC
+                    || file.getInt(4) != VERSION
+                    || file.capacity() < length(file.getInt(8))) {   // it grew as it was mapped
+                throw new ConfigException(path + " does not hold counters of this version;"
+                        + " name the directory of a node that is running");
+            }
+            final CountersFile counters = new CountersFile(file, file.getInt(8), null);
+            return new CountersReader(counters.metadata(), counters.values());
+        } catch (final IOException e) {
+            throw new ConfigException(path + " cannot be read (" + FileErrorMessages.describe(e)
+                    + ");"
+                    + " name the directory of a node that is running", e);
+        }
+    }
+
+    private UnsafeBuffer metadata() {
+        return new UnsafeBuffer(file, HEADER_LENGTH, count * CountersReader.METADATA_LENGTH);
+    }
+
+    private UnsafeBuffer values() {
+        return new UnsafeBuffer(file, valuesOffset(count), count * CountersReader.COUNTER_LENGTH);
+    }
+}

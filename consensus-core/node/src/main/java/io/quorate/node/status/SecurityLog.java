@@ -1,0 +1,52 @@
+package io.quorate.node.status;
+
+import io.quorate.node.NodeConfig;
+import io.quorate.port.TransportFactory.Peer;
+import java.lang.System.Logger.Level;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
+
+/**
+ * Logs what concerns a member's security. It has a logger of its own, so that the orders of
+ * operators can be kept while the node's other news are not.
+ */
+public final class SecurityLog {
+    /** The name of the logger. */
+    public static final String NAME = "io.quorate.security";
+    private static final Pattern LOOPBACK = Pattern.compile(
+            "(?i)(127(\\.\\d+){3}|\\[?(0*:)*:?0*1]?|(.*\\.)?localhost|ip6-lo\\w+):\\d+");
+    private static final Set<String> ON_ONE_HOST = Set.of("loopback", "aeron-ipc");
+    /** The shards of a member share its address, and warn once together. */
+    private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
+
+    private SecurityLog() {
+    }
+
+    /**
+     * Creates a member's security logger. It never blocks, and prefixes each text with the member's
+     * name.
+     */
+    public static BiConsumer<Level, String> of(final int member, final String group) {
+        return new BackgroundLogger(NAME, member, group)::log;
+    }
+
+    /**
+     * Warns if the member has no keys and listens at a non-loopback address. Does no DNS lookup.
+     */
+    public static void warnIfOpen(final NodeConfig config, final BiConsumer<Level, String> log) {
+        if (config.keyring().isOn() || ON_ONE_HOST.contains(config.wire().transport())) {
+            return;
+        }
+        for (final Peer member : config.members()) {
+            if (member.id() == config.memberId() && !member.address().isEmpty()
+                    && !LOOPBACK.matcher(member.address()).matches()
+                    && WARNED.add(member.address())) {
+                log.accept(Level.WARNING, "listens at " + member.address() + " with security ="
+                        + " off: all who reach that port can read, write and change the members;"
+                        + " see docs/SECURITY.md");
+            }
+        }
+    }
+}

@@ -1,0 +1,152 @@
+package io.quorate.node.status;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.Await;
+import io.quorate.node.ClusterHealth;
+import io.quorate.node.Explanation;
+import io.quorate.node.Health;
+import io.quorate.node.LocalCluster;
+import io.quorate.node.RaftNode;
+import io.quorate.raft.ChangeState;
+import io.quorate.raft.Configuration;
+import io.quorate.raft.Fitness;
+import io.quorate.raft.Role;
+import io.quorate.raft.Standing;
+import io.quorate.wire.VoteRefusal;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Sentences for what is hard to set up, and how a question reaches a node's thread. */
+class ExplainWordsTest {
+    private static final long MS = 1_000_000;
+
+    @ParameterizedTest
+    @CsvSource({
+        // voter, displaced, durable, promised ms, fitness, delay ms
+        "true,  true,  true,  0,  FIT,    5, is displaced: the cluster knows it by another storage",
+        "false, false, true,  0,  FIT,    5, 'is no voter, so it starts no election'",
+        "true,  false, false, 0,  FIT,    5, waits for its disk to keep its term and vote",
+        "true,  false, true,  70, FIT,    5, has promised not to vote for 70 ms",
+        "true,  false, true,  0,  UNFIT,  5, 'is unhealthy, so others start an election first'",
+        "true,  false, true,  0,  NEEDED, 5, starts an election in 5 ms",
+        "true,  false, true,  0,  FIT,   -1, is about to start an election"})
+    void whyAMemberStartsNoElection(final boolean isVoter, final boolean isDisplaced,
+            final boolean isDurable, final long promisedMs, final Fitness fitness,
+            final long patienceMs, final String expected) {
+        final Standing.Member self = new Standing.Member(isVoter, isDisplaced, isDurable,
+                promisedMs * MS, fitness, patienceMs * MS);
+        assertEquals("none known for 900 ms; this member " + expected, finding(
+                standing(Role.FOLLOWER, 0, self, List.of(), List.of(), 0), 0).sentence());
+    }
+
+    @Test
+    void aMemberOfPriorityZeroLetsOthersStartAnElectionFirst() {
+        final Configuration members = Configuration.of(Configuration.ofVoters(List.of(1, 2, 3))
+                .members().stream().map(member -> new Configuration.Member(member.id(),
+                        member.identity(), member.before(), member.after(),
+                        member.id() == 1 ? 0 : 1, member.address())).toList());
+        assertEquals("none known for 900 ms; this member has priority 0, so others start"
+                + " an election first",
+                finding(standing(Role.FOLLOWER, 0, SOUND, List.of(), List.of(), 0,
+                        members), 0).sentence());
+    }
+
+    @Test
+    void anElectionThatWaitsForAllVotersAfterALossSaysSo() {
+        final String sentence =
+                finding(standing(Role.PRE_CANDIDATE, 0, SOUND, List.of(), List.of(), 0), 1,
+                        700 * MS).sentence();
+
+        assertEquals("a majority would elect this member, but after \"quorate recover\" it may"
+                + " lack acknowledged writes; it waits 700 ms more for the other voters, so that"
+                + " the most complete log wins: start them", sentence);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        // granted, refusal, ago ms
+        "true,  NONE,         1,    grants its vote",
+        "false, LOG_BEHIND,   1,    refuses: has a newer log",
+        "false, VOTED,        1,    'refuses: has voted for another, or knows a newer term'",
+        "false, PROMISED,     1,    'refuses: is bound by a promise, for 40 ms'",
+        "false, HEARS_LEADER, 1,    'refuses: hears a leader, for 40 ms'",
+        "false, HEARS_LEADER, 2000, does not answer",
+        "false, ,             1,    does not answer"})
+    void whatAVoterAnswers(final boolean isGranted, final VoteRefusal refusal, final long agoMs,
+            final String expected) {
+        final Standing.Ballot ballot =
+                new Standing.Ballot(2, isGranted, refusal, agoMs * MS, 40 * MS);
+        assertEquals(expected, finding(standing(Role.CANDIDATE, 0, SOUND, List.of(ballot),
+                List.of(), 0), 0).details().get(0).sentence());
+    }
+
+    private static final Standing.Member SOUND =
+            new Standing.Member(true, false, true, 0, Fitness.FIT, 5 * MS);
+
+    @Test
+    void howAPeerIsServed() {
+        final List<Standing.Peer> peers = List.of(
+                new Standing.Peer(2, true, 3, 9, Standing.Pace.STREAMED, true, 12_000 * MS, 4,
+                        false),
+                new Standing.Peer(3, true, 0, 0, Standing.Pace.GETS_SNAPSHOT, false, MS, 0, false),
+                new Standing.Peer(4, false, 0, 0, Standing.Pace.PROBED, false, MS, 0, false));
+        assertEquals(List.of(new Explanation.Detail(1, "leads; its own disk is durable up to 8"),
+                new Explanation.Detail(2, "is durable up to 3 of 9 received, 7 behind, its window"
+                        + " is full, last message 12 s ago"),
+                new Explanation.Detail(3, "is durable up to 0, 10 behind, receives a snapshot, no"
+                        + " message in this term")),
+                finding(standing(Role.LEADER, 1, SOUND, List.of(), peers, 0), 0).details());
+    }
+
+    @Test
+    void aReadWaitsForTheTermsFirstCommit() {
+        assertEquals("2 wait until an entry of this term is committed", finding(
+                standing(Role.LEADER, 1, SOUND, List.of(), List.of(), 9), 1).sentence());
+    }
+
+    private static Explanation.Finding finding(final Standing standing, final int nth) {
+        return finding(standing, nth, 0);
+    }
+
+    private static Explanation.Finding finding(final Standing standing, final int nth,
+            final long afterLossNs) {
+        return ExplanationBuilder.of(standing,
+                new ExplanationBuilder.Waiting(900 * MS, 0, Health.HEALTHY, 0, 7, 0, 2, null, null,
+                        Map.of(), 0, afterLossNs),
+                ClusterHealth.RED).findings().get(nth);
+    }
+
+    private static Standing standing(final Role role, final int leaderId,
+            final Standing.Member self, final List<Standing.Ballot> ballots,
+            final List<Standing.Peer> peers, final long readableIndex) {
+        return standing(role, leaderId, self, ballots, peers, readableIndex,
+                Configuration.ofVoters(List.of(1, 2, 3)));
+    }
+
+    private static Standing standing(final Role role, final int leaderId,
+            final Standing.Member self, final List<Standing.Ballot> ballots,
+            final List<Standing.Peer> peers, final long readableIndex,
+            final Configuration members) {
+        return new Standing(1, role, 5, leaderId, new Standing.Positions(1, 10, 8, 7), self,
+                ballots, peers, new Standing.Rounds(4, 4, readableIndex), members, true,
+                ChangeState.NONE);
+    }
+
+    @Test
+    void anyThreadAsksANodeThatRunsOrHasStopped() {
+        try (LocalCluster cluster = LocalCluster.launch(1, id -> (i, c, o, l, r) -> 0)) {
+            cluster.call(new byte[1], Duration.ofSeconds(30));
+            final RaftNode node = cluster.node(1);
+            assertTrue(node.explain().node().startsWith("member 1, leader"), node.explain().node());
+            Await.until("a cluster in order", () -> node.clusterHealth() == ClusterHealth.GREEN);
+            node.close();
+            assertEquals("it was closed normally", node.explain().findings().get(0).sentence());
+        }
+    }
+}
