@@ -63,7 +63,7 @@ public class ClientTarget implements LoadTarget {
     }
 
     /** Notes the leader's term for {@link #requireSameLeader}; throws if there is none. */
-    public final void noteLeader() {
+    public void noteLeader() {
         notedTerm = term();
         if (notedTerm == 0) {
             throw new IllegalStateException("the member that is measured knows no leader; run it"

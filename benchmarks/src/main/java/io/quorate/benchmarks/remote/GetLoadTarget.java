@@ -2,6 +2,7 @@ package io.quorate.benchmarks.remote;
 
 import io.quorate.benchmarks.load.ClientTarget;
 import io.quorate.kv.KeyValue;
+import io.quorate.node.MemberStatus;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
 import io.quorate.port.TransportFactory.Peer;
@@ -17,6 +18,7 @@ final class GetLoadTarget extends ClientTarget {
     private static final byte[] QUERY = KeyValue.get(KEY);
 
     private final ReadLevel level;
+    private final boolean isForLeader;
     private final Consumer<Reply> onReply = this::onReply;
 
     /** Reads at the member of that id; 0 is the leader. */
@@ -24,11 +26,28 @@ final class GetLoadTarget extends ClientTarget {
             final int window) {
         super(cluster.client().onlyListedMembers().window(window), asked(cluster, member));
         this.level = level;
-        if (member == 0) {                               // a write takes the client to the leader
+        isForLeader = member == 0;
+        findLeader();
+    }
+
+    private void findLeader() {
+        if (isForLeader) {                               // a write takes the client there
             await(client, client.submit(KeyValue.delete(KEY)));
         }
     }
 
+    /** A client that only reads stays with its member when another one takes over. */
+    @Override
+    public void noteLeader() {
+        findLeader();
+        super.noteLeader();
+        final MemberStatus asked = await(client, client.status());
+        if (isForLeader && asked.id() != asked.leaderId()) {
+            throw new IllegalStateException("member=0 asks for the leader, member "
+                    + asked.leaderId() + ", but only member " + asked.id() + " was reached; list"
+                    + " all members in the cluster's file, and run it again");
+        }
+    }
     private static List<Peer> asked(final RemoteCluster cluster, final int member) {
         final List<Peer> asked = cluster.members().stream()
                 .filter(peer -> member == 0 || peer.id() == member).toList();

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.remote;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -113,6 +114,17 @@ class RemoteTargetsTest {
 
             assertTrue(assertThrows(IllegalStateException.class, target::requireSameLeader)
                     .getMessage().startsWith("the cluster has lost its leader"));
+        }
+    }
+
+    @Test
+    void readsForTheLeaderFollowItToAnotherMember() {
+        final RemoteCluster cluster = members.known();
+        try (QuorateClient user = RemoteCluster.connect(cluster.client(), cluster.members());
+                GetLoadTarget target = new GetLoadTarget(cluster, ReadLevel.LOCAL, 0, 1)) {
+            user.transfer(0).join();
+
+            assertDoesNotThrow(target::noteLeader, "which it does at a follower");
         }
     }
 

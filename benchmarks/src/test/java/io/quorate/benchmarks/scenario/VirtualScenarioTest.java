@@ -238,6 +238,7 @@ class VirtualScenarioTest {
                 """.formatted(shards, second)), 1);
 
         assertEquals(isTimed, outcome.failoverNs() > 0);
+        assertEquals(!isTimed, outcome.isUntimed());
         assertEquals(isTimed, !outcome.lines().toString().contains("not timed"));
     }
 
