@@ -15,9 +15,7 @@ import io.quorate.node.ProcessReport;
 import io.quorate.node.RaftNode;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
-import io.quorate.node.status.CountersAndReportCodec;
-import io.quorate.node.status.ExplanationCodec;
-import io.quorate.node.status.SecurityStatusCodec;
+import io.quorate.node.status.ExtendedStatusCodec;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MembershipChange;
 import io.quorate.security.SecurityStatus;
@@ -198,8 +196,8 @@ public final class QuorateClient implements AutoCloseable {
      * member whose build is too old returns its status and no findings.
      */
     public CompletableFuture<Explanation> explain() {
-        return agent.future(CallKind.STATUS, ExplanationCodec.LEVEL, NOTHING)
-                .thenApply(reply -> ExplanationCodec.decode(reply.bytes()));
+        return agent.future(CallKind.STATUS, ExtendedStatusCodec.EXPLANATION_LEVEL, NOTHING)
+                .thenApply(reply -> ExtendedStatusCodec.decodeExplanation(reply.bytes()));
     }
 
     /**
@@ -207,20 +205,20 @@ public final class QuorateClient implements AutoCloseable {
      * the member's build is too old.
      */
     public CompletableFuture<Map<String, Long>> counters() {
-        return agent.future(CallKind.STATUS, CountersAndReportCodec.COUNTERS_LEVEL, NOTHING)
-                .thenApply(reply -> CountersAndReportCodec.decodeCounters(reply.bytes()));
+        return agent.future(CallKind.STATUS, ExtendedStatusCodec.COUNTERS_LEVEL, NOTHING)
+                .thenApply(reply -> ExtendedStatusCodec.decodeCounters(reply.bytes()));
     }
 
     /** Requests the security status of the member that this client talks to. */
     public CompletableFuture<SecurityStatus> security() {
-        return agent.future(CallKind.STATUS, SecurityStatusCodec.LEVEL, NOTHING)
-                .thenApply(reply -> SecurityStatusCodec.decode(reply.bytes()));
+        return agent.future(CallKind.STATUS, ExtendedStatusCodec.SECURITY_LEVEL, NOTHING)
+                .thenApply(reply -> ExtendedStatusCodec.decodeSecurity(reply.bytes()));
     }
 
     /** Requests process details for a bug report from the member that this client talks to. */
     public CompletableFuture<ProcessReport> report() {
-        return agent.future(CallKind.STATUS, CountersAndReportCodec.REPORT_LEVEL, NOTHING)
-                .thenApply(reply -> CountersAndReportCodec.decode(reply.bytes()));
+        return agent.future(CallKind.STATUS, ExtendedStatusCodec.REPORT_LEVEL, NOTHING)
+                .thenApply(reply -> ExtendedStatusCodec.decodeReport(reply.bytes()));
     }
 
     /** Requests the cluster's configuration from the member that this client talks to. */

@@ -1,6 +1,6 @@
 package io.quorate.node;
 
-import io.quorate.node.engine.QueryFailureText;
+import io.quorate.Internal;
 
 /**
  * The state machine threw an exception as it applied a committed entry, so the member has stopped:
@@ -17,7 +17,7 @@ public final class ApplyException extends IllegalStateException {
             final int length, final Throwable reason) {
         super("the state machine failed at entry " + index + " (term " + term + ", a command "
                 + (isOfSession ? "of a session" : "without a session") + ", " + length
-                + " bytes): " + QueryFailureText.describe(reason)
+                + " bytes): " + describe(reason)
                 + "; if no member can execute it, see"
                 + " docs/OPERATIONS.md for how to skip it", reason);
         this.index = index;
@@ -26,7 +26,7 @@ public final class ApplyException extends IllegalStateException {
     /** Describes the timer at which the state machine failed, and the entry that let it expire. */
     public ApplyException(final long index, final long timer, final Throwable reason) {
         super("the state machine failed as timer " + timer + " expired with entry " + index + ": "
-                + QueryFailureText.describe(reason) + "; if no member can execute it, see"
+                + describe(reason) + "; if no member can execute it, see"
                 + " docs/OPERATIONS.md for how to skip it with --timers", reason);
         this.index = index;
     }
@@ -34,5 +34,15 @@ public final class ApplyException extends IllegalStateException {
     /** The entry that was not applied. */
     public long index() {
         return index;
+    }
+
+    /** The exception and its message; its class alone if the message cannot be read. */
+    @Internal
+    public static String describe(final Throwable reason) {
+        try {
+            return reason.toString();
+        } catch (final RuntimeException | StackOverflowError e) {
+            return reason.getClass().getName();
+        }
     }
 }

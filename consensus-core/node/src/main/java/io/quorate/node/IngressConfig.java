@@ -1,7 +1,6 @@
 package io.quorate.node;
 
-import io.quorate.node.engine.EntryExecutor;
-import io.quorate.node.engine.IncomingRequest;
+import io.quorate.Internal;
 import io.quorate.session.SessionLimits;
 import io.quorate.wire.SessionEntry;
 import java.util.List;
@@ -26,9 +25,16 @@ import org.agrona.BitUtil;
 public record IngressConfig(int maxCommandLength, int maxReplyLength, int ringBytes,
         SessionLimits sessions, long stalenessNs, boolean isForwarding,
         AdmissionLimits admission, List<Long> held, int oldMaxReply) {
+    /** What a request counts for the circuit breakers beside its body, in bytes. */
+    @Internal
+    public static final int OVERHEAD = 48;
+    /** The same for a read. */
+    @Internal
+    public static final int READ_OVERHEAD = 16;
+
     private static final int RING_BYTES_MIN = 4096;
     private static final int OWN_REPLY_BYTES = Math.max(MemberStatus.LENGTH_MIN,
-            Math.max(EntryExecutor.OPENED_LENGTH, Overload.LENGTH));
+            Math.max(SessionEntry.OPENED_LENGTH, Overload.LENGTH));
     private static final long STALENESS_NS = 1_000_000_000;
 
     /** Checks every range; the message of the exception names the value and its range. */
@@ -42,7 +48,7 @@ public record IngressConfig(int maxCommandLength, int maxReplyLength, int ringBy
                     + maxReplyLength);
         }
         if (!BitUtil.isPowerOfTwo(ringBytes) || ringBytes < RING_BYTES_MIN
-                || ringBytes / 8 < maxCommandLength + IncomingRequest.OVERHEAD) {
+                || ringBytes / 8 < maxCommandLength + OVERHEAD) {
             throw new IllegalArgumentException("ringBytes must be a power of two, 4096 or more and"
                     + " more than 8 times the longest command (" + maxCommandLength + "), not "
                     + ringBytes);
@@ -82,7 +88,7 @@ public record IngressConfig(int maxCommandLength, int maxReplyLength, int ringBy
 
     /** Creates limits for commands and replies of that length, with the smallest suitable ring. */
     public static IngressConfig of(final int maxCommandLength, final int maxReplyLength) {
-        final long needed = 8L * (maxCommandLength + IncomingRequest.OVERHEAD);
+        final long needed = 8L * (maxCommandLength + OVERHEAD);
         final long ring = Math.max(1 << 20, BitUtil.findNextPositivePowerOfTwo(needed));
         return new IngressConfig(maxCommandLength, maxReplyLength, Math.toIntExact(ring));
     }
@@ -135,7 +141,8 @@ public record IngressConfig(int maxCommandLength, int maxReplyLength, int ringBy
     }
 
     /** Returns the length in bytes of the longest entry payload that a request can produce. */
-    int entryCapacity() {
+    @Internal
+    public int entryCapacity() {
         return Math.max(maxCommandLength + SessionEntry.HEAD_LENGTH, SessionEntry.OPEN_LENGTH);
     }
 

@@ -2,9 +2,10 @@ package io.quorate.node;
 
 import io.quorate.Internal;
 import io.quorate.node.engine.DutyCycle;
-import io.quorate.node.engine.HealthyLeaderPolicy;
+import io.quorate.node.engine.LocalSubmitters;
 import io.quorate.node.engine.MemberSecurity;
 import io.quorate.node.engine.MetricsSampler;
+import io.quorate.node.engine.NodeDescription;
 import io.quorate.port.DiskProbe;
 import io.quorate.port.Liveness;
 import io.quorate.port.StateMachine;
@@ -33,9 +34,7 @@ import org.agrona.concurrent.IdleStrategy;
 @Internal
 public final class NodeAgent implements Agent {
     private final RaftConfig config;
-    private final Storage storage;
-    private final Transport transport;
-    private final NodeCounters counters;
+    private final LocalSubmitters submitters;
     private final DutyCycle cycle;
     private volatile boolean isAskedToStop;
     private volatile Throwable failure;
@@ -59,17 +58,10 @@ public final class NodeAgent implements Agent {
     public NodeAgent(final RaftConfig config, final IngressConfig limits,
             final SnapshotPolicy policy, final Storage storage, final Transport transport,
             final StateMachine stateMachine, final Clocks clocks, final NodeCounters counters) {
-        if (limits.entryCapacity() > storage.log().maxPayloadLength()) {
-            throw new IllegalArgumentException("the longest command, " + limits.maxCommandLength()
-                    + " bytes, and what a session adds to it are above the log's limit of "
-                    + storage.log().maxPayloadLength());
-        }
         this.config = config;
-        this.storage = storage;
-        this.transport = transport;
-        this.counters = counters;
-        cycle = new DutyCycle(config, limits, policy, storage, transport, stateMachine, clocks,
-                counters);
+        cycle = new DutyCycle(new NodeDescription(config, limits, policy, storage, transport,
+                stateMachine, clocks, counters));
+        submitters = cycle.submitters();
     }
 
     /**
@@ -77,7 +69,7 @@ public final class NodeAgent implements Agent {
      * without it the node is always healthy.
      */
     public void watchHealth(final HealthLimits limits) {
-        cycle.health = new HealthyLeaderPolicy(limits, cycle.raft, config, cycle.lastCycleNs());
+        cycle.watchHealth(limits);
     }
 
     /**
@@ -85,18 +77,17 @@ public final class NodeAgent implements Agent {
      * closes the probe.
      */
     public void watchDisk(final DiskProbe probe) {
-        cycle.health.watchDisk(probe);
+        cycle.watchDisk(probe);
     }
 
     /** Sets the links that watch the peers' processes. Call it before the first cycle. */
     public void watchProcesses(final Liveness links) {
-        cycle.liveness = links;
-        cycle.peerAddresses.watchProcesses(links);
+        cycle.watchProcesses(links);
     }
 
     /** Sets the logger for the duty cycle's messages. The logger must not block. */
     public void reportTo(final BiConsumer<System.Logger.Level, String> logger) {
-        cycle.apply.notices.sendTo(logger);
+        cycle.reportTo(logger);
     }
 
     /**
@@ -104,7 +95,7 @@ public final class NodeAgent implements Agent {
      * limit.
      */
     public void watchHeap(final HeapGauge gauge) {
-        cycle.pipeline.admission.watch(gauge);
+        cycle.watchHeap(gauge);
     }
 
     /**
@@ -112,17 +103,17 @@ public final class NodeAgent implements Agent {
      * {@code security}.
      */
     public void secure(final MemberSecurity security) {
-        cycle.pipeline.guard.turnOn(security);
+        cycle.secure(security);
     }
 
     /** Makes the security status show that the settings name keys but do not turn them on. */
     public void reportUnusedKeys() {
-        cycle.pipeline.guard.reportUnusedKeys();
+        cycle.reportUnusedKeys();
     }
 
     /** Sets {@code max-state}. Call it before the first cycle; without it there is no limit. */
     public void limitState(final long bytes) {
-        cycle.pipeline.room.limit(bytes);
+        cycle.limitState(bytes);
     }
 
     /**
@@ -133,7 +124,7 @@ public final class NodeAgent implements Agent {
      */
     @Override
     public int doWork() {
-        if (cycle.pipeline.submitters.isStopped() || isAskedToStop) {
+        if (submitters.isStopped() || isAskedToStop) {
             throw new AgentTerminationException(failure);
         }
         try {
@@ -154,27 +145,19 @@ public final class NodeAgent implements Agent {
      * For any other thread.
      */
     Explanation askForExplanation() {
-        return cycle.admin.explain().join();
+        return cycle.askForExplanation();
     }
 
     /** Stops the node permanently, and records {@code reason} unless it has failed before. */
     public void fail(final Throwable reason) {
         failure = failure == null ? reason : failure;
         stop();
-        cycle.apply.stop(reason);
+        cycle.endLeadership(reason);
     }
 
     /** Stops the node permanently and silently, as a crash would. All files stay open. */
     public void stop() {
-        try {
-            cycle.publishNoLeader();       // first, so that no thread sees a stopped leader
-        } finally {
-            cycle.pipeline.submitters.stop();
-            cycle.pipeline.admission.stop();
-            cycle.admin.mailbox().stop();
-        }
-        counters.values().set(NodeCounter.STOPPED, 1);
-        counters.publish();
+        cycle.stop();
     }
 
     /** Makes the next duty cycle throw, which stops the node. Any thread may call it. */
@@ -186,10 +169,8 @@ public final class NodeAgent implements Agent {
     @Override
     public void onClose() {
         stop();
-        final Liveness links = cycle.liveness;
-        final DiskProbe probe = cycle.health.probe();
-        try (storage; counters; transport; links; cycle.pipeline.guard; probe) {
-            cycle.apply.close();           // then the probe is closed first, and the storage last
+        try {
+            cycle.close();
         } catch (final RuntimeException e) {
             fail(e);
             throw e;
@@ -198,54 +179,54 @@ public final class NodeAgent implements Agent {
 
     /** Any thread: see {@link RaftNode#submitter}. */
     public Submitter submitter(final int window) {
-        return new Submitter(cycle.pipeline.submitters, window);
+        return new Submitter(submitters, window);
     }
 
     /** Any thread: requests a snapshot of the applied state as soon as possible. */
     public void takeSnapshot() {
-        cycle.apply.snapshots.ask();
+        cycle.takeSnapshot();
     }
 
     /** Any thread: see {@link RaftNode#change}. */
     public CompletableFuture<ChangeAnswer> change(final MembershipChange change) {
-        return cycle.admin.change(change);
+        return cycle.change(change);
     }
 
     /** Adds members to connect to, whatever the log says. Call it before the first cycle. */
     public void connectAlsoTo(final List<Peer> others) {
-        cycle.peerAddresses.connectAlsoTo(others);
+        cycle.connectAlsoTo(others);
     }
 
     /** Any thread: the members as this node knows them. */
     public MembershipView membership() {
-        return cycle.peerAddresses.view();
+        return cycle.membership();
     }
 
     /** Any thread: see {@link RaftNode#found}. */
     public CompletableFuture<Void> found() {
-        return cycle.admin.found();
+        return cycle.found();
     }
 
     /** Any thread: see {@link RaftNode#upgrade}. */
     public CompletableFuture<Void> upgrade() {
-        return cycle.admin.upgrade();
+        return cycle.upgrade();
     }
 
     /** Any thread: see {@link RaftNode#transfer}. */
     public CompletableFuture<TransferOutcome> transfer(final int toId) {
-        return cycle.admin.transfer(toId);
+        return cycle.transfer(toId);
     }
 
     /**
      * The idle strategy of the node's own thread. Call it before the first submitter is created.
      */
     public IdleStrategy idle(final IdleStrategy otherwise) {
-        return cycle.idleWait.strategy(transport, cycle.liveness, otherwise);
+        return cycle.idle(otherwise);
     }
 
     /** For an inline node: see {@link RaftNode#idleNs}. */
     public long idleNs() {
-        return cycle.idleWait.lengthNs();
+        return cycle.idleNs();
     }
 
     /**
@@ -253,7 +234,7 @@ public final class NodeAgent implements Agent {
      * submitter is made.
      */
     void wakeBy(final Runnable waker) {
-        cycle.idleWait.wakeBy(waker, cycle.liveness);
+        cycle.wakeBy(waker);
     }
 
     /** Returns the time, on the node's clock, at which work is due even if no message arrives. */
@@ -263,22 +244,22 @@ public final class NodeAgent implements Agent {
 
     /** The Raft core, to be inspected. */
     public Raft raft() {
-        return cycle.raft;
+        return cycle.raft();
     }
 
     /** Returns the sampler that measures the node's metrics. Any thread may call it. */
     MetricsSampler sampler() {
-        return cycle.apply.sampler;
+        return cycle.sampler();
     }
 
     /** The table of sessions, to be inspected. */
     public SessionTable sessions() {
-        return cycle.pipeline.sessions;
+        return cycle.sessions();
     }
 
     /** The last entry that was applied to the state machine. */
     public long appliedIndex() {
-        return cycle.apply.applier.appliedIndex();
+        return cycle.appliedIndex();
     }
 
     /** Any thread: see {@link RaftNode#lastCycleNs}. */
@@ -293,7 +274,7 @@ public final class NodeAgent implements Agent {
 
     /** Any thread: whether the node has stopped. */
     public boolean isStopped() {
-        return cycle.pipeline.submitters.isStopped();
+        return submitters.isStopped();
     }
 
     @Override

@@ -6,7 +6,6 @@ import io.quorate.detector.Detection;
 import io.quorate.node.config.ConfigFileReader;
 import io.quorate.node.config.DirectorySettingParser;
 import io.quorate.node.config.Settings;
-import io.quorate.node.engine.IncomingRequest;
 import io.quorate.port.Durability;
 import io.quorate.port.StorageFactory;
 import io.quorate.port.TransportFactory.Peer;
@@ -151,7 +150,7 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
             held = List.copyOf(held);
             for (final Breaker breaker : Breaker.values()) {
                 final long bytes = admission.of(breaker);
-                require(bytes >= IncomingRequest.OVERHEAD + (long) maxCommandLength,
+                require(bytes >= IngressConfig.OVERHEAD + (long) maxCommandLength,
                         Settings.BREAKER + breaker.label() + " = " + Units.size(bytes)
                                 + " would refuse the longest command by itself; make it more than"
                                 + " max-command = " + Units.size(maxCommandLength)

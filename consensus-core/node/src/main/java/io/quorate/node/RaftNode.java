@@ -5,7 +5,6 @@ import io.quorate.Uninterrupted;
 import io.quorate.node.engine.MemberThread;
 import io.quorate.node.engine.NodeLauncher;
 import io.quorate.node.engine.NodeRunner;
-import io.quorate.node.engine.StateMachineCloser;
 import io.quorate.node.status.StartAndCloseLogger;
 import io.quorate.port.StateMachine;
 import io.quorate.raft.MembershipChange;
@@ -88,7 +87,7 @@ public final class RaftNode implements AutoCloseable {
             node = Uninterrupted.get(() -> new RaftNode(config, parts.groupOf(config),
                     new NodeLauncher(config, parts).launch(stateMachine, onFailure)));
         } catch (final RuntimeException | Error e) {
-            new StateMachineCloser(stateMachine).closeAfter(e);
+            NodeLauncher.closeAfterFailure(stateMachine, e);
             throw e;
         }
         return node.announceTo(stateMachine.ability(LaunchListener.class));

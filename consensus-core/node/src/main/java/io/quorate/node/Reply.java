@@ -35,7 +35,8 @@ public final class Reply {
         return new Reply(outcome, index, leaderId, bytes);
     }
 
-    static Reply of(final Answer answer) {
+    @Internal
+    public static Reply of(final Answer answer) {
         final DirectBuffer reply = answer.reply();
         final byte[] bytes = new byte[reply.capacity()];
         reply.getBytes(0, bytes);

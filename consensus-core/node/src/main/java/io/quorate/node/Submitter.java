@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.Internal;
 import io.quorate.node.engine.LocalSubmitters;
 import io.quorate.node.engine.ReplyRing;
 import io.quorate.node.engine.RequestRingLayout;
@@ -46,7 +47,8 @@ public final class Submitter implements AutoCloseable {
     private Throwable thrown;                   // by the handler
     private volatile boolean isClosed;
 
-    Submitter(final LocalSubmitters submitters, final int window) {
+    @Internal
+    public Submitter(final LocalSubmitters submitters, final int window) {
         this.submitters = submitters;
         final ReplyRing ring = submitters.add(window, this::isAbandoned);
         number = ring.number;

@@ -5,7 +5,6 @@ import static io.quorate.node.InlineCluster.MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.engine.IncomingRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -14,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** Each breaker by itself: what trips it, what the refused are told, and that it lets go. */
 class AdmissionControlTest {
     private static final int COMMAND = 100;
-    private static final int ASKED = COMMAND + IncomingRequest.OVERHEAD;
+    private static final int ASKED = COMMAND + IngressConfig.OVERHEAD;
     private static final int TWO = 2 * ASKED + 10;           // room for two commands
 
     private static InlineCluster limited(final AdmissionLimits limits) {
@@ -178,7 +177,7 @@ class AdmissionControlTest {
                 client.submitter.read(ReadLevel.LINEARIZABLE, id, query, 0, COMMAND);
             }
             cluster.cycle();
-            final int asked = COMMAND + IncomingRequest.READ_OVERHEAD;
+            final int asked = COMMAND + IngressConfig.READ_OVERHEAD;
             assertEquals(List.of(refused(3, "in-flight", 2 * asked, asked, TWO)), client.answers());
             cluster.runUntil(() -> client.answers().size() == 3);
             assertEquals(0, cluster.countersOf(leader).get(NodeCounter.IN_FLIGHT_BYTES));

@@ -103,7 +103,8 @@ public final class InlineCluster implements AutoCloseable {
     }
 
     /** Members that send writes on to their leader. */
-    public static InlineCluster forwarding(final int size, final IntFunction<StateMachine> machines) {
+    public static InlineCluster forwarding(final int size,
+            final IntFunction<StateMachine> machines) {
         return new InlineCluster(size, machines, id -> new MemoryLog(1 << 20, MAX_ENTRY),
                 MAX_UNCOMMITTED, SnapshotPolicy.OFF, limits(true));
     }

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.engine.EntryExecutor;
 import io.quorate.port.StateMachine;
 import io.quorate.session.SessionLimits;
 import io.quorate.storage.memory.MemoryLog;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.CommandRun;
+import io.quorate.wire.SessionEntry;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -92,7 +92,7 @@ class MixedRequestsTest {
         if (outcome == Outcome.COMMITTED && command.length > 0) {
             assertTrue(machines.stream().anyMatch(
                     machine -> Arrays.equals(command, machine.commands.get(index))));
-        } else if (outcome == Outcome.COMMITTED && reply.length == EntryExecutor.OPENED_LENGTH) {
+        } else if (outcome == Outcome.COMMITTED && reply.length == SessionEntry.OPENED_LENGTH) {
             sessions.put(index, new long[] {0, 1});
         }
     }

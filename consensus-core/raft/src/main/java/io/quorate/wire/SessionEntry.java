@@ -28,6 +28,8 @@ import org.agrona.MutableDirectBuffer;
  */
 @Internal
 public final class SessionEntry {
+    /** Bytes of the reply to opening a session: its timeout in milliseconds, its window. */
+    public static final int OPENED_LENGTH = 12;
     /** The length of the header before the command, in bytes. */
     public static final int HEAD_LENGTH = 32;
     /** The length of the payload that opens a session without an owner, in bytes. */

@@ -1,7 +1,6 @@
 package io.quorate.node.addresses;
 
 import io.quorate.node.MembershipView;
-import io.quorate.node.engine.MessageReceiver;
 import io.quorate.port.Liveness;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
@@ -10,11 +9,13 @@ import io.quorate.raft.Raft;
 import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Role;
 import io.quorate.wire.Message;
+import io.quorate.wire.MessageType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.agrona.collections.IntHashSet;
 
 /**
  * Tells the transport which members there are and where: those of the configuration, those that
@@ -34,7 +35,7 @@ public final class PeerAddresses {
     private final Map<Integer, String> inFile = new TreeMap<>();
     private final Raft raft;
     private final Transport transport;
-    private final MessageReceiver receiver;
+    private final IntHashSet connectedIds = new IntHashSet();
     private final AddressProbes probes;
     private final long tickNs;
     private Liveness liveness = Liveness.NONE;
@@ -54,16 +55,14 @@ public final class PeerAddresses {
      * @param identity the identity of this member's storage
      */
     public PeerAddresses(final RaftConfig config, final Raft raft, final long identity,
-            final Transport transport, final MessageReceiver receiver, final long nowNs) {
+            final Transport transport, final long nowNs) {
         this.config = config;
         this.raft = raft;
         this.transport = transport;
-        this.receiver = receiver;
         probes = new AddressProbes(config, raft, identity, transport);
         tickNs = Math.max(TICK_NS_MIN,
                 config.electionTimeoutNsMax() / PeerAddressChooser.TICKS_PER_TRY);
         tickAtNs = nowNs;
-        receiver.filter(this::accepts);
         connectAlsoTo(config.configuration().members().stream()
                 .map(member -> new Peer(member.id(), member.address())).toList());
     }
@@ -81,7 +80,6 @@ public final class PeerAddresses {
     /** Sets the links that watch the members' processes. */
     public void watchProcesses(final Liveness links) {
         liveness = links;
-        receiver.watchProcesses(links);
         links.peers(connected);
     }
 
@@ -159,12 +157,24 @@ public final class PeerAddresses {
         }
         connected = List.copyOf(peers);
         transport.peers(connected);
-        receiver.peers(connected);
+        connectedIds.clear();
+        connected.forEach(peer -> connectedIds.add(peer.id()));
         liveness.peers(connected);
     }
 
-    private boolean accepts(final Message message) {
-        return probes.onMessage(route(message.from()), message);
+    /** Whether messages of that member are expected. */
+    public boolean contains(final int id) {
+        return connectedIds.contains(id);
+    }
+
+    /** Sees a member's message first; returns false if it is a clone's, or only about addresses. */
+    public boolean passesOn(final Message message) {
+        if (!probes.onMessage(route(message.from()), message)
+                || message.type() == MessageType.ADDRESS_REPORT) {
+            return false;
+        }
+        liveness.onHeard(message.from());
+        return true;
     }
 
     /** Returns the address chooser for member {@code id}; null if it is not a peer. */

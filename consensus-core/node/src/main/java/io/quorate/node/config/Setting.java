@@ -42,14 +42,14 @@ public record Setting<T>(String key, String range, String defaultText, String me
                 text -> within(range, min, max, parseNumber(text, range)));
     }
 
-    public static Setting<Long> duration(final String key, final String min, final String max,
+    static Setting<Long> duration(final String key, final String min, final String max,
             final String defaultText, final String meaning) {
         final String range = min + " to " + max;
         return new Setting<>(key, range, defaultText, meaning, text -> within(range,
                 Units.parseDuration(min), Units.parseDuration(max), Units.parseDuration(text)));
     }
 
-    public static Setting<Long> size(final String key, final String min, final String max,
+    static Setting<Long> size(final String key, final String min, final String max,
             final String defaultText, final String meaning) {
         final String range = min + " to " + max;
         return new Setting<>(key, range, defaultText, meaning, text -> within(range,

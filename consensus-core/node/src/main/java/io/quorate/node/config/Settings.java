@@ -297,7 +297,7 @@ public final class Settings {
     }
 
     /** Throws if the text is outside the range of the setting with that key. */
-    public static void check(final String key, final String text) {
+    static void check(final String key, final String text) {
         ALL.stream().filter(setting -> setting.key().equals(key))
                 .forEach(setting -> setting.parse(text));
     }

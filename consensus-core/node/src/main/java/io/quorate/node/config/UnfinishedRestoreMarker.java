@@ -22,7 +22,7 @@ public final class UnfinishedRestoreMarker {
      * @param directory null for a member that keeps no files
      * @throws ConfigException if the directory has the mark
      */
-    public static void requireNone(final Path directory) {
+    static void requireNone(final Path directory) {
         if (directory != null && Files.exists(in(directory))) {
             throw new ConfigException(directory + " holds a back-up that is not restored"
                     + " completely; wait for the restore, or give the same command again, after"

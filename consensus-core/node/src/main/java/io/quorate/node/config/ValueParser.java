@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * text is refused. A backslash before one of these characters makes it literal; before a letter it
  * is refused, as it would disappear.
  */
-public final class ValueParser {
+final class ValueParser {
     private static final String SIGNS = "\\:=#!;,\"'$~% ";
     private static final String PRINTED_QUOTES =
             "\u201C\u201D\u201E\u2018\u2019\u201A\u00AB\u00BB`";

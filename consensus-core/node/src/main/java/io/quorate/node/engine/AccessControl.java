@@ -20,7 +20,7 @@ import org.agrona.concurrent.NanoClock;
  * and logs refusals, and logs what operators ask for. It allocates only for those. For the node's
  * thread.
  */
-public final class AccessControl {
+final class AccessControl {
     private static final long LOG_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final Keyring keyring;
@@ -54,7 +54,7 @@ public final class AccessControl {
      * @param key the client's authenticated key; null for clear text
      * @return null if the request is allowed; else the refusal, whose index is the missing right
      */
-    public OutgoingReply checkClient(final long client, final TrustedKey key,
+    OutgoingReply checkClient(final long client, final TrustedKey key,
             final ClientRequest request) {
         final Right held = key == null ? ofClearText : listedRight(key);
         final Right needed = RequiredRights.of(request.kind(), request.level(), request.session());
@@ -84,7 +84,7 @@ public final class AccessControl {
      *
      * @return null if the request is allowed; else the refusal, whose index is the missing right
      */
-    public OutgoingReply checkForwarded(final int memberId, final String name, final int kind,
+    OutgoingReply checkForwarded(final int memberId, final String name, final int kind,
             final long session) {
         final Right held = rightOf(name);
         final Right needed = RequiredRights.of(kind, 0, session);
@@ -94,7 +94,7 @@ public final class AccessControl {
     }
 
     /** Checks and logs a command for operators only; returns the refusal, or null if allowed. */
-    public OutgoingReply checkOrder(final String name, final String action) {
+    OutgoingReply checkOrder(final String name, final String action) {
         final Right held = rightOf(name);
         if (held == null || !held.includes(Right.ADMIN)) {
             return deny(name, "", held, Right.ADMIN, action);

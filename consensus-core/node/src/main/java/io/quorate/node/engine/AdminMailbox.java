@@ -11,7 +11,7 @@ import org.agrona.concurrent.ManyToOneConcurrentLinkedQueue;
  * class run one after the other, tasks of different classes side by side. Each task ends, at the
  * latest when the node stops. An empty mailbox allocates nothing.
  */
-public final class AdminMailbox {
+final class AdminMailbox {
     private final ManyToOneConcurrentLinkedQueue<AdminTask<?>> posted =
             new ManyToOneConcurrentLinkedQueue<>();
     private final List<AdminTask<?>> tasks = new ArrayList<>();      // in the order of arrival
@@ -19,7 +19,7 @@ public final class AdminMailbox {
     private volatile boolean isStopped;
 
     /** Any thread: adds a task. The node's thread completes the future, unless it has stopped. */
-    public <T> CompletableFuture<T> post(final AdminTask<T> task) {
+    <T> CompletableFuture<T> post(final AdminTask<T> task) {
         size.incrementAndGet();
         posted.offer(task);
         if (isStopped) {
@@ -29,7 +29,7 @@ public final class AdminMailbox {
     }
 
     /** Whether a task was posted since the last {@link #poll}. */
-    public boolean hasNews() {
+    boolean hasNews() {
         return !posted.isEmpty();
     }
 
@@ -39,12 +39,12 @@ public final class AdminMailbox {
     }
 
     /** Whether a task of that class is under way. */
-    public boolean isRunning(final Class<?> kind) {
+    boolean isRunning(final Class<?> kind) {
         return underWay(kind) != null;
     }
 
     /** Continues the running tasks and accepts new ones; returns the work done. */
-    public int poll() {
+    int poll() {
         int work = 0;
         int at = 0;
         while (at < tasks.size()) {
@@ -94,7 +94,7 @@ public final class AdminMailbox {
     }
 
     /** Ends all tasks, as the node has stopped. */
-    public void stop() {
+    void stop() {
         isStopped = true;
         while (!tasks.isEmpty()) {
             tasks.remove(0).onStopped();

@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.quorate.Quorate;
 import io.quorate.node.ChangeAnswer;
+import io.quorate.node.ClusterHealth;
 import io.quorate.node.ConfigException;
 import io.quorate.node.Explanation;
 import io.quorate.node.MemberStatus;
@@ -14,11 +15,11 @@ import io.quorate.node.NodeCounters;
 import io.quorate.node.Outcome;
 import io.quorate.node.addresses.AddressChangeDetector;
 import io.quorate.node.addresses.AddressChangeGuard;
+import io.quorate.node.addresses.AddressWarnings;
 import io.quorate.node.addresses.PeerAddresses;
-import io.quorate.node.status.CountersAndReportCodec;
-import io.quorate.node.status.ExplanationCodec;
+import io.quorate.node.status.ExplanationBuilder;
+import io.quorate.node.status.ExtendedStatusCodec;
 import io.quorate.node.status.ProcessReportCollector;
-import io.quorate.node.status.SecurityStatusCodec;
 import io.quorate.port.LogStorage;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
@@ -30,7 +31,6 @@ import io.quorate.wire.ClientRequest;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -42,7 +42,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * transfers and snapshots use the client protocol and are never forwarded. A change is sent once
  * and answered when it is done, so a lost answer never leads to a second transfer.
  */
-public final class AdminRequestHandler {
+final class AdminRequestHandler {
     private static final int TASKS_MAX = 1024;           // clients' requests beyond it are refused
     private static final String VERSION = Quorate.version();
 
@@ -52,24 +52,30 @@ public final class AdminRequestHandler {
     private final RequestPipeline pipeline;
     private final SnapshotManager snapshots;
     private final NodeCounters counters;
-    private final Supplier<Explanation> explanation;
+    private final Applier applier;
+    private final HealthyLeaderPolicy health;
+    private final AddressWarnings addressWarnings;
     private final AdminMailbox mailbox = new AdminMailbox();
     private final PeerAddresses addresses;
     private final AddressChangeGuard moveGuard;
     private final AddressChangeDetector movedMembers;
     private final BackupRequestHandler backups;
+    private long cycleNs;
 
-    public AdminRequestHandler(final int self, final Raft raft, final LogStorage log,
-            final RequestPipeline pipeline, final PeerAddresses addresses,
-            final SnapshotManager snapshots, final NodeCounters counters,
-            final Supplier<Explanation> explanation) {
-        this.self = self;
+    AdminRequestHandler(final NodeDescription node, final Raft raft,
+            final RequestPipeline pipeline, final ApplyPipeline apply,
+            final PeerAddresses addresses, final AddressWarnings addressWarnings,
+            final HealthyLeaderPolicy health, final long nowNs) {
+        self = node.config().self();
+        log = node.storage().log();
+        counters = node.counters();
+        snapshots = apply.snapshots;
+        applier = apply.applier;
+        cycleNs = nowNs;
         this.raft = raft;
-        this.log = log;
         this.pipeline = pipeline;
-        this.snapshots = snapshots;
-        this.counters = counters;
-        this.explanation = explanation;
+        this.health = health;
+        this.addressWarnings = addressWarnings;
         this.addresses = addresses;
         moveGuard = new AddressChangeGuard(raft, addresses);
         movedMembers = new AddressChangeDetector(raft, addresses);
@@ -77,7 +83,7 @@ public final class AdminRequestHandler {
     }
 
     /** Returns the mailbox to which other threads post tasks. */
-    public AdminMailbox mailbox() {
+    AdminMailbox mailbox() {
         return mailbox;
     }
 
@@ -86,7 +92,8 @@ public final class AdminRequestHandler {
      * records members' new addresses. Call it after {@link Raft#onTime}.
      */
     @SuppressWarnings("FutureReturnValueIgnored")        // a refused move is tried again later
-    public int runTasks(final long nowNs) {
+    int runTasks(final long nowNs) {
+        cycleNs = nowNs;
         backups.onTime(nowNs);
         final long lastIndex = raft.lastIndex();
         final MembershipChange moves =
@@ -98,31 +105,40 @@ public final class AdminRequestHandler {
     }
 
     /** Any thread: changes the members. */
-    public CompletableFuture<ChangeAnswer> change(final MembershipChange change) {
+    CompletableFuture<ChangeAnswer> change(final MembershipChange change) {
         return mailbox.post(new MembershipChangeTask(raft, addresses, moveGuard, change));
     }
 
     /** Any thread: transfers leadership. */
-    public CompletableFuture<TransferOutcome> transfer(final int toId) {
+    CompletableFuture<TransferOutcome> transfer(final int toId) {
         return mailbox.post(new LeadershipTransferTask(raft, toId));
     }
 
     /** Any thread: founds the cluster without its silent members. */
-    public CompletableFuture<Void> found() {
+    CompletableFuture<Void> found() {
         return mailbox.post(new ForcedBootstrapTask(self, raft));
     }
 
     /** Any thread: upgrades the cluster. */
-    public CompletableFuture<Void> upgrade() {
+    CompletableFuture<Void> upgrade() {
         return mailbox.post(new UpgradeTask(raft));
     }
 
+    /** Explains why the cluster makes no progress. */
+    Explanation explanation() {
+        final Explanation waits = ExplanationBuilder.of(raft.status().standing(),
+                health.waiting(cycleNs, applier.appliedIndex(), pipeline.reads.waiting(),
+                        pipeline.admission.recent(cycleNs)),
+                ClusterHealth.of(raft));
+        return ExplanationBuilder.withDamage(addressWarnings.addTo(waits), raft);
+    }
+
     /** Any thread: explains the node's state; the result is null if the node has stopped. */
-    public CompletableFuture<Explanation> explain() {
+    CompletableFuture<Explanation> explain() {
         return mailbox.post(new AdminTask<>() {
             @Override
             protected void poll() {
-                complete(explanation.get());
+                complete(explanation());
             }
 
             @Override
@@ -134,7 +150,7 @@ public final class AdminRequestHandler {
 
     /** Handles a client's request that is neither a read nor becomes an entry. */
     @SuppressWarnings("FutureReturnValueIgnored")        // a failure becomes a refusal
-    public void take(final IncomingRequest request) {
+    void take(final IncomingRequest request) {
         final long requester = request.requester;
         final long correlation = request.correlation;
         final Consumer<OutgoingReply> answer = reply -> {
@@ -168,14 +184,14 @@ public final class AdminRequestHandler {
     /** Answers a status request; its level field selects the content, such as the counters. */
     private OutgoingReply describe(final IncomingRequest request) {
         return switch (request.level) {
-            case ExplanationCodec.LEVEL ->
-                whole(request, 0, ExplanationCodec.encode(explanation.get()));
-            case CountersAndReportCodec.COUNTERS_LEVEL ->
-                whole(request, 0, CountersAndReportCodec.encodeCounters(counters::get));
-            case CountersAndReportCodec.REPORT_LEVEL ->
-                whole(request, 0, CountersAndReportCodec.encode(ProcessReportCollector.report()));
-            case SecurityStatusCodec.LEVEL ->
-                whole(request, 0, SecurityStatusCodec.encode(pipeline.guard.status()));
+            case ExtendedStatusCodec.EXPLANATION_LEVEL ->
+                whole(request, 0, ExtendedStatusCodec.encode(explanation()));
+            case ExtendedStatusCodec.COUNTERS_LEVEL ->
+                whole(request, 0, ExtendedStatusCodec.encodeCounters(counters::get));
+            case ExtendedStatusCodec.REPORT_LEVEL ->
+                whole(request, 0, ExtendedStatusCodec.encode(ProcessReportCollector.report()));
+            case ExtendedStatusCodec.SECURITY_LEVEL ->
+                whole(request, 0, ExtendedStatusCodec.encode(pipeline.guard.status()));
             default -> status();
         };
     }

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletableFuture;
  *
  * @param <T> its result
  */
-public abstract class AdminTask<T> {
+abstract class AdminTask<T> {
     final CompletableFuture<T> result = new CompletableFuture<>();
     boolean isDone;                              // not the future's, which its user may cancel
 

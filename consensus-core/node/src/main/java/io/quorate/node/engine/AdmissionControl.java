@@ -6,7 +6,7 @@ import io.quorate.node.HeapGauge;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.Overload;
 import io.quorate.node.status.CounterValues;
-import java.util.concurrent.TimeUnit;
+import io.quorate.node.status.ExplanationBuilder;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -25,10 +25,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * clients. Nothing is reserved and given back: the queues in which requests wait know their bytes.
  * A command of the leader counts twice for the total limit: in flight and in the log.
  */
-public final class AdmissionControl {
-    /** How long {@link #recent} reports a refusal. */
-    public static final long RECENT_NS = TimeUnit.SECONDS.toNanos(10);
-
+final class AdmissionControl {
     private final CounterValues counters;
     private final LongSupplier inFlight;
     private final LongSupplier uncommitted;
@@ -50,7 +47,7 @@ public final class AdmissionControl {
      * @param inFlight    bytes of the requests that were accepted and are not yet answered
      * @param uncommitted bytes of the commands that this leader has appended and not yet committed
      */
-    public AdmissionControl(final AdmissionLimits limits, final LongSupplier inFlight,
+    AdmissionControl(final AdmissionLimits limits, final LongSupplier inFlight,
             final LongSupplier uncommitted, final UnappliedBytes unapplied,
             final CounterValues counters) {
         this.counters = counters;
@@ -64,12 +61,12 @@ public final class AdmissionControl {
     }
 
     /** Sets the gauge of the heap to check. By default the heap is not checked. */
-    public void watch(final HeapGauge gauge) {
+    void watch(final HeapGauge gauge) {
         heap = gauge;
     }
 
     /** Whether this node can accept a request of that many bytes. If not, see {@link #refusal}. */
-    public boolean admits(final int bytes) {
+    boolean admits(final int bytes) {
         final long inFlightBytes = inFlight.getAsLong();
         return has(Breaker.IN_FLIGHT, inFlightBytes, bytes, inFlightMax)
                 && has(Breaker.TOTAL, inFlightBytes + uncommitted.getAsLong() + backlogBytes, bytes,
@@ -80,7 +77,7 @@ public final class AdmissionControl {
     /**
      * Whether this leader can append a command of that many bytes. If not, see {@link #refusal}.
      */
-    public boolean admitsCommand(final int bytes) {
+    boolean admitsCommand(final int bytes) {
         return has(Breaker.UNCOMMITTED, uncommitted.getAsLong(), bytes, uncommittedMax)
                 && has(Breaker.BACKLOG, backlogBytes, bytes, backlogMax);
     }
@@ -89,7 +86,7 @@ public final class AdmissionControl {
      * Returns how many bytes of commands this leader can append without tripping a circuit breaker.
      * The total breaker counts each byte twice: as in flight, and as uncommitted.
      */
-    public long roomForCommands() {
+    long roomForCommands() {
         final long inFlightBytes = inFlight.getAsLong();
         final long uncommittedBytes = uncommitted.getAsLong();
         final long total = (totalMax - inFlightBytes - uncommittedBytes - backlogBytes) / 2;
@@ -110,15 +107,16 @@ public final class AdmissionControl {
     }
 
     /** The {@link Overload} of the newest request that was refused. */
-    public DirectBuffer refusal() {
+    DirectBuffer refusal() {
         return refusal;
     }
 
     /**
-     * Why a request was refused within the last {@link #RECENT_NS}; null if none was. Allocates.
+     * Why a request was refused within the last {@link ExplanationBuilder#RECENT_NS}; null if none
+     * was. Allocates.
      */
-    public Overload recent(final long nowNs) {
-        return seenTrips == 0 || nowNs - trippedNs > RECENT_NS ? null
+    Overload recent(final long nowNs) {
+        return seenTrips == 0 || nowNs - trippedNs > ExplanationBuilder.RECENT_NS ? null
                 : Overload.read(refusal, Overload.LENGTH);
     }
 
@@ -128,7 +126,7 @@ public final class AdmissionControl {
      * @param appliedBytes  bytes of all entries that were applied since the start
      * @param restoredIndex the last entry of the newest snapshot that was restored
      */
-    public void updateUsage(final long nowNs, final long commitIndex,
+    void updateUsage(final long nowNs, final long commitIndex,
             final long appliedIndex, final long appliedBytes, final long restoredIndex) {
         heap.measureIfDue(nowNs);
         trippedNs = trips == seenTrips ? trippedNs : nowNs;
@@ -138,7 +136,7 @@ public final class AdmissionControl {
     }
 
     /** Releases everything, as the node has stopped. */
-    public void stop() {
+    void stop() {
         backlogBytes = 0;
         publish(0, 0);
     }

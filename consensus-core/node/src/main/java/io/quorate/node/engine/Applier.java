@@ -20,7 +20,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * replies on. Each cycle has a time budget, so that a slow state machine delays neither heartbeats
  * nor elections.
  */
-public final class Applier {
+final class Applier {
     private static final int RUN_BYTES = 64 << 10;
     private static final int STRIDE_MIN = 8;            // entries between two readings of the clock
     private static final int STRIDE_MAX = 64;
@@ -50,10 +50,10 @@ public final class Applier {
     private boolean isAnnounced;         // the state machine knows time and members
 
     /** How long one cycle may apply entries, by that clock. */
-    public record Budget(NanoClock clock, long ns) {
+    record Budget(NanoClock clock, long ns) {
     }
 
-    public Applier(final LogStorage log, final StateMachine stateMachine, final SessionTable table,
+    Applier(final LogStorage log, final StateMachine stateMachine, final SessionTable table,
             final PendingCommands pending, final Budget budget,
             final IngressConfig limits, final TimeAndTimerDispatcher time,
             final FormatUpgrade upgrade) {
@@ -77,7 +77,7 @@ public final class Applier {
      *
      * @param configuration the last one in the log up to there, encoded; empty if there is none
      */
-    public void skipTo(final long index, final DirectBuffer configuration) {
+    void skipTo(final long index, final DirectBuffer configuration) {
         members.onRestored(configuration);
         isAnnounced = false;
         nth = 0;
@@ -88,7 +88,7 @@ public final class Applier {
     }
 
     /** Applies entries up to {@code commitIndex}, as far as the time budget allows. */
-    public int apply(final long commitIndex) {
+    int apply(final long commitIndex) {
         if (!isAnnounced) {
             isAnnounced = true;
             time.onRestored();
@@ -134,7 +134,7 @@ public final class Applier {
      * Returns whether applying has stopped at a frame boundary, which a snapshot needs. If not,
      * makes the next cycle stop at the end of the current frame.
      */
-    public boolean hasWholeFrames() {
+    boolean hasWholeFrames() {
         isAwaited = nth > 0;
         return !isAwaited;
     }
@@ -210,38 +210,38 @@ public final class Applier {
     }
 
     /** Whether there are committed entries that can be applied now. */
-    public boolean isBehind(final long commitIndex) {
+    boolean isBehind(final long commitIndex) {
         return appliedIndex < commitIndex
                 && executor.held.limit(appliedIndex, commitIndex) > appliedIndex;
     }
 
     /** Bytes of all frames that were applied since the start. */
-    public long appliedBytes() {
+    long appliedBytes() {
         return appliedBytes;
     }
 
     /** The last entry of the newest snapshot that was restored since the start; 0 if none was. */
-    public long restoredIndex() {
+    long restoredIndex() {
         return restoredIndex;
     }
 
     /** The last entry that was applied. */
-    public long appliedIndex() {
+    long appliedIndex() {
         return appliedIndex;
     }
 
     /** The term of the newest applied entry that began a leader's term; 0 if there is none. */
-    public long leaderTerm() {
+    long leaderTerm() {
         return leaderTerm;
     }
 
     /** The last configuration in the log that was applied, encoded; empty before the first. */
-    public DirectBuffer configuration() {
+    DirectBuffer configuration() {
         return members.configuration();
     }
 
     /** Commands that the state machine has executed since the start. */
-    public long executed() {
+    long executed() {
         return executor.executed;
     }
 }

@@ -1,9 +1,6 @@
 package io.quorate.node.engine;
 
 import io.quorate.node.Clocks;
-import io.quorate.node.IngressConfig;
-import io.quorate.node.SnapshotPolicy;
-import io.quorate.node.status.NodeLoggerFacade;
 import io.quorate.port.CommandValidator;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Storage;
@@ -24,13 +21,12 @@ import io.quorate.wire.UpgradeEntry;
  *   ReplicatedClockCorrector   appends what is due for the date and for timers
  * </pre>
  */
-public final class ApplyPipeline {
+final class ApplyPipeline {
     private static final int BUDGETS_PER_HEARTBEAT = 4;
 
-    public final NodeLoggerFacade notices;
-    public final Applier applier;
-    public final SnapshotManager snapshots;
-    public final MetricsSampler sampler;
+    final Applier applier;
+    final SnapshotManager snapshots;
+    final MetricsSampler sampler;
     private final Raft raft;
     private final RequestPipeline requests;
     private final StoredNodeState committed;
@@ -54,27 +50,28 @@ public final class ApplyPipeline {
         }
     }
 
-    public ApplyPipeline(final RaftConfig config, final IngressConfig limits,
-            final SnapshotPolicy policy,
-            final Storage storage, final StateMachine stateMachine, final Clocks clocks,
-            final RequestPipeline requests, final Raft raft) {
+    ApplyPipeline(final NodeDescription node, final Raft raft, final RequestPipeline requests) {
+        final RaftConfig config = node.config();
+        final Storage storage = node.storage();
+        final StateMachine stateMachine = node.stateMachine();
+        final Clocks clocks = node.clocks();
         this.raft = raft;
         this.requests = requests;
-        notices = requests.notices;
         applier = new Applier(raft.storedDamage().checkedLog(), stateMachine, requests.sessions,
                 requests.pending,
                 new Applier.Budget(clocks.monotonic(),
                         config.heartbeatNs() / BUDGETS_PER_HEARTBEAT),
-                limits, requests.time, raft.upgrade());
+                node.limits(), requests.time, raft.upgrade());
         final CommandValidator validator = stateMachine.ability(CommandValidator.class);
         if (validator != null) {
             validator.onStart(new Versions(raft.upgrade(), applier), requests.validator != null);
         }
         committed = new StoredNodeState(config.clusterId(), storage.log(), requests.sessions,
                 requests.time.records(), applier, stateMachine);
-        snapshots = new SnapshotManager(policy, config.clusterId(), storage, raft, applier,
+        snapshots = new SnapshotManager(node.snapshots(), config.clusterId(), storage, raft,
+                applier,
                 new SnapshotContents(requests.sessions, requests.time.records(), stateMachine),
-                clocks.monotonic(), notices);
+                clocks.monotonic(), requests.notices);
         snapshots.start(committed);
         leadership = new LeadershipNotifier(raft, stateMachine);
         upgrades = stateMachine.ability(UpgradeListener.class);
@@ -83,7 +80,7 @@ public final class ApplyPipeline {
     }
 
     /** Applies what is committed, within the time budget; returns how much was done. */
-    public int doWork(final long nowNs) {
+    int doWork(final long nowNs) {
         sampler.sample(nowNs);
         int work = snapshots.doWork(nowNs);
         if (!snapshots.isRestoring()) {
@@ -115,7 +112,7 @@ public final class ApplyPipeline {
      * @param reason collects the state machine's exception as suppressed; if null, the exception is
      *     thrown
      */
-    public void stop(final Throwable reason) {
+    void stop(final Throwable reason) {
         try {
             leadership.stop();
         } catch (final RuntimeException e) {
@@ -127,7 +124,7 @@ public final class ApplyPipeline {
     }
 
     /** Makes the last calls of the state machine: ends leadership and snapshot, then closes it. */
-    public void close() {
+    void close() {
         try (closer) {
             try {
                 stop(null);
@@ -142,7 +139,7 @@ public final class ApplyPipeline {
     }
 
     /** Whether there is work to do at once. */
-    public boolean isBusy() {
+    boolean isBusy() {
         return applier.isBehind(lastToApply()) || snapshots.isBusy();
     }
 }

@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *   head of keyed records       | length | date |, or nothing
  * </pre>
  */
-public final class ClockAndTimersCodec implements RecordOwner {
+final class ClockAndTimersCodec implements RecordOwner {
     private final ReplicatedWallClock date;
     private final StateMachineTimers timers;
     private final boolean hasTimers;
@@ -32,14 +32,14 @@ public final class ClockAndTimersCodec implements RecordOwner {
     }
 
     /** Whether a record in a snapshot's session section holds the date or timers. */
-    public static boolean isOne(final DirectBuffer record, final int offset) {
+    static boolean isOne(final DirectBuffer record, final int offset) {
         final int kind = record.getInt(offset, LITTLE_ENDIAN);
         return kind == ReplicatedWallClock.KIND || kind == StateMachineTimers.KIND_BY_DATE
                 || kind == StateMachineTimers.KIND_BY_DURATION;
     }
 
     /** Writes the date and all timers to a snapshot. */
-    public void putAll(final SnapshotSink sink) {
+    void putAll(final SnapshotSink sink) {
         if (date.isSet()) {
             final UnsafeBuffer record =
                     new UnsafeBuffer(new byte[ReplicatedWallClock.RECORD_LENGTH]);
@@ -50,13 +50,13 @@ public final class ClockAndTimersCodec implements RecordOwner {
     }
 
     /** Forgets date and timers, before they are restored. */
-    public void clear() {
+    void clear() {
         date.clear();
         timers.clear();
     }
 
     /** Restores the date or timers from a record; drops timers if the machine supports none. */
-    public void restore(final DirectBuffer record, final int offset, final int length) {
+    void restore(final DirectBuffer record, final int offset, final int length) {
         final int kind = record.getInt(offset, LITTLE_ENDIAN);
         if (kind == ReplicatedWallClock.KIND) {
             date.restore(record, offset);
@@ -67,12 +67,12 @@ public final class ClockAndTimersCodec implements RecordOwner {
     }
 
     /** Whether {@link #encode} writes a date. */
-    public boolean hasDate() {
+    boolean hasDate() {
         return date.isSet();
     }
 
     /** Writes the date and the timers as part of a node state; returns their length. */
-    public int encode(final MutableDirectBuffer target, final int offset) {
+    int encode(final MutableDirectBuffer target, final int offset) {
         if (!date.isSet()) {
             return hasTimers ? timers.byDate.encode(target, offset) : 0;
         }
@@ -83,7 +83,7 @@ public final class ClockAndTimersCodec implements RecordOwner {
     }
 
     /** Writes the date alone, if there is one; returns its length. */
-    public int encodeDate(final MutableDirectBuffer target, final int offset) {
+    int encodeDate(final MutableDirectBuffer target, final int offset) {
         return date.isSet() ? frame(target, offset, date.encode(target, offset + Integer.BYTES))
                 : 0;
     }
@@ -107,7 +107,7 @@ public final class ClockAndTimersCodec implements RecordOwner {
     }
 
     /** Restores what {@link #encode} has written, with a date or without. */
-    public void decode(final DirectBuffer stored, final int offset, final int length,
+    void decode(final DirectBuffer stored, final int offset, final int length,
             final boolean hasDate) {
         clear();
         if (hasDate) {

@@ -13,7 +13,7 @@ import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
 
 /** Copies the state of the node's parts into its counters, at the end of each cycle. */
-public final class CounterPublisher {
+final class CounterPublisher {
     private final NodeCounters published;
     private final CounterValues counters;
     private final Raft raft;
@@ -24,23 +24,22 @@ public final class CounterPublisher {
     private final SnapshotManager snapshots;
     private final ElectionStepTimes elections;
 
-    public CounterPublisher(final NodeCounters counters, final Raft raft, final Storage storage,
-            final Transport transport, final RequestPipeline pipeline, final Applier applier,
-            final SnapshotManager snapshots) {
-        published = counters;
-        this.counters = counters.values();
+    CounterPublisher(final NodeDescription node, final Raft raft, final RequestPipeline pipeline,
+            final ApplyPipeline apply) {
         this.raft = raft;
-        this.storage = storage;
-        this.transport = transport;
         this.pipeline = pipeline;
-        this.applier = applier;
-        this.snapshots = snapshots;
+        published = node.counters();
+        counters = published.values();
+        storage = node.storage();
+        transport = node.transport();
+        applier = apply.applier;
+        snapshots = apply.snapshots;
         elections = new ElectionStepTimes(this.counters);
     }
 
     /** Reads all parts of the node, then lets any thread see the values. */
     @SuppressWarnings("EnumOrdinal")
-    public void publish(final HealthyLeaderPolicy health, final Liveness liveness,
+    void publish(final HealthyLeaderPolicy health, final Liveness liveness,
             final long nowNs) {
         final TransportCounters lost = transport.counters();
         counters.set(NodeCounter.ROLE, raft.role().ordinal());

@@ -3,7 +3,7 @@ package io.quorate.node.engine;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A sum of durations and their number. The node's thread measures; any thread reads. */
-public final class DurationMetric {
+final class DurationMetric {
     private static final long NONE = 0;
 
     private final AtomicLong count = new AtomicLong();
@@ -13,7 +13,7 @@ public final class DurationMetric {
     private long sinceNs;
 
     /** Adds a duration. */
-    public void add(final long ns) {
+    void add(final long ns) {
         totalNs.setRelease(totalNs.getPlain() + ns);
         count.setRelease(count.getPlain() + 1);
     }
@@ -22,7 +22,7 @@ public final class DurationMetric {
      * Samples the time from an entry's arrival until it is done. Only one entry is tracked at a
      * time.
      */
-    public void follow(final long nowNs, final long arrivedIndex, final long doneIndex) {
+    void follow(final long nowNs, final long arrivedIndex, final long doneIndex) {
         if (awaitedIndex == NONE && arrivedIndex > seenIndex) {
             awaitedIndex = arrivedIndex;
             sinceNs = nowNs;
@@ -37,16 +37,16 @@ public final class DurationMetric {
     }
 
     /** Abandons the sampled entry, and samples none up to {@code arrivedIndex}. */
-    public void skipTo(final long arrivedIndex) {
+    void skipTo(final long arrivedIndex) {
         awaitedIndex = NONE;
         seenIndex = arrivedIndex;
     }
 
-    public long count() {
+    long count() {
         return count.get();
     }
 
-    public long totalNs() {
+    long totalNs() {
         return totalNs.get();
     }
 }

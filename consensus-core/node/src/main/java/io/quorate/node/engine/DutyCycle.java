@@ -1,23 +1,30 @@
 package io.quorate.node.engine;
 
+import io.quorate.WaitingIdleStrategy;
+import io.quorate.node.ChangeAnswer;
 import io.quorate.node.Clocks;
-import io.quorate.node.ClusterHealth;
 import io.quorate.node.Explanation;
 import io.quorate.node.HealthLimits;
-import io.quorate.node.IngressConfig;
+import io.quorate.node.HeapGauge;
+import io.quorate.node.MembershipView;
+import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
-import io.quorate.node.SnapshotPolicy;
 import io.quorate.node.addresses.AddressWarnings;
 import io.quorate.node.addresses.PeerAddresses;
-import io.quorate.node.status.DamageReport;
-import io.quorate.node.status.ExplanationBuilder;
+import io.quorate.port.DiskProbe;
 import io.quorate.port.Liveness;
-import io.quorate.port.StateMachine;
 import io.quorate.port.Storage;
 import io.quorate.port.Transport;
+import io.quorate.port.TransportFactory.Peer;
+import io.quorate.raft.MembershipChange;
 import io.quorate.raft.Raft;
-import io.quorate.raft.RaftConfig;
+import io.quorate.raft.TransferOutcome;
+import io.quorate.session.SessionTable;
 import java.lang.invoke.VarHandle;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import org.agrona.concurrent.IdleStrategy;
 
 /**
  * The duty cycle of a node: the whole program, in the order in which it happens. It creates the
@@ -27,50 +34,48 @@ import java.lang.invoke.VarHandle;
 public final class DutyCycle {
     private static final int READ_LIMIT = 1024;          // waiting reads that one cycle answers
 
-    public final Raft raft;
-    public final RequestPipeline pipeline;
-    public final ApplyPipeline apply;
-    public final PeerAddresses peerAddresses;
-    public final AdminRequestHandler admin;
-    public final IdleWaitPolicy idleWait;
-    public Liveness liveness = Liveness.NONE;
-    public HealthyLeaderPolicy health;
+    private final Raft raft;
     private final Storage storage;
     private final Transport transport;
     private final Clocks clocks;
+    private final NodeCounters counters;
+    private final RequestPipeline pipeline;
+    private final Ingress ingress;
+    private final ApplyPipeline apply;
+    private final AdminRequestHandler admin;
+    private final HealthyLeaderPolicy health;
+    private final PeerAddresses peerAddresses;
     private final AddressWarnings addressWarnings;
     private final CounterPublisher counterPublisher;
     private final IdleCycleSkipper idleShortcut = new IdleCycleSkipper();
     private final Liveness.LostHandler onLost;
     private long nowNs;
     private long seenIndex;
+    private Liveness liveness = Liveness.NONE;
+    private boolean isWokenBySyncs;
+    private long publishedIndex;                         // the last that was handed to the disk
 
-    public DutyCycle(final RaftConfig config, final IngressConfig limits,
-            final SnapshotPolicy policy, final Storage storage, final Transport transport,
-            final StateMachine stateMachine, final Clocks clocks, final NodeCounters counters) {
-        this.storage = storage;
-        this.transport = transport;
-        this.clocks = clocks;
+    /** Builds each part from finished ones, in the order in which they depend on each other. */
+    public DutyCycle(final NodeDescription node) {
+        storage = node.storage();
+        transport = node.transport();
+        clocks = node.clocks();
+        counters = node.counters();
         nowNs = clocks.monotonic().nanoTime();
-        raft = new Raft(config, storage, nowNs);
+        raft = new Raft(node.config(), storage, nowNs);
         raft.watchPieces(transport::piecesFrom);
-        pipeline = new RequestPipeline(raft, config, limits, storage, transport, stateMachine,
-                clocks, counters.values());
-        peerAddresses = new PeerAddresses(config, raft, storage.votes().identity(), transport,
-                pipeline.receiver, nowNs);
-        addressWarnings = new AddressWarnings(raft, peerAddresses);
-        apply = new ApplyPipeline(config, limits, policy, storage, stateMachine, clocks, pipeline,
-                raft);
         onLost = raft::onConnectionLost;
-        admin = new AdminRequestHandler(config.self(), raft, storage.log(), pipeline, peerAddresses,
-                apply.snapshots, counters, this::explain);
-        pipeline.requests.adminHandler(admin::take);
-        health = new HealthyLeaderPolicy(HealthLimits.off(), raft, config, nowNs);
-        counterPublisher = new CounterPublisher(counters, raft, storage, transport, pipeline,
-                apply.applier, apply.snapshots);
+        pipeline = new RequestPipeline(node, raft);
+        peerAddresses = new PeerAddresses(node.config(), raft, storage.votes().identity(),
+                transport, nowNs);
+        addressWarnings = new AddressWarnings(raft, peerAddresses);
+        apply = new ApplyPipeline(node, raft, pipeline);
+        health = new HealthyLeaderPolicy(raft, node.config(), nowNs);
+        admin = new AdminRequestHandler(node, raft, pipeline, apply, peerAddresses, addressWarnings,
+                health, nowNs);
+        ingress = new Ingress(node, raft, pipeline, peerAddresses, admin::take);
+        counterPublisher = new CounterPublisher(node, raft, pipeline, apply);
         counterPublisher.publish(health, liveness, nowNs);
-        idleWait = new IdleWaitPolicy(storage, raft, pipeline,
-                () -> nextDeadlineNs() - clocks.monotonic().nanoTime());
     }
 
     /** Runs one duty cycle, or only polls for messages while idle; returns the work done. */
@@ -94,10 +99,10 @@ public final class DutyCycle {
 
     /** Reads all input, and sends nothing. */
     private int poll() {
-        int work = pipeline.poll();                                      // messages, requests
+        int work = ingress.poll();                                       // messages, requests
         work += liveness.poll(onLost);                                   // processes that are gone
         work += isAskedByOthers() || raft.lastIndex() != seenIndex ? 1 : 0;
-        idleWait.onPublishing();
+        publishedIndex = raft.lastIndex();
         return work + raft.onDurable();                                  // what the disk wrote
     }
 
@@ -113,7 +118,7 @@ public final class DutyCycle {
         work += health.checkHealth(nowNs,
                 apply.applier.appliedIndex());    // is this member fit to lead?
         peerAddresses.refresh(nowNs);                            // where are the members?
-        addressWarnings.logNew(apply.notices);
+        addressWarnings.logNew(pipeline.notices);
         work += raft.emit(transport);                            // messages to members
         transport.flush();                                       // peers need not wait for the rest
         work += apply.doWork(nowNs);                             // snapshots, state machine
@@ -132,19 +137,41 @@ public final class DutyCycle {
         return work;
     }
 
-    /** Publishes that this node neither leads nor knows a leader, as it runs no more cycles. */
-    public void publishNoLeader() {
-        apply.sampler.forgetLags();
-        counterPublisher.publishNoLeader();
+    // ---- waiting --------------------------------------------------------------------------------
+
+    /** Creates an idle strategy that waits for the transport. */
+    public IdleStrategy idle(final IdleStrategy otherwise) {
+        final WaitingIdleStrategy idle =
+                new WaitingIdleStrategy(transport, this::idleNs, otherwise);
+        wakeBy(idle::wake);
+        return idle;
     }
 
-    /** Explains why the cluster makes no progress. */
-    public Explanation explain() {
-        final Explanation waits = ExplanationBuilder.of(raft.status().standing(),
-                health.waiting(nowNs, apply.applier.appliedIndex(), pipeline.reads.waiting(),
-                        pipeline.admission.recent(nowNs)),
-                ClusterHealth.of(raft));
-        return DamageReport.addTo(addressWarnings.addTo(waits), raft);
+    /** Sets what wakes the node's thread after a submission, a lost connection or a sync. */
+    public void wakeBy(final Runnable waker) {
+        pipeline.submitters.wakeBy(waker);
+        liveness.wakeBy(waker);
+        isWokenBySyncs = storage.log().wakeBy(waker);
+    }
+
+    /**
+     * Returns how long the thread may wait if nothing arrives. It does not wait while a request is
+     * queued, or while the disk does something whose end wakes nobody.
+     */
+    public long idleNs() {
+        final boolean isBusy = ingress.hasLocalRequests() || !storage.votes().isDurable()
+                || raft.durableIndex() < raft.lastIndex() && !isSyncAwaited();
+        return isBusy ? 0 : nextDeadlineNs() - clocks.monotonic().nanoTime();
+    }
+
+    /**
+     * Whether the thread can sleep until the running sync wakes it. No wake-up is lost: the sync
+     * thread raises the durable index before it looks whether this thread waits, and this thread
+     * says that it waits before it reads that index.
+     */
+    private boolean isSyncAwaited() {
+        return isWokenBySyncs && publishedIndex == raft.lastIndex()
+                && storage.log().durableIndex() == raft.durableIndex();
     }
 
     /** Returns the time, on the node's clock, at which work is due even if no message arrives. */
@@ -163,5 +190,123 @@ public final class DutyCycle {
     public long lastCycleNs() {
         VarHandle.acquireFence();                        // so that each call reads anew
         return nowNs;
+    }
+
+    // ---- what NodeAgent offers and documents ----------------------------------------------------
+
+    public void watchHealth(final HealthLimits limits) {
+        health.limit(limits, nowNs);
+    }
+
+    public void watchDisk(final DiskProbe probe) {
+        health.watchDisk(probe);
+    }
+
+    public void watchProcesses(final Liveness links) {
+        liveness = links;
+        peerAddresses.watchProcesses(links);
+    }
+
+    public void reportTo(final BiConsumer<System.Logger.Level, String> logger) {
+        pipeline.notices.sendTo(logger);
+    }
+
+    public void watchHeap(final HeapGauge gauge) {
+        pipeline.admission.watch(gauge);
+    }
+
+    public void secure(final MemberSecurity security) {
+        pipeline.guard.turnOn(security);
+    }
+
+    public void reportUnusedKeys() {
+        pipeline.guard.reportUnusedKeys();
+    }
+
+    public void limitState(final long bytes) {
+        pipeline.room.limit(bytes);
+    }
+
+    public Explanation explain() {
+        return admin.explanation();
+    }
+
+    public Explanation askForExplanation() {
+        return admin.explain().join();
+    }
+
+    public void stop() {
+        try {
+            apply.sampler.forgetLags();
+            counterPublisher.publishNoLeader();       // first, so that nobody sees a stopped leader
+        } finally {
+            pipeline.submitters.stop();
+            pipeline.admission.stop();
+            admin.mailbox().stop();
+        }
+        counters.values().set(NodeCounter.STOPPED, 1);
+        counters.publish();
+    }
+
+    public void takeSnapshot() {
+        apply.snapshots.ask();
+    }
+
+    public CompletableFuture<ChangeAnswer> change(final MembershipChange change) {
+        return admin.change(change);
+    }
+
+    public void connectAlsoTo(final List<Peer> others) {
+        peerAddresses.connectAlsoTo(others);
+    }
+
+    public MembershipView membership() {
+        return peerAddresses.view();
+    }
+
+    public CompletableFuture<Void> found() {
+        return admin.found();
+    }
+
+    public CompletableFuture<Void> upgrade() {
+        return admin.upgrade();
+    }
+
+    public CompletableFuture<TransferOutcome> transfer(final int toId) {
+        return admin.transfer(toId);
+    }
+
+    public Raft raft() {
+        return raft;
+    }
+
+    public MetricsSampler sampler() {
+        return apply.sampler;
+    }
+
+    public SessionTable sessions() {
+        return pipeline.sessions;
+    }
+
+    public long appliedIndex() {
+        return apply.applier.appliedIndex();
+    }
+
+    public LocalSubmitters submitters() {
+        return pipeline.submitters;
+    }
+
+    /** Tells the state machine that this member no longer leads, as it has failed. */
+    public void endLeadership(final Throwable reason) {
+        apply.stop(reason);
+    }
+
+    /** Closes the state machine, then the probe, and the storage last. */
+    public void close() {
+        final Liveness links = liveness;
+        final DiskProbe probe = health.probe();
+        try (storage; counters; transport; links; pipeline.guard; probe) {
+            apply.close();
+        }
     }
 }

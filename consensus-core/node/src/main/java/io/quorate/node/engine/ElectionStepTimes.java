@@ -10,7 +10,7 @@ import java.util.Map;
  * Publishes when this member's newest election reached each of its steps, so that another process
  * can tell where the time of a failover went.
  */
-public final class ElectionStepTimes {
+final class ElectionStepTimes {
     private static final Map<Role, NodeCounter> STEPS = Map.of(
             Role.PRE_CANDIDATE, NodeCounter.SUSPECTED_NS,
             Role.CANDIDATE, NodeCounter.STOOD_NS,
@@ -21,7 +21,7 @@ public final class ElectionStepTimes {
     private boolean isEstablished = true;
     private long firstIndex;             // of the newest election's own entries, or a little later
 
-    public ElectionStepTimes(final CounterValues counters) {
+    ElectionStepTimes(final CounterValues counters) {
         this.counters = counters;
     }
 
@@ -29,7 +29,7 @@ public final class ElectionStepTimes {
      * Publishes the time {@code nowNs} if this member has just become pre-candidate, candidate or
      * leader, or has made its first commit as leader.
      */
-    public void publish(final Raft raft, final long nowNs) {
+    void publish(final Raft raft, final long nowNs) {
         if (raft.role() != role) {
             role = raft.role();
             isEstablished = role != Role.LEADER;

@@ -31,10 +31,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * it on each member ({@code hold-entries}), and commit a decision to skip it. An offline tool could
  * write a decision that a running leader contradicts.
  */
-public final class EntryExecutor {
-    /** Bytes of the reply to opening a session: its timeout in milliseconds, its window. */
-    public static final int OPENED_LENGTH = 12;
-
+final class EntryExecutor {
     private static final DirectBuffer NOT_KEPT = new UnsafeBuffer(("its reply was lost and not"
             + " kept, as sessions held all of session.replies; raise that")
             .getBytes(StandardCharsets.UTF_8));
@@ -133,7 +130,7 @@ public final class EntryExecutor {
             case OPENED -> {
                 buffer.putLong(0, table.timeoutMs(), LITTLE_ENDIAN);
                 buffer.putInt(Long.BYTES, table.window(), LITTLE_ENDIAN);
-                answer(table.idOpenedAt(index), OPENED_LENGTH);
+                answer(table.idOpenedAt(index), SessionEntry.OPENED_LENGTH);
             }
             case DONE -> answer(index, 0);
             case EXPIRED -> reply.set(Outcome.SESSION_EXPIRED);

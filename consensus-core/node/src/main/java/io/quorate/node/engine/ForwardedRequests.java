@@ -26,7 +26,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * claim that the write was not accepted. An unanswered write is {@code INDETERMINATE} after four
  * election timeouts. With {@code writes = redirect} the follower refuses and names the leader.
  */
-public final class ForwardedRequests {
+final class ForwardedRequests {
     private static final int PLACES = 1 << 14;
     private static final int MASK = PLACES - 1;
 
@@ -57,7 +57,7 @@ public final class ForwardedRequests {
      * @param message    reused for each request that is sent
      * @param timeoutNs the timeout, after which the outcome is {@link Outcome#INDETERMINATE}
      */
-    public ForwardedRequests(final Raft raft, final Transport transport,
+    ForwardedRequests(final Raft raft, final Transport transport,
             final CounterValues counters, final RequestAuthorizer guard,
             final ClientRequest message, final ResponseRouter router, final long timeoutNs,
             final long nowNs) {
@@ -157,7 +157,7 @@ public final class ForwardedRequests {
     }
 
     /** Returns the earlier of the oldest request's timeout and {@code otherwise}. */
-    public long nextDeadlineNs(final long otherwise) {
+    long nextDeadlineNs(final long otherwise) {
         if (first == next) {
             return otherwise;
         }

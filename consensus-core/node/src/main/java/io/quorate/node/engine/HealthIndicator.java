@@ -9,7 +9,7 @@ package io.quorate.node.engine;
  *   unhealthy                   ███████████████████████████████
  * </pre>
  */
-public final class HealthIndicator {
+final class HealthIndicator {
     private final long boundNs;
     private final long delayNs;
     private final long quietNs;

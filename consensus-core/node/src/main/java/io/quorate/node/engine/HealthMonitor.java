@@ -8,7 +8,7 @@ import io.quorate.node.HealthLimits;
  * or for its probe, how long committed entries wait to be applied, and how late the duty cycles
  * are.
  */
-public final class HealthMonitor {
+final class HealthMonitor {
     private final OldestEntryAge syncing;
     private final OldestEntryAge applying;
     private final HealthIndicator disk;
@@ -21,7 +21,7 @@ public final class HealthMonitor {
     private Health health = Health.HEALTHY;
     private long sinceNs;
 
-    public HealthMonitor(final HealthLimits limits) {
+    HealthMonitor(final HealthLimits limits) {
         syncing = new OldestEntryAge(limits.diskNs());
         applying = new OldestEntryAge(limits.applyNs());
         disk = new HealthIndicator(limits.diskNs(), limits.delayNs(), limits.quietNs());
@@ -35,7 +35,7 @@ public final class HealthMonitor {
      *
      * @param dueNs the deadline that the previous cycle has left
      */
-    public void onCycle(final long cycleNs, final long dueNs) {
+    void onCycle(final long cycleNs, final long dueNs) {
         final long fromNs = dueNs - nowNs > 0 ? dueNs : nowNs;
         lateNs = isBegun ? Math.max(0, cycleNs - fromNs) : 0;
         isBegun = true;
@@ -43,12 +43,12 @@ public final class HealthMonitor {
     }
 
     /** Reports how long the disk probe has waited for an answer. */
-    public void onProbe(final long waitedNs) {
+    void onProbe(final long waitedNs) {
         probedNs = waitedNs;
     }
 
     /** Computes and returns the node's health from this cycle's positions in the log. */
-    public Health judge(final long lastIndex, final long durableIndex, final long commitIndex,
+    Health judge(final long lastIndex, final long durableIndex, final long commitIndex,
             final long appliedIndex) {
         syncing.update(nowNs, lastIndex, durableIndex);
         applying.update(nowNs, commitIndex, appliedIndex);
@@ -63,7 +63,7 @@ public final class HealthMonitor {
     }
 
     /** Returns the most recently computed health. */
-    public Health health() {
+    Health health() {
         return health;
     }
 
@@ -76,22 +76,22 @@ public final class HealthMonitor {
      * Returns how long the oldest unsynced entry or the disk probe has waited for the disk. Ages
      * far above the health limit are approximate.
      */
-    public long diskNs() {
+    long diskNs() {
         return Math.max(syncing.ageNs(nowNs), probedNs);
     }
 
     /** The age of the oldest entry that is committed and not applied. */
-    public long applyNs() {
+    long applyNs() {
         return applying.ageNs(nowNs);
     }
 
     /** How many entries are committed and not applied. */
-    public long unapplied() {
+    long unapplied() {
         return applying.size();
     }
 
     /** How late the newest cycle was. */
-    public long lateNs() {
+    long lateNs() {
         return lateNs;
     }
 }

@@ -19,18 +19,19 @@ import io.quorate.raft.Role;
  * with damage on its disk counts as unhealthy, whatever the limits, and so does one whose entries
  * lately reached no quorum.
  */
-public final class HealthyLeaderPolicy {
+final class HealthyLeaderPolicy {
     private static final int ANYBODY = 0;
     private static final int BEATS_OF_NOTICE = 3;
 
-    private final HealthMonitor monitor;
+    private HealthMonitor monitor;
     private DiskProbe probe = DiskProbe.NONE;
     private final int self;
     private final Raft raft;
-    private final long quietNs;
     private final long retryNs;
     private final long noticeNs;
-    private final long electAfterNs;
+    private final long electionNs;
+    private long quietNs;
+    private long electAfterNs;
     private long dueNs;
     private long leaderSeenNs;
     private long mayTransferNs;
@@ -39,30 +40,35 @@ public final class HealthyLeaderPolicy {
     private long committedNs;
     private long transfers;
 
-    /** Creates a policy. With {@link HealthLimits#off} every member is healthy. */
-    public HealthyLeaderPolicy(final HealthLimits limits, final Raft raft, final RaftConfig config,
-            final long nowNs) {
-        monitor = new HealthMonitor(limits);
+    /** Creates a policy by which every member is healthy, until {@link #limit} is called. */
+    HealthyLeaderPolicy(final Raft raft, final RaftConfig config, final long nowNs) {
         self = config.self();
         this.raft = raft;
-        quietNs = limits.quietNs();
         retryNs = config.electionTimeoutNsMin();
         noticeNs = BEATS_OF_NOTICE * config.heartbeatNs();
+        electionNs = config.electionTimeoutNsMax();
+        limit(HealthLimits.off(), nowNs);
+    }
+
+    /** Begins anew with these limits. */
+    void limit(final HealthLimits limits, final long nowNs) {
+        monitor = new HealthMonitor(limits);
+        quietNs = limits.quietNs();
         mayTransferNs = nowNs;
         healthyNs = nowNs;
-        electAfterNs = limits.standAfter() * config.electionTimeoutNsMax();
+        electAfterNs = limits.standAfter() * electionNs;
         leaderSeenNs = nowNs;
         committedNs = nowNs;
         dueNs = nowNs;
     }
 
     /** Sets the probe that tests the disk. */
-    public void watchDisk(final DiskProbe ofDisk) {
+    void watchDisk(final DiskProbe ofDisk) {
         probe = ofDisk;
     }
 
     /** Judges the health at {@code nowNs} and acts on it; returns how much was done. */
-    public int checkHealth(final long nowNs, final long appliedIndex) {
+    int checkHealth(final long nowNs, final long appliedIndex) {
         monitor.onCycle(nowNs, dueNs);
         monitor.onProbe(probe.waitedNs());
         final boolean isHealthy = monitor.judge(raft.lastIndex(), raft.durableIndex(),
@@ -79,7 +85,7 @@ public final class HealthyLeaderPolicy {
     }
 
     /** Returns the earlier of Raft's next deadline and the next check of the disk probe. */
-    public long nextDeadlineNs(final long nowNs) {
+    long nextDeadlineNs(final long nowNs) {
         final long raftNs = raft.nextDeadlineNs();
         final long lookNs = nowNs + probe.intervalNs();
         return probe.intervalNs() == 0 || raftNs - lookNs < 0 ? raftNs : lookNs;
@@ -103,22 +109,22 @@ public final class HealthyLeaderPolicy {
     }
 
     /** How often this node has begun to transfer leadership for its health. */
-    public long transfers() {
+    long transfers() {
         return transfers;
     }
 
     /** The probe that tests the disk. */
-    public DiskProbe probe() {
+    DiskProbe probe() {
         return probe;
     }
 
     /** Returns the monitor that computes this node's health. */
-    public HealthMonitor monitor() {
+    HealthMonitor monitor() {
         return monitor;
     }
 
     /** Collects the facts from outside the Raft core that an explanation needs. */
-    public ExplanationBuilder.Waiting waiting(final long nowNs, final long appliedIndex,
+    ExplanationBuilder.Waiting waiting(final long nowNs, final long appliedIndex,
             final long reads, final Overload overload) {
         final BootstrapBlockedReport founding = new BootstrapBlockedReport(self, raft);
         return new ExplanationBuilder.Waiting(nowNs - leaderSeenNs, nowNs - committedNs,

@@ -1,5 +1,6 @@
 package io.quorate.node.engine;
 
+import io.quorate.node.IngressConfig;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.CommandRun;
 import io.quorate.wire.EntryType;
@@ -14,23 +15,18 @@ import org.agrona.DirectBuffer;
  * client's run has one requester, and its correlations rise by one. A run that was joined from the
  * commands of submitters has a requester and a correlation for each command.
  */
-public final class IncomingRequest {
-    /** What a request counts for the circuit breakers beside its body, in bytes. */
-    public static final int OVERHEAD = 48;
-    /** The same for a read. */
-    public static final int READ_OVERHEAD = PendingReads.OVERHEAD;
-
+final class IncomingRequest {
     /** Where the reply goes; see {@link RequesterIds}. */
-    public long requester;
+    long requester;
     /** The requester's number for this request, which the reply repeats. */
-    public long correlation;
+    long correlation;
     /** One of the kinds of {@link ClientRequest}. */
-    public int kind;
-    public int level;
+    int kind;
+    int level;
     /** Holds the command, query or argument: {@link #length} bytes from {@link #offset} on. */
-    public DirectBuffer buffer;
-    public int offset;
-    public int length;
+    DirectBuffer buffer;
+    int offset;
+    int length;
     long session;                                // 0 for none
     long seq;
     long firstOutstanding;
@@ -64,7 +60,8 @@ public final class IncomingRequest {
 
     /** Returns the bytes that the circuit breakers count for this request until it is answered. */
     int bytes() {
-        return length + (kind == ClientRequest.READ ? READ_OVERHEAD : OVERHEAD);
+        return length + (kind == ClientRequest.READ ? IngressConfig.READ_OVERHEAD
+                : IngressConfig.OVERHEAD);
     }
 
     /** The type of the entry that the request becomes; 0 if it becomes none. */

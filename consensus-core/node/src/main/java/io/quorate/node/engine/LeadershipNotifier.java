@@ -9,7 +9,7 @@ import io.quorate.raft.Role;
  * Tells a state machine who leads. Leadership is reported once the leader's first entry is applied:
  * all commands of earlier leaders are applied then.
  */
-public final class LeadershipNotifier {
+final class LeadershipNotifier {
     private static final int UNKNOWN = -1;
 
     private final Raft raft;
@@ -19,7 +19,7 @@ public final class LeadershipNotifier {
     private int leaderId = UNKNOWN;                      // the leader that it was told
     private long restoredIndex;                          // of the snapshot restored last
 
-    public LeadershipNotifier(final Raft raft, final StateMachine stateMachine) {
+    LeadershipNotifier(final Raft raft, final StateMachine stateMachine) {
         this.raft = raft;
         listener = stateMachine.ability(LeadershipListener.class);
     }
@@ -31,7 +31,7 @@ public final class LeadershipNotifier {
      * @param restored    the index of the newest restored snapshot; after a restore the leader is
      *                    reported again
      */
-    public void notifyChanges(final long appliedTerm, final long restored) {
+    void notifyChanges(final long appliedTerm, final long restored) {
         if (listener == null) {
             return;
         }
@@ -59,7 +59,7 @@ public final class LeadershipNotifier {
     /**
      * Tells the state machine that this member's leadership has ended, also when the node stops.
      */
-    public void stop() {
+    void stop() {
         if (leadingTerm != 0) {
             final long term = leadingTerm;
             leadingTerm = 0;

@@ -12,14 +12,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * machine may stop its monotonic clock and its wall clock together. A leader there would go on
  * trusting a lease that has expired, and answer reads with old values.
  */
-public final class LeaseClockGuard {
+final class LeaseClockGuard {
     private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();     // once for all shards
 
     private LeaseClockGuard() {
     }
 
     /** The settings of the Raft core on this host. */
-    public static RaftConfig raftOf(final NodeConfig config) {
+    static RaftConfig raftOf(final NodeConfig config) {
         return raftOf(config, Path.of("/"));
     }
 
@@ -28,7 +28,7 @@ public final class LeaseClockGuard {
      * bare metal. A member without leases asks for no lease promise, but still gives and keeps
      * promises to others.
      */
-    public static RaftConfig raftOf(final NodeConfig config, final Path root) {
+    static RaftConfig raftOf(final NodeConfig config, final Path root) {
         if (config.timing().promiseNs() == 0 || config.timing().leading().isClockTrusted()
                 || BareMetalDetector.isProven(root)) {
             return config.raft();

@@ -12,7 +12,7 @@ import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
  * Reads the requests that submitters of this process have put into their common ring. Commands that
  * follow one another there are joined into a run, as a client joins them in a message.
  */
-public final class LocalIngress {
+final class LocalIngress {
     private final LocalSubmitters submitters;
     private final RequestDispatcher requests;
     private final MessageHandler onRecord = this::onRecord;
@@ -33,7 +33,7 @@ public final class LocalIngress {
     }
 
     /** Whether no request is waiting. */
-    public boolean isEmpty() {
+    boolean isEmpty() {
         final ManyToOneRingBuffer ring = submitters.requests();
         return ring == null || ring.size() == 0;
     }

@@ -48,12 +48,12 @@ public final class LocalSubmitters {
     private volatile boolean isStopped;
     private Runnable waker;
 
-    public LocalSubmitters(final IngressConfig config) {
+    LocalSubmitters(final IngressConfig config) {
         this(config, Runtime.getRuntime().maxMemory() / PART_OF_HEAP);
     }
 
     /** Creates them with a limit for the bytes of long replies that each may leave unread. */
-    public LocalSubmitters(final IngressConfig config, final long unreadBytes) {
+    LocalSubmitters(final IngressConfig config, final long unreadBytes) {
         this.unreadBytes = unreadBytes;
         this.config = config;
     }
@@ -62,7 +62,7 @@ public final class LocalSubmitters {
      * Sets the action that wakes the node after each submission. Call it before the first submitter
      * is made.
      */
-    public synchronized void wakeBy(final Runnable next) {
+    synchronized void wakeBy(final Runnable next) {
         waker = next;
     }
 
@@ -117,7 +117,7 @@ public final class LocalSubmitters {
     /**
      * Adds a reply for a submitter. A long reply that finds no room is replaced by an error text.
      */
-    public void answer(final int submitter, final int slot, final OutgoingReply reply) {
+    void answer(final int submitter, final int slot, final OutgoingReply reply) {
         final ReplyRing to = rings[submitter];
         int length = reply.length;
         if (length > to.ringReplyLength) {
@@ -141,7 +141,7 @@ public final class LocalSubmitters {
     }
 
     /** Sends the batched replies to their submitter. */
-    public void flush() {
+    void flush() {
         if (batchLength > 0) {
             batchRing.add(batch, batchLength);
             batchLength = 0;
@@ -152,7 +152,7 @@ public final class LocalSubmitters {
      * Sends the last replies. After that each submitter treats its unanswered commands as
      * indeterminate.
      */
-    public void stop() {
+    void stop() {
         flush();
         isStopped = true;
     }

@@ -17,7 +17,7 @@ import io.quorate.session.SessionTable;
  * Until the cluster is upgraded the stamps are the date, too. The clock then never stands still,
  * and drifts towards the wall clock by a twentieth of its rate at most.
  */
-public final class LogClock {
+final class LogClock {
     private static final long NS_PER_MS = 1_000_000;
     private static final int RATE_PER_DRIFT = 20;
     private static final long DRIFT_EVERY_NS = 10 * NS_PER_MS; // interval of reading the wall clock
@@ -37,7 +37,7 @@ public final class LogClock {
     /**
      * Creates a clock that the first stamp in the log sets, or the wall clock if there is no stamp.
      */
-    public LogClock(final Raft raft, final Clocks clocks, final SessionTable sessions) {
+    LogClock(final Raft raft, final Clocks clocks, final SessionTable sessions) {
         this.raft = raft;
         this.clocks = clocks;
         this.sessions = sessions;
@@ -45,7 +45,7 @@ public final class LogClock {
     }
 
     /** Updates this clock from the time stamps of applied entries. Call it once a cycle. */
-    public void followLog(final long nowNs) {
+    void followLog(final long nowNs) {
         final boolean isLeaderless = raft.leaderId() == 0;
         if (isLeaderless && wasLeaderless && raft.upgrade().isInLog()) {
             baseNs += nowNs - cycleNs;

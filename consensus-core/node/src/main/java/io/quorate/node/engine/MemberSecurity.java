@@ -71,12 +71,12 @@ public final class MemberSecurity implements AutoCloseable {
     }
 
     /** Returns the part that checks the rights of requests. */
-    public AccessControl access() {
+    AccessControl access() {
         return access;
     }
 
     /** Looks at the connections twice a second. Call it in each duty cycle. */
-    public void onTime(final long nowNs) {
+    void onTime(final long nowNs) {
         if (nowNs - lookDueNs < 0) {
             return;
         }
@@ -123,7 +123,7 @@ public final class MemberSecurity implements AutoCloseable {
     }
 
     /** Returns the current security status. */
-    public SecurityStatus status() {
+    SecurityStatus status() {
         final List<ClearText> clear = transport.clearText();
         final List<Integer> unproved = raft.configuration().members().stream()
                 .map(Configuration.Member::id)

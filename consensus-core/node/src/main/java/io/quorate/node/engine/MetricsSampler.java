@@ -23,8 +23,8 @@ public final class MetricsSampler {
     }
 
     final DurationMetric sync = new DurationMetric();
-    public final DurationMetric commit = new DurationMetric();
-    public final DurationMetric apply = new DurationMetric();
+    final DurationMetric commit = new DurationMetric();
+    final DurationMetric apply = new DurationMetric();
     public final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     final long firstTerm;
     private final int self;
@@ -38,7 +38,7 @@ public final class MetricsSampler {
     private long configurationTerm;      // another leader may replace the entry at that index
     private long laggedNs;
 
-    public MetricsSampler(final int self, final Raft raft, final Applier applier,
+    MetricsSampler(final int self, final Raft raft, final Applier applier,
             final NanoClock clock) {
         this.self = self;
         this.raft = raft;
@@ -54,7 +54,7 @@ public final class MetricsSampler {
     }
 
     /** Looks at the log's positions, once in a duty cycle. */
-    public void sample(final long nowNs) {
+    void sample(final long nowNs) {
         if (isOn) {
             sampleNow(nowNs);
         }
@@ -88,7 +88,7 @@ public final class MetricsSampler {
     }
 
     /** Makes the lag of all followers unknown, as this member has stopped. */
-    public void forgetLags() {
+    void forgetLags() {
         followers.forEach(follower -> follower.lag.setRelease(UNKNOWN));
     }
 
@@ -104,7 +104,7 @@ public final class MetricsSampler {
     }
 
     /** Applies entries up to {@code lastIndex}, and measures the time taken if there are any. */
-    public int apply(final long lastIndex) {
+    int apply(final long lastIndex) {
         if (!isOn || applier.appliedIndex() >= lastIndex) {
             return applier.apply(lastIndex);
         }
@@ -122,13 +122,13 @@ public final class MetricsSampler {
     }
 
     /** Entries that a follower lacks; NaN unless this member leads. */
-    public double lag(final int id) {
+    double lag(final int id) {
         return followers.stream().filter(follower -> follower.id == id)
                 .mapToLong(follower -> follower.lag.get()).filter(lag -> lag != UNKNOWN)
                 .asDoubleStream().findFirst().orElse(Double.NaN);
     }
 
-    public long appliedBytes() {
+    long appliedBytes() {
         return appliedBytes.get();
     }
 }

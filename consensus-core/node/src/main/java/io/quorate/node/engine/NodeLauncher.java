@@ -167,4 +167,13 @@ public final class NodeLauncher {
         }
         return runner;
     }
+
+    /** Closes the state machine of a failed launch; adds any exception to {@code failure}. */
+    public static void closeAfterFailure(final StateMachine stateMachine, final Throwable failure) {
+        try {
+            new StateMachineCloser(stateMachine).close();
+        } catch (final IllegalStateException e) {
+            failure.addSuppressed(e);
+        }
+    }
 }

@@ -10,7 +10,7 @@ package io.quorate.node.engine;
  *                               done = 150: the oldest that waits arrived by 4 ms
  * </pre>
  */
-public final class OldestEntryAge {
+final class OldestEntryAge {
     private static final int MARKS = 64;                 // a power of two
     private static final int MARKS_PER_BOUND = 16;
 
@@ -23,12 +23,12 @@ public final class OldestEntryAge {
     private long done;
 
     /** Creates one that tells ages up to a few times that limit; 0 turns it off. */
-    public OldestEntryAge(final long boundNs) {
+    OldestEntryAge(final long boundNs) {
         spacingNs = boundNs == 0 ? Long.MAX_VALUE : Math.max(1, boundNs / MARKS_PER_BOUND);
     }
 
     /** Records the index of the last entry that has arrived, and of the last that is done. */
-    public void update(final long nowNs, final long arrivedTo, final long doneTo) {
+    void update(final long nowNs, final long arrivedTo, final long doneTo) {
         if (arrivedTo < arrived) {
             head = tail;                       // truncated: the entries that replace them are new
         }
@@ -54,12 +54,12 @@ public final class OldestEntryAge {
     }
 
     /** The age of the oldest entry that waits; 0 if none does. */
-    public long ageNs(final long nowNs) {
+    long ageNs(final long nowNs) {
         return head == tail ? 0 : nowNs - sinceNs[slot(head)];
     }
 
     /** How many entries wait. */
-    public long size() {
+    long size() {
         return Math.max(0, arrived - done);
     }
 

@@ -17,7 +17,7 @@ import org.agrona.BitUtil;
  * </pre>
  * A request is answered as committed only if this node appended its entry in that entry's term.
  */
-public final class PendingCommands {
+final class PendingCommands {
     private static final int FIRST = 0;          // the fields of a range
     private static final int LAST = 1;
     private static final int TERM = 2;
@@ -39,7 +39,7 @@ public final class PendingCommands {
     private long answeredIndex;
 
     /** Creates a queue for that many entries that are appended and not yet applied. */
-    public PendingCommands(final Raft raft, final ResponseRouter router, final int maxUnapplied) {
+    PendingCommands(final Raft raft, final ResponseRouter router, final int maxUnapplied) {
         this.raft = raft;
         this.router = router;
         capacity = BitUtil.findNextPositivePowerOfTwo(maxUnapplied);
@@ -47,7 +47,7 @@ public final class PendingCommands {
     }
 
     /** Returns how many more entries can wait for their answers. */
-    public int room() {
+    int room() {
         return (int) (capacity - (raft.lastIndex() - answeredIndex));
     }
 
@@ -57,7 +57,7 @@ public final class PendingCommands {
      * @param correlation the correlation id of the first entry
      * @param bytes       what it counts for the circuit breakers until its last entry is answered
      */
-    public void add(final long firstIndex, final int count, final long requester,
+    void add(final long firstIndex, final int count, final long requester,
             final long correlation, final int bytes) {
         if (tail - head > mask) {
             grow();
@@ -85,17 +85,17 @@ public final class PendingCommands {
     }
 
     /** The entry up to which all requests are answered. */
-    public long answeredIndex() {
+    long answeredIndex() {
         return answeredIndex;
     }
 
     /** Returns the bytes of the unanswered requests, as the circuit breakers count them. */
-    public long bytes() {
+    long bytes() {
         return bytesFrom(head);
     }
 
     /** The part of {@link #bytes} whose entries are not yet committed. */
-    public long uncommittedBytes() {
+    long uncommittedBytes() {
         return bytesFrom(firstUncommitted());
     }
 
@@ -112,7 +112,7 @@ public final class PendingCommands {
     }
 
     /** Answers the request that waits for an entry which was applied, if there is one. */
-    public void applied(final long index, final long term, final OutgoingReply reply) {
+    void applied(final long index, final long term, final OutgoingReply reply) {
         answeredIndex = index;
         final int at = at(head);
         if (head == tail || index < ranges[at + FIRST]) {
@@ -126,14 +126,14 @@ public final class PendingCommands {
     }
 
     /** Sends replies now instead of at the end of the cycle. */
-    public void flush() {
+    void flush() {
         router.flush();
     }
 
     /**
      * Answers the requests whose entries a snapshot has replaced. Their outcome is unknown here.
      */
-    public void skippedTo(final long index) {
+    void skippedTo(final long index) {
         while (head < tail && ranges[at(head) + LAST] <= index) {
             abandon(at(head++), answeredIndex, index);
         }
@@ -147,7 +147,7 @@ public final class PendingCommands {
      * Answers the requests for uncommitted entries with an unknown outcome, once this member's
      * leadership has ended. Returns how many.
      */
-    public int abandonUncommitted() {
+    int abandonUncommitted() {
         if (head == tail
                 || raft.role() == Role.LEADER && raft.term() == ranges[at(tail - 1) + TERM]) {
             return 0;

@@ -1,5 +1,6 @@
 package io.quorate.node.engine;
 
+import io.quorate.node.ApplyException;
 import io.quorate.node.Clocks;
 import io.quorate.node.IngressConfig;
 import io.quorate.node.NodeCounter;
@@ -45,9 +46,7 @@ import org.agrona.MutableDirectBuffer;
  * {@code read.staleness} ago. Counting from the receipt of a leader's message would be wrong: the
  * message may have waited longer than the bound.
  */
-public final class PendingReads {
-    /** What a read counts for the circuit breakers beside its query, in bytes. */
-    public static final int OVERHEAD = 16;
+final class PendingReads {
     /** Of replies to waiting reads in one cycle, so that long ones do not hold up heartbeats. */
     private static final long CYCLE_BYTES = 4 << 20;
     private static final int REQUESTER = 0;              // the head of a query that waits
@@ -89,7 +88,7 @@ public final class PendingReads {
     private long requester;                              // of the read that is being answered
     private long correlation;
 
-    public PendingReads(final Raft raft, final StateMachine stateMachine,
+    PendingReads(final Raft raft, final StateMachine stateMachine,
             final ResponseRouter router, final CounterValues counters, final Clocks clocks,
             final IngressConfig limits, final long spanNs, final Transport transport) {
         this.transport = transport;
@@ -114,7 +113,7 @@ public final class PendingReads {
      *
      * @param level how current the answer must be; null if that is unknown here
      */
-    public void onRead(final long who, final long number, final ReadLevel level,
+    void onRead(final long who, final long number, final ReadLevel level,
             final DirectBuffer query, final int offset, final int length) {
         answerTo(who, number);
         if (level == null) {
@@ -136,7 +135,7 @@ public final class PendingReads {
     }
 
     /** Returns the detector that notices when the machine was suspended. */
-    public SuspendDetector watch() {
+    SuspendDetector watch() {
         return watch;
     }
 
@@ -166,7 +165,7 @@ public final class PendingReads {
             return;
         }
         waitingReads++;
-        waitingBytes += length + OVERHEAD;
+        waitingBytes += length + IngressConfig.READ_OVERHEAD;
         if (level == ReadLevel.LEASE && raft.role() == Role.LEADER) {
             counters.increment(NodeCounter.LEASE_MISSED);
         }
@@ -179,7 +178,7 @@ public final class PendingReads {
      * @param limit          the largest number of reads to answer
      * @return how many reads were answered or refused
      */
-    public int answerReads(final long applied, final boolean isMachineWhole, final int limit) {
+    int answerReads(final long applied, final boolean isMachineWhole, final int limit) {
         appliedIndex = applied;
         isWhole = isMachineWhole;
         final int refused = refuseOutdated();
@@ -205,7 +204,7 @@ public final class PendingReads {
     }
 
     /** Returns when the next held query times out, or {@code otherwiseNs} if that is earlier. */
-    public long nextDeadlineNs(final long otherwiseNs) {
+    long nextDeadlineNs(final long otherwiseNs) {
         return held.nextDeadlineNs(otherwiseNs);
     }
 
@@ -225,17 +224,17 @@ public final class PendingReads {
      */
     private void remove(final DirectBuffer buffer, final int offset, final int length) {
         waitingReads--;
-        waitingBytes -= length - HEAD_LENGTH + OVERHEAD;
+        waitingBytes -= length - HEAD_LENGTH + IngressConfig.READ_OVERHEAD;
         answerTo(buffer.getLong(offset + REQUESTER), buffer.getLong(offset + CORRELATION));
     }
 
     /** Returns the bytes of the waiting reads, as the circuit breakers count them. */
-    public long bytes() {
+    long bytes() {
         return waitingBytes;
     }
 
     /** Reads that are not yet answered. */
-    public long waiting() {
+    long waiting() {
         return waitingReads;
     }
 
@@ -269,7 +268,7 @@ public final class PendingReads {
         } catch (final InternalError e) {                // a page of a mapped file that is gone
             throw e;
         } catch (final Throwable reason) {        // a read changes nothing, so only this read fails
-            fail(QueryFailureText.thrown(reason));
+            fail(describeThrown(reason));
             return;
         }
         if (replied >= 0 && replied <= maxReplyLength) {
@@ -278,7 +277,7 @@ public final class PendingReads {
         } else if (replied == StateMachine.NO_QUERIES) {
             refuse(Outcome.UNSUPPORTED);
         } else {
-            fail(QueryFailureText.length(replied, maxReplyLength));
+            fail(describeLength(replied, maxReplyLength));
         }
     }
 
@@ -301,4 +300,20 @@ public final class PendingReads {
     private void send(final OutgoingReply outgoing) {
         router.send(requester, correlation, raft.leaderId(), outgoing);
     }
+
+    /** Returns the error text for a query in which the state machine threw {@code reason}. */
+    private static String describeThrown(final Throwable reason) {
+        final StackTraceElement[] trace = reason.getStackTrace();
+        return "the state machine threw " + ApplyException.describe(reason)
+                + (trace.length == 0 ? "" : " at " + trace[0]) + " as it read";
+    }
+
+    /** Returns the error text for a reply length that is negative or above {@code longest}. */
+    private static String describeLength(final int length, final int longest) {
+        return length < 0
+                ? "the state machine returned " + length + ", which is no length of an answer"
+                : "the answer has " + length + " bytes, above max-reply (" + longest
+                        + "): ask for less, or raise it";
+    }
+
 }

@@ -34,7 +34,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * log, and remembers them as one range of indexes. Only what cannot be appended that way is taken
  * apart, so that each command is refused or forwarded by itself.
  */
-public final class Proposer {
+final class Proposer {
     /** Short enough that whole frames fill a message to a follower almost completely. */
     private static final int FRAME_BYTES_MAX = 2_000;
 
@@ -59,10 +59,10 @@ public final class Proposer {
     private boolean isStamped;                   // in this cycle
 
     Proposer(final Raft raft, final RequestPipeline parts, final IngressConfig limits,
-            final LogClock clock, final int maxPayloadLength) {
+            final int maxPayloadLength) {
         this.raft = raft;
         this.limits = limits;
-        this.clock = clock;
+        clock = parts.clock;
         pending = parts.pending;
         admission = parts.admission;
         times = parts.timeEntries;
@@ -110,7 +110,7 @@ public final class Proposer {
             final int length = CommandRun.commandLength(commands, to);
             final int next = to + CommandRun.lengthOf(length);
             if (next > limit || length > limits.maxCommandLength()
-                    || bytes + IncomingRequest.OVERHEAD + length > bytesMax
+                    || bytes + IngressConfig.OVERHEAD + length > bytesMax
                     || isForOperators(commands, CommandRun.commandOffset(to), length)
                     || isInvalid(commands, CommandRun.commandOffset(to), length)) {
                 break;
@@ -121,7 +121,7 @@ public final class Proposer {
             }
             to = next;
             count++;
-            bytes += IncomingRequest.OVERHEAD + length;
+            bytes += IngressConfig.OVERHEAD + length;
             growth += added;
         }
         if (count < 2) {

@@ -7,7 +7,7 @@ import io.quorate.raft.Reads;
  * reads waits for the state machine, later ones gather in a second group. So a read index that
  * keeps rising does not delay the first group.
  */
-public final class ReadGate {
+final class ReadGate {
     private long released;               // reads up to this number may be answered
     private long first;                  // and up to this one, once firstIndex is applied
     private long firstIndex;
@@ -28,7 +28,7 @@ public final class ReadGate {
     }
 
     /** Updates which reads may be answered, from the confirmed reads and the applied index. */
-    public void update(final Reads reads, final long appliedIndex) {
+    void update(final Reads reads, final long appliedIndex) {
         if (reads.confirmed() > seen) {
             seen = reads.confirmed();
             secondIndex = reads.readIndex();
@@ -59,12 +59,12 @@ public final class ReadGate {
     }
 
     /** Whether the state is at most {@code stalenessNs} behind what the cluster has committed. */
-    public boolean isFresh(final long nowNs, final long stalenessNs) {
+    boolean isFresh(final long nowNs, final long stalenessNs) {
         return isCurrent && nowNs - currentAsOfNs <= stalenessNs;
     }
 
     /** Treats the state's age as unknown until a later confirmation, as the host was suspended. */
-    public void distrustClock(final long nowNs) {
+    void distrustClock(final long nowNs) {
         isCurrent = false;
         hasSlept = true;
         trustedFromNs = nowNs;

@@ -5,7 +5,7 @@ import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Joins consecutive replies to the same client into one message, as many as fit into a frame. */
-public final class RemoteReplyBatch {
+final class RemoteReplyBatch {
     /**
      * A client sees no reply until the whole message has arrived, and gives up on a member that is
      * silent for a second. A link of 150 kbit/s carries this much in that time.
@@ -29,7 +29,7 @@ public final class RemoteReplyBatch {
      * @param maxReplyLength bytes of the longest reply, which is sent alone if it does not fit into
      *                       a frame
      */
-    public RemoteReplyBatch(final ReplyOutbox outbox, final ClientReplies message,
+    RemoteReplyBatch(final ReplyOutbox outbox, final ClientReplies message,
             final int frameCapacity, final int maxReplyLength) {
         this.outbox = outbox;
         this.message = message;
@@ -39,7 +39,7 @@ public final class RemoteReplyBatch {
     }
 
     /** Adds a reply. */
-    public void add(final long to, final long correlation, final OutgoingReply reply) {
+    void add(final long to, final long correlation, final OutgoingReply reply) {
         if (to != client || length + ClientReplies.lengthOf(reply.length) > limit) {
             flush();
             makeRoom(ClientReplies.lengthOf(reply.length));
@@ -64,7 +64,7 @@ public final class RemoteReplyBatch {
     }
 
     /** Sends the batch. */
-    public void flush() {
+    void flush() {
         if (count > 0) {
             message.body(body, length);
             outbox.send(client, message, body, length, count);

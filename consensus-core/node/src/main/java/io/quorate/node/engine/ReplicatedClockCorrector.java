@@ -33,7 +33,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * leader stamps nothing before it has applied its predecessors' entries: one of them may relate the
  * date to stamps that are hours behind its own.
  */
-public final class ReplicatedClockCorrector {
+final class ReplicatedClockCorrector {
     private static final long BEHIND_MS_MAX = 100;
     /** Wider, because a reading that was delayed makes the date seem ahead. */
     private static final long AHEAD_MS_MAX = 500;
@@ -57,7 +57,7 @@ public final class ReplicatedClockCorrector {
     private long agreedNs;
     private long dueNs;
 
-    public ReplicatedClockCorrector(final Raft raft, final RaftConfig config, final Clocks clocks,
+    ReplicatedClockCorrector(final Raft raft, final RaftConfig config, final Clocks clocks,
             final LogClock clock, final TimeAndTimerDispatcher time,
             final NodeLoggerFacade notices) {
         this.raft = raft;
@@ -97,7 +97,7 @@ public final class ReplicatedClockCorrector {
      * Whether this member was just elected and will soon know the date. Requests should then wait,
      * if they can, instead of being refused.
      */
-    public boolean isAboutToKnow() {
+    boolean isAboutToKnow() {
         return isNeeded && raft.role() == Role.LEADER && !isTimeKnown()
                 && (ledTerm != raft.term() || clocks.monotonic().nanoTime() - ledNs < waitNs);
     }
@@ -108,7 +108,7 @@ public final class ReplicatedClockCorrector {
     }
 
     /** Checks the date if that is due, after entries were applied; returns how much was done. */
-    public int checkDate(final long nowNs, final long appliedIndex) {
+    int checkDate(final long nowNs, final long appliedIndex) {
         if (raft.role() != Role.LEADER || !hasReplayed(nowNs, appliedIndex)) {
             return 0;
         }

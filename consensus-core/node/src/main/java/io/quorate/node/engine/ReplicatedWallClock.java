@@ -19,7 +19,7 @@ import org.agrona.MutableDirectBuffer;
  *  +--------+--------+----------------+----------------+----------------+
  * </pre>
  */
-public final class ReplicatedWallClock {
+final class ReplicatedWallClock {
     static final int KIND = 16;
     static final int RECORD_LENGTH = 32;
     /** Part of the log's format: members with different rates would see different dates. */
@@ -34,12 +34,12 @@ public final class ReplicatedWallClock {
     private long toOffsetMs;
 
     /** Whether an entry has set the wall clock. Until then the date equals the log's time stamp. */
-    public boolean isSet() {
+    boolean isSet() {
         return isSet;
     }
 
     /** Returns what to add to the log's time stamp {@code stampMs} to get the wall clock time. */
-    public long offsetAt(final long stampMs) {
+    long offsetAt(final long stampMs) {
         if (fromOffsetMs == toOffsetMs) {
             return toOffsetMs;
         }
@@ -48,7 +48,7 @@ public final class ReplicatedWallClock {
     }
 
     /** The offset between wall clock and log time once the current correction is complete. */
-    public long targetOffsetMs() {
+    long targetOffsetMs() {
         return toOffsetMs;
     }
 

@@ -18,9 +18,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * order. Their memory is limited, and one receiver may use as much as is still free: so one that
  * has stopped reading leaves room for the others. It allocates only when a message is refused.
  */
-public final class ReplyOutbox {
+final class ReplyOutbox {
     /** The bytes that a member holds: a sixteenth of the largest heap, and 8 MiB or more. */
-    public static final long CAPACITY = Math.max(8 << 20, Runtime.getRuntime().maxMemory() / 16);
+    static final long CAPACITY = Math.max(8 << 20, Runtime.getRuntime().maxMemory() / 16);
 
     private final Transport transport;
     private final CounterValues counters;
@@ -37,7 +37,7 @@ public final class ReplyOutbox {
     }
 
     /** Creates one that holds bodies of up to {@code capacity} bytes in all. */
-    public ReplyOutbox(final Transport transport, final CounterValues counters,
+    ReplyOutbox(final Transport transport, final CounterValues counters,
             final long capacity) {
         this.transport = transport;
         this.counters = counters;
@@ -78,7 +78,7 @@ public final class ReplyOutbox {
     }
 
     /** Sends as many held messages as the transport accepts now. Call it in each cycle. */
-    public void sendAgain() {
+    void sendAgain() {
         if (!queues.isEmpty()) {
             queues.values().removeIf(this::drain);
         }

@@ -15,7 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * submitter reads it after it has taken that answer. So the ring orders all access, and replies are
  * read in the order in which they were written.
  */
-public final class ReplyOverflowQueue {
+final class ReplyOverflowQueue {
     private static final int CHUNK_BYTES = 64 << 10;     // or what one reply needs
     private static final int SPARE_CHUNKS = 64;
 
@@ -41,14 +41,14 @@ public final class ReplyOverflowQueue {
         }
     }
 
-    public ReplyOverflowQueue(final long limitBytes) {
+    ReplyOverflowQueue(final long limitBytes) {
         this.limitBytes = limitBytes;
     }
 
     /**
      * Copies a reply in; returns false if too many bytes are still unread. For the node's thread.
      */
-    public boolean write(final DirectBuffer reply, final int length) {
+    boolean write(final DirectBuffer reply, final int length) {
         if (!written.holds(writeOffset, length)) {
             if (usedBytes.get() >= limitBytes) {
                 return false;
@@ -71,7 +71,7 @@ public final class ReplyOverflowQueue {
     }
 
     /** Submitter's thread: wraps the next reply. It stays valid until the next call. */
-    public void read(final UnsafeBuffer view, final int length) {
+    void read(final UnsafeBuffer view, final int length) {
         if (!read.holds(readOffset, length)) {
             final Chunk done = read;
             read = done.next;

@@ -20,7 +20,7 @@ import org.agrona.DirectBuffer;
  * <p>A leader also keeps sessions apart. It turns a request for another owner's session into one
  * for a session that never existed, so the two cannot be told from each other.
  */
-public final class RequestAuthorizer implements AutoCloseable {
+final class RequestAuthorizer implements AutoCloseable {
     private static final long NO_SUCH_SESSION = Long.MAX_VALUE;
 
     private final Raft raft;
@@ -44,13 +44,13 @@ public final class RequestAuthorizer implements AutoCloseable {
     }
 
     /** Checks requests from now on. Call it before the first cycle. */
-    public void turnOn(final MemberSecurity member) {
+    void turnOn(final MemberSecurity member) {
         security = member;
         access = member.access();
     }
 
     /** Whether security is on. */
-    public boolean isOn() {
+    boolean isOn() {
         return access != null;
     }
 
@@ -58,18 +58,18 @@ public final class RequestAuthorizer implements AutoCloseable {
      * Records the applied index and runs the periodic security checks. Call it at the end of a
      * cycle while security is on.
      */
-    public void onCycle(final long nowNs, final long applied) {
+    void onCycle(final long nowNs, final long applied) {
         appliedIndex = applied;
         security.onTime(nowNs);
     }
 
     /** Makes {@link #status} show that the settings name keys but do not turn them on. */
-    public void reportUnusedKeys() {
+    void reportUnusedKeys() {
         statusWhileOff = SecurityStatus.KEYS_UNUSED;
     }
 
     /** Returns this member's security status. */
-    public SecurityStatus status() {
+    SecurityStatus status() {
         return isOn() ? security.status() : statusWhileOff;
     }
 

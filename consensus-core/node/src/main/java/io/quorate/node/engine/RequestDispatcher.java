@@ -1,6 +1,5 @@
 package io.quorate.node.engine;
 
-import io.quorate.node.IngressConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
@@ -22,7 +21,7 @@ import org.agrona.collections.Long2LongHashMap;
  * refused with the leader's address. All other requests are administrative. What another member has
  * forwarded is never forwarded again.
  */
-public final class RequestDispatcher implements ClientHandler {
+final class RequestDispatcher implements ClientHandler {
     private final Raft raft;
     private final Proposer proposer;
     private final LeaderAnnouncer announcer;
@@ -43,14 +42,15 @@ public final class RequestDispatcher implements ClientHandler {
     private final OutgoingReply refusal = new OutgoingReply();
     private final Long2LongHashMap newest = new Long2LongHashMap(0);   // by member and incarnation
     private long newestTerm;
-    private Consumer<IncomingRequest> admin;
+    private final Consumer<IncomingRequest> admin;
 
-    RequestDispatcher(final Raft raft, final long clusterId, final RequestPipeline parts,
-            final CounterValues counters, final IngressConfig limits) {
+    RequestDispatcher(final NodeDescription node, final Raft raft, final RequestPipeline parts,
+            final Proposer proposer, final Consumer<IncomingRequest> admin) {
         this.raft = raft;
-        this.clusterId = clusterId;
-        this.counters = counters;
-        proposer = parts.proposer;
+        this.proposer = proposer;
+        this.admin = admin;
+        clusterId = node.config().clusterId();
+        counters = node.counters().values();
         announcer = parts.announcer;
         reads = parts.reads;
         loggedQueries = parts.loggedQueries;
@@ -59,13 +59,8 @@ public final class RequestDispatcher implements ClientHandler {
         guard = parts.guard;
         admission = parts.admission;
         room = parts.room;
-        isForwarding = limits.isForwarding();
-        maxCommandLength = limits.maxCommandLength();
-    }
-
-    /** Sets the handler of administrative requests. Call it before the first request. */
-    public void adminHandler(final Consumer<IncomingRequest> handler) {
-        admin = handler;
+        isForwarding = node.limits().isForwarding();
+        maxCommandLength = node.limits().maxCommandLength();
     }
 
     /** Handles a frame from a client, which may only send requests. */

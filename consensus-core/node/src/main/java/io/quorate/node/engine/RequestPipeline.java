@@ -7,7 +7,6 @@ import io.quorate.node.status.NodeLoggerFacade;
 import io.quorate.port.CommandValidator;
 import io.quorate.port.OperatorCommands;
 import io.quorate.port.StateMachine;
-import io.quorate.port.Storage;
 import io.quorate.port.Transport;
 import io.quorate.raft.Raft;
 import io.quorate.raft.RaftConfig;
@@ -18,55 +17,40 @@ import io.quorate.wire.ClientRequest;
 import io.quorate.wire.Message;
 
 /**
- * Creates and connects the parts that handle clients' requests.
- * <pre>
- *   submitters ─► LocalIngress ────┐
- *   clients ───────────────────────┼─► RequestDispatcher
- *   members ────► MessageReceiver ─┘          │
- *                                             ├─► Proposer ─► log ─► PendingCommands ─┐
- *                                             ├─► ForwardedRequests ─► leader ────────┤
- *                                             ├─► PendingReads ───────────────────────┤
- *                                             └─► AdminRequestHandler ────────────────┤
- *   submitters, clients, members ◄── ResponseRouter ◄─────────────────────────────────┘
- * </pre>
+ * The parts that admit clients' requests, hold them while they wait, and route their replies.
+ * {@link Ingress} feeds them.
  */
-public final class RequestPipeline {
+final class RequestPipeline {
     private static final int FORWARD_TIMEOUT = 4;        // in election timeouts
-    private static final long MULTIPLIER = 6364136223846793005L;     // Knuth's, from MMIX
-    private static final int MEMBER_LIMIT = 256;         // frames in one cycle
-    private static final int CLIENT_LIMIT = 1024;        // frames or local requests in one cycle
 
-    public final SessionTable sessions;
-    public final AdmissionControl admission;
-    public final StateSizeLimiter room;
-    public final ResponseRouter router;
-    public final LocalSubmitters submitters;
-    public final PendingCommands pending;
-    public final ForwardedRequests forwarded;
-    public final PendingReads reads;
-    public final TimeAndTimerDispatcher time;
-    public final ReplicatedClockCorrector date;
-    public final TimeEntryProposer timeEntries;
-    public final NodeLoggerFacade notices = new NodeLoggerFacade();
-    public final RequestAuthorizer guard;
-    public final RequestDispatcher requests;
-    public final MessageReceiver receiver;
-    public final LocalIngress ingress;
+    final SessionTable sessions;
+    final AdmissionControl admission;
+    final StateSizeLimiter room;
+    final ResponseRouter router;
+    final LocalSubmitters submitters;
+    final PendingCommands pending;
+    final ForwardedRequests forwarded;
+    final PendingReads reads;
+    final TimeAndTimerDispatcher time;
+    final ReplicatedClockCorrector date;
+    final TimeEntryProposer timeEntries;
+    final NodeLoggerFacade notices = new NodeLoggerFacade();
+    final RequestAuthorizer guard;
     /** Null if the leader cannot validate commands. */
-    public final CommandValidator validator;
+    final CommandValidator validator;
     final LoggedQueries loggedQueries;                   // null if there are none
-    final Proposer proposer;
     final LeaderAnnouncer announcer;
-    private final LogClock clock;
+    final LogClock clock;
     private final Raft raft;
-    private final Transport transport;
-    private long random;                                 // the same sequence in each run
 
-    public RequestPipeline(final Raft raft, final RaftConfig config, final IngressConfig limits,
-            final Storage storage, final Transport transport, final StateMachine stateMachine,
-            final Clocks clocks, final CounterValues counters) {
+    RequestPipeline(final NodeDescription node, final Raft raft) {
         this.raft = raft;
-        this.transport = transport;
+        final RaftConfig config = node.config();
+        final IngressConfig limits = node.limits();
+        final Transport transport = node.transport();
+        final StateMachine stateMachine = node.stateMachine();
+        final Clocks clocks = node.clocks();
+        final CounterValues counters = node.counters().values();
         sessions = new SessionTable(limits.sessions());
         clock = new LogClock(raft, clocks, sessions);
         time = new TimeAndTimerDispatcher(stateMachine, sessions);
@@ -88,14 +72,10 @@ public final class RequestPipeline {
                 config.electionTimeoutNsMin(), transport);
         admission = new AdmissionControl(limits.admission(),
                 () -> pending.bytes() + forwarded.bytes() + reads.bytes(),
-                pending::uncommittedBytes, new UnappliedBytes(storage.log()), counters);
+                pending::uncommittedBytes, new UnappliedBytes(node.storage().log()), counters);
         room = new StateSizeLimiter(stateMachine, raft, raft.storedDamage().checkedLog());
         validator = CommandValidator.of(stateMachine);
         loggedQueries = stateMachine.ability(LoggedQueries.class);
-        proposer = new Proposer(raft, this, limits, clock, storage.log().maxPayloadLength());
-        requests = new RequestDispatcher(raft, config.clusterId(), this, counters, limits);
-        receiver = new MessageReceiver(config, raft, requests, forwarded, counters);
-        ingress = new LocalIngress(submitters, requests, proposer.runCapacity());
     }
 
     private <M extends Message> M sentBy(final RaftConfig config, final M message) {
@@ -103,39 +83,21 @@ public final class RequestPipeline {
         return raft.cluster().stamp(message);
     }
 
-    /** Reads what members, clients and submitters have sent; returns how much that was. */
-    public int poll() {
-        proposer.nextCycle();
-        random = random * MULTIPLIER + 1;
-        final boolean isLocalFirst = random < 0;         // the package comment has the reason
-        int work = isLocalFirst ? pollSubmitters() : 0;
-        work += transport.poll(receiver, MEMBER_LIMIT);
-        work += transport.pollClients(requests, CLIENT_LIMIT);
-        return work + (isLocalFirst ? 0 : pollSubmitters());
-    }
-
-    /**
-     * Reads the requests of local submitters, unless a new leader is still finding out the date.
-     */
-    private int pollSubmitters() {
-        return date.isAboutToKnow() ? 0 : ingress.poll(CLIENT_LIMIT);
-    }
-
     /** Updates the bytes in use, for the circuit breakers. */
-    public void updateBreakers(final long nowNs, final Applier applier) {
+    void updateBreakers(final long nowNs, final Applier applier) {
         admission.updateUsage(nowNs, raft.commitIndex(), applier.appliedIndex(),
                 applier.appliedBytes(), applier.restoredIndex());
     }
 
     /** Tells the clients of a new leader. */
-    public void announceLeader(final long nowNs) {
+    void announceLeader(final long nowNs) {
         announcer.onCycle(nowNs);
     }
 
     /**
      * Answers requests whose outcome is unknown, as leadership has changed or they have timed out.
      */
-    public int expireRequests(final long nowNs) {
+    int expireRequests(final long nowNs) {
         clock.followLog(nowNs);
         return pending.abandonUncommitted() + forwarded.expire(nowNs);
     }

@@ -44,7 +44,7 @@ public final class RequestRingLayout {
     }
 
     /** Points {@code request} at a ring record, whose {@code type} names the submitter. */
-    public static void read(final int type, final DirectBuffer ring, final int at,
+    static void read(final int type, final DirectBuffer ring, final int at,
             final int length, final IncomingRequest request) {
         request.requester = RequesterIds.ofSubmitter(type - 1);
         request.correlation = ring.getInt(at + SLOT);

@@ -4,23 +4,23 @@ package io.quorate.node.engine;
  * Names in one number who waits for a reply: a client on the network by the number that its
  * transport gave it, a member that has forwarded the request, or a submitter of this process.
  */
-public final class RequesterIds {
+final class RequesterIds {
     private RequesterIds() {
     }
 
-    public static long ofMember(final int id) {
+    static long ofMember(final int id) {
         return -id;
     }
 
-    public static long ofSubmitter(final int number) {
+    static long ofSubmitter(final int number) {
         return Long.MIN_VALUE + number;
     }
 
-    public static boolean isClient(final long requester) {
+    static boolean isClient(final long requester) {
         return requester >= 0;
     }
 
-    public static boolean isSubmitter(final long requester) {
+    static boolean isSubmitter(final long requester) {
         return requester < Integer.MIN_VALUE;
     }
 

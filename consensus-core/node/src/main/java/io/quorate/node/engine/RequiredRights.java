@@ -2,9 +2,7 @@ package io.quorate.node.engine;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.node.status.CountersAndReportCodec;
-import io.quorate.node.status.ExplanationCodec;
-import io.quorate.node.status.SecurityStatusCodec;
+import io.quorate.node.status.ExtendedStatusCodec;
 import io.quorate.raft.MembershipChange;
 import io.quorate.security.Right;
 import io.quorate.wire.ClientRequest;
@@ -28,8 +26,8 @@ final class RequiredRights {
         return switch (kind) {
             case ClientRequest.READ, ClientRequest.MEMBERS, ClientRequest.CONNECT -> Right.READ;
             case ClientRequest.STATUS -> switch (level) {
-                case 0, ExplanationCodec.LEVEL, CountersAndReportCodec.COUNTERS_LEVEL,
-                        SecurityStatusCodec.LEVEL -> Right.READ;
+                case 0, ExtendedStatusCodec.EXPLANATION_LEVEL, ExtendedStatusCodec.COUNTERS_LEVEL,
+                        ExtendedStatusCodec.SECURITY_LEVEL -> Right.READ;
                 default -> Right.ADMIN;
             };
             case ClientRequest.OPEN_SESSION, ClientRequest.KEEP_ALIVE,

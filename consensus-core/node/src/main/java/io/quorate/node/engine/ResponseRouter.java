@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * for that, it is dropped and counted, and the client asks again. So a slow or dead client never
  * delays the node.
  */
-public final class ResponseRouter {
+final class ResponseRouter {
     private final Raft raft;
     private final CounterValues counters;
     private final LocalSubmitters submitters;
@@ -39,7 +39,7 @@ public final class ResponseRouter {
      * @param toClient      reused for the replies to clients
      * @param replyCapacity bytes of the longest reply; a list of members on the network may be more
      */
-    public ResponseRouter(final Raft raft, final Transport transport, final CounterValues counters,
+    ResponseRouter(final Raft raft, final Transport transport, final CounterValues counters,
             final LocalSubmitters submitters, final ClientReply toMember,
             final ClientReplies toClient, final int replyCapacity) {
         this.raft = raft;
@@ -54,22 +54,22 @@ public final class ResponseRouter {
     }
 
     /** Returns the length in bytes of the longest reply that the requester can receive whole. */
-    public int longestReplyTo(final long requester) {
+    int longestReplyTo(final long requester) {
         return RequesterIds.isSubmitter(requester) ? longestToLocal : longestToRemote;
     }
 
     /** Answers a request with an outcome alone. */
-    public void send(final long requester, final long correlation, final Outcome outcome) {
+    void send(final long requester, final long correlation, final Outcome outcome) {
         send(requester, correlation, refusal.set(outcome));
     }
 
     /** Answers a request, and names the leader if it can be reached. */
-    public void send(final long requester, final long correlation, final OutgoingReply reply) {
+    void send(final long requester, final long correlation, final OutgoingReply reply) {
         send(requester, correlation, raft.status().reachableLeader(), reply);
     }
 
     /** Answers a request. The reply may be changed; its bytes are copied before this returns. */
-    public void send(final long requester, final long correlation, final int leaderId,
+    void send(final long requester, final long correlation, final int leaderId,
             final OutgoingReply reply) {
         counters.countAnswer(reply.outcome);
         reply.leaderId = leaderId;
@@ -107,7 +107,7 @@ public final class ResponseRouter {
     }
 
     /** Sends the replies of this cycle in batches, after those that could not be sent earlier. */
-    public void flush() {
+    void flush() {
         submitters.flush();
         outbox.sendAgain();
         toClients.flush();

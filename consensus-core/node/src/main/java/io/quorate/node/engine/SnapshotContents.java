@@ -10,12 +10,12 @@ import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 
 /** Everything that a snapshot contains: the sessions, date and timers, and the state machine. */
-public final class SnapshotContents {
+final class SnapshotContents {
     private final SessionTable sessions;
     private final ClockAndTimersCodec time;
     private final StateMachine stateMachine;
 
-    public SnapshotContents(final SessionTable sessions, final ClockAndTimersCodec time,
+    SnapshotContents(final SessionTable sessions, final ClockAndTimersCodec time,
             final StateMachine stateMachine) {
         this.sessions = sessions;
         this.time = time;

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  * Tells how far a member is with a snapshot that it receives or restores: in its counters, and
  * every five seconds in its log.
  */
-public final class SnapshotLoadProgress {
+final class SnapshotLoadProgress {
     private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long MIB = 1 << 20;
 
@@ -57,7 +57,7 @@ public final class SnapshotLoadProgress {
     }
 
     /** Sets the counters. */
-    public void publish(final CounterValues counters) {
+    void publish(final CounterValues counters) {
         counters.set(NodeCounter.SNAPSHOT_LOADING_BYTES, length);
         counters.set(NodeCounter.SNAPSHOT_RECEIVED_BYTES, received);
         counters.set(NodeCounter.SNAPSHOT_RESTORED_BYTES, restored);

@@ -36,7 +36,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * log for it. Its acknowledgements say that it restores: it is then not made a voter, not chosen as
  * successor, and may be silent for longer.
  */
-public final class SnapshotManager {
+final class SnapshotManager {
     private static final int RETAINED = 4;    // newer snapshots that may be taken during a transfer
 
     private final long clusterId;
@@ -56,7 +56,7 @@ public final class SnapshotManager {
     private long owedIndex;                    // it must cover this entry
     private long purgedTo;
 
-    public SnapshotManager(final SnapshotPolicy policy, final long clusterId, final Storage storage,
+    SnapshotManager(final SnapshotPolicy policy, final long clusterId, final Storage storage,
             final Raft raft, final Applier applier, final SnapshotContents contents,
             final NanoClock clock, final NodeLoggerFacade notices) {
         this.clusterId = clusterId;
@@ -74,7 +74,7 @@ public final class SnapshotManager {
      * Loads the initial state: from the state machine's own store, or else from the newest
      * snapshot.
      */
-    public void start(final StoredNodeState stored) {
+    void start(final StoredNodeState stored) {
         committed = stored;
         if (committed.restore(new StoreOriginCheck(clusterId, storage, raft))) {
             raft.alreadyCommitted(applier.appliedIndex());
@@ -91,62 +91,62 @@ public final class SnapshotManager {
     }
 
     /** Requests a snapshot as soon as possible, whatever the policy says. Any thread. */
-    public void ask() {
+    void ask() {
         isAsked = true;
     }
 
     /** Whether a snapshot was requested and can be begun now. */
-    public boolean isAsked() {
+    boolean isAsked() {
         return isAsked && hasNewState() && storage.snapshots().isReady();
     }
 
     /** Whether a snapshot is being restored. Nothing may be applied or queried then. */
-    public boolean isRestoring() {
+    boolean isRestoring() {
         return restorer.snapshot() != null;
     }
 
     /** Whether the next cycle has work to do at once. */
-    public boolean isBusy() {
+    boolean isBusy() {
         return isRestoring() || taker.isUnderWay() && taker.isBusy();
     }
 
     /** The last entry that the newest snapshot covers; 0 while there is none. */
-    public long newestIndex() {
+    long newestIndex() {
         return schedule.newestIndex();
     }
 
     /** The newest snapshot; null while there is none. */
-    public Snapshot newest() {
+    Snapshot newest() {
         return storage.snapshots().newest();
     }
 
     /** The cluster id in the snapshots. */
-    public long clusterId() {
+    long clusterId() {
         return clusterId;
     }
 
     /** The last entry that a snapshot would cover if it was begun now. */
-    public long appliedIndex() {
+    long appliedIndex() {
         return applier.appliedIndex();
     }
 
     /** Returns how many bytes of the snapshot in progress are written; 0 if none is in progress. */
-    public long writtenBytes() {
+    long writtenBytes() {
         return taker.writtenBytes();
     }
 
     /** Whether the state machine is known not to support snapshots. */
-    public boolean takesNone() {
+    boolean takesNone() {
         return takesNone;
     }
 
     /** How far a snapshot is received or restored. */
-    public SnapshotLoadProgress progress() {
+    SnapshotLoadProgress progress() {
         return progress;
     }
 
     /** Does the next slice of work. */
-    public int doWork(final long nowNs) {
+    int doWork(final long nowNs) {
         storage.log().noteCommitted(raft.commitIndex());
         if (isLogAhead() && isToRestore(storage.snapshots().newest())) {
             beginRestore();
@@ -177,7 +177,7 @@ public final class SnapshotManager {
     }
 
     /** Closes the state machine's view of a snapshot that is not finished, as the node ends. */
-    public void close() {
+    void close() {
         if (taker.isUnderWay()) {
             taker.end();
         }

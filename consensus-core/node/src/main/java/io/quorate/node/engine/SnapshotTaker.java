@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  * <p>If the state machine cannot give its state, the snapshot is given up, as the log still holds
  * everything. The next one may begin after 1 s, then after 2 s, and so on up to a minute.
  */
-public final class SnapshotTaker {
+final class SnapshotTaker {
     private static final int SLICE_BYTES = 32 << 10;
     private static final long FIRST_PAUSE_S = 1;
     private static final long LONGEST_PAUSE_S = 60;

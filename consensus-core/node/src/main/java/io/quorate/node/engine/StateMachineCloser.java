@@ -4,23 +4,11 @@ import io.quorate.port.CloseableStateMachine;
 import io.quorate.port.StateMachine;
 
 /** Closes a state machine once, if it is a {@link CloseableStateMachine}. */
-public final class StateMachineCloser implements AutoCloseable {
+final class StateMachineCloser implements AutoCloseable {
     private CloseableStateMachine machine;               // null if there is nothing to close
 
-    public StateMachineCloser(final StateMachine stateMachine) {
+    StateMachineCloser(final StateMachine stateMachine) {
         machine = stateMachine.ability(CloseableStateMachine.class);
-    }
-
-    /**
-     * Closes the state machine after a failed launch; adds any exception to {@code failure} as
-     * suppressed.
-     */
-    public void closeAfter(final Throwable failure) {
-        try {
-            close();
-        } catch (final IllegalStateException e) {
-            failure.addSuppressed(e);
-        }
     }
 
     @Override

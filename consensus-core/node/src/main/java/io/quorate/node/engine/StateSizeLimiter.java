@@ -23,7 +23,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * each entry: the older sum ends when the last of its entries is applied, and the newer one takes
  * its place. So the total is too high for a round trip at most, and never too low.
  */
-public final class StateSizeLimiter {
+final class StateSizeLimiter {
     private static final int RUN_BYTES = 64 << 10;
 
     private final GrowingStateMachine machine;           // null if the state machine is none
@@ -39,7 +39,7 @@ public final class StateSizeLimiter {
     private long olderIndex;                             // the last entry of the older sum
     private long newerBytes;
 
-    public StateSizeLimiter(final StateMachine stateMachine, final Raft raft,
+    StateSizeLimiter(final StateMachine stateMachine, final Raft raft,
             final LogStorage log) {
         machine = stateMachine.ability(GrowingStateMachine.class);
         this.raft = raft;
@@ -48,21 +48,21 @@ public final class StateSizeLimiter {
     }
 
     /** Sets this member's {@code max-state}. Without it, the member has no limit. */
-    public void limit(final long bytes) {
+    void limit(final long bytes) {
         if (machine != null) {
             limits.own(bytes);
         }
     }
 
     /** Returns the state machine if it reports its size; otherwise null. */
-    public GrowingStateMachine machine() {
+    GrowingStateMachine machine() {
         return machine;
     }
 
     /**
      * Records the applied index, and whether a snapshot is being restored. Call it in each cycle.
      */
-    public void onApplied(final long applied, final boolean restoring) {
+    void onApplied(final long applied, final boolean restoring) {
         appliedIndex = applied;
         isRestoring = restoring;
         if (applied >= olderIndex) {
@@ -73,7 +73,7 @@ public final class StateSizeLimiter {
     }
 
     /** How many bytes new commands may still add to the state; 0 while its size is unknown. */
-    public long freeBytes() {
+    long freeBytes() {
         if (machine == null || isRestoring) {
             return 0;
         }
@@ -90,7 +90,7 @@ public final class StateSizeLimiter {
      * @return {@link Outcome#ACCEPTED}; {@link Outcome#TOO_LARGE}, see {@link #refusal}; or
      *         {@link Outcome#BACK_PRESSURED} while the size of the state is unknown
      */
-    public Outcome check(final long added, final DirectBuffer command, final int offset,
+    Outcome check(final long added, final DirectBuffer command, final int offset,
             final int length) {
         if (added == 0 || added <= freeBytes()) {
             return Outcome.ACCEPTED;
@@ -103,12 +103,12 @@ public final class StateSizeLimiter {
     }
 
     /** Counts what appended commands may add to the state. */
-    public void onAppended(final long added) {
+    void onAppended(final long added) {
         newerBytes += added;
     }
 
     /** Why the newest command was refused, in UTF-8. */
-    public DirectBuffer refusal() {
+    DirectBuffer refusal() {
         return refusal;
     }
 

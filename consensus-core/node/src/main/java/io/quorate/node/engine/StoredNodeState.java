@@ -39,7 +39,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * hold, and the sessions' part ends with their checksum. Its layout is the same, so that older
  * builds refuse it as newer, not as damaged.
  */
-public final class StoredNodeState implements NodeState {
+final class StoredNodeState implements NodeState {
     private static final int FORMAT = 1;
     private static final int FORMAT_WITH_DATE = 2;
     private static final int FORMAT_WITH_RECORDS = 3;
@@ -66,7 +66,7 @@ public final class StoredNodeState implements NodeState {
     private long index;                                  // the last one that was offered
     private boolean isOffered;                           // true during onCheckpoint
 
-    public StoredNodeState(final long clusterId, final LogStorage log, final SessionTable sessions,
+    StoredNodeState(final long clusterId, final LogStorage log, final SessionTable sessions,
             final ClockAndTimersCodec time, final Applier applier,
             final StateMachine stateMachine) {
         this.applier = applier;
@@ -85,7 +85,7 @@ public final class StoredNodeState implements NodeState {
      * Returns the highest index that may be applied. For a persistent state machine that is
      * {@code durableIndex}, so that a power failure cannot leave its store ahead of the log.
      */
-    public long limit(final long durableIndex) {
+    long limit(final long durableIndex) {
         return machine == null ? Long.MAX_VALUE : durableIndex;
     }
 
@@ -95,7 +95,7 @@ public final class StoredNodeState implements NodeState {
      * be read from the start of a frame. None is made before the first configuration either,
      * because only that tells which cluster the store belongs to.
      */
-    public void checkpoint() {
+    void checkpoint() {
         if (machine != null && applier.appliedIndex() > index
                 && applier.configuration().capacity() > 0 && applier.hasWholeFrames()) {
             index = applier.appliedIndex();

@@ -9,7 +9,7 @@ import io.quorate.raft.Reads;
  * leases and the age of the state are given up. A paused virtual machine may stop both clocks,
  * which nothing inside it can notice; see {@code lease.trust-clock}.
  */
-public final class SuspendDetector {
+final class SuspendDetector {
     private static final long NS_PER_MS = 1_000_000;
     private static final long TOLERANCE_NS_MIN = 2 * NS_PER_MS;
     private static final int TOLERANCES_PER_SPAN = 50;
@@ -26,7 +26,7 @@ public final class SuspendDetector {
      *
      * @param spanNs the shortest timeout that depends on the clock
      */
-    public SuspendDetector(final Clocks clocks, final Reads reads, final ReadGate gate,
+    SuspendDetector(final Clocks clocks, final Reads reads, final ReadGate gate,
             final long spanNs) {
         this.clocks = clocks;
         this.reads = reads;
@@ -36,7 +36,7 @@ public final class SuspendDetector {
     }
 
     /** Reads the monotonic clock, and checks whether the host was suspended. */
-    public long nanoTime() {
+    long nanoTime() {
         final long nowNs = clocks.monotonic().nanoTime();
         checkForSuspend(nowNs);
         return nowNs;
@@ -46,7 +46,7 @@ public final class SuspendDetector {
      * Checks whether the host was suspended, by comparing the wall clock with {@code nowNs}, a
      * fresh reading of the monotonic clock.
      */
-    public void checkForSuspend(final long nowNs) {
+    void checkForSuspend(final long nowNs) {
         final long nextNs = clocks.wall().time() * NS_PER_MS - nowNs;      // both may overflow
         if (nextNs - aheadNs > toleranceNs) {
             reads.distrustClock();

@@ -20,7 +20,7 @@ import org.agrona.DirectBuffer;
  * If more timers are due, they expire with the next entries. That limit belongs to the log's
  * format: members with different limits would apply commands and timers in a different order.
  */
-public final class TimeAndTimerDispatcher {
+final class TimeAndTimerDispatcher {
     private static final int TIMERS_PER_ENTRY = 256;
     private static final long UNKNOWN = Long.MIN_VALUE;
     /**
@@ -40,7 +40,7 @@ public final class TimeAndTimerDispatcher {
     private long expiredWith;                            // timers have expired with this entry
 
     /** Finds out what the state machine needs. */
-    public TimeAndTimerDispatcher(final StateMachine stateMachine, final SessionTable sessions) {
+    TimeAndTimerDispatcher(final StateMachine stateMachine, final SessionTable sessions) {
         this.sessions = sessions;
         timed = stateMachine.ability(TimedStateMachine.class);
         machine = stateMachine.ability(TimerStateMachine.class);
@@ -57,32 +57,32 @@ public final class TimeAndTimerDispatcher {
     }
 
     /** Whether the state machine reads {@link #history}, as one with locks does. */
-    public boolean isHistoryUsed() {
+    boolean isHistoryUsed() {
         return isHistoryUsed;
     }
 
     /** The present history, as of the last entry that was applied. */
-    public HistoryState history() {
+    HistoryState history() {
         return sessions.history();
     }
 
     /** Whether the state machine needs the time of each command. */
-    public boolean isNeeded() {
+    boolean isNeeded() {
         return timed != null || machine != null;
     }
 
     /** The date, as of the last entry that was applied. */
-    public ReplicatedWallClock date() {
+    ReplicatedWallClock date() {
         return date;
     }
 
     /** Returns the part that saves the date and the timers in snapshots, and restores them. */
-    public ClockAndTimersCodec records() {
+    ClockAndTimersCodec records() {
         return records;
     }
 
     /** Whether any timer waits. */
-    public boolean hasTimers() {
+    boolean hasTimers() {
         return !timers.isEmpty();
     }
 
@@ -90,7 +90,7 @@ public final class TimeAndTimerDispatcher {
      * Returns the log time at which the leader must append an entry so that pending timers advance.
      * {@code stampMs} is the current log time.
      */
-    public long nextStampMs(final long stampMs) {
+    long nextStampMs(final long stampMs) {
         final long deadlineMs = timers.nextDeadlineMs(stampMs);
         return timers.byDuration.size() == 0 ? deadlineMs
                 : Math.min(deadlineMs, sessions.nowMs() + STAMP_INTERVAL_MS);

@@ -14,7 +14,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Such an entry keeps session 0 alive, which does not exist. All versions of Quorate take the
  * time from it and do nothing else, so the log needs no new format.
  */
-public final class TimeEntryProposer {
+final class TimeEntryProposer {
     private static final long NO_SESSION = 0;
 
     private final Raft raft;
@@ -27,7 +27,7 @@ public final class TimeEntryProposer {
     private long dueIndex;                               // the newest entry for timers
     private long lookedMs;                               // the time when timers were looked at
 
-    public TimeEntryProposer(final Raft raft, final LogClock clock,
+    TimeEntryProposer(final Raft raft, final LogClock clock,
             final TimeAndTimerDispatcher time, final ReplicatedClockCorrector date) {
         this.date = date;
         this.raft = raft;
@@ -82,7 +82,7 @@ public final class TimeEntryProposer {
     }
 
     /** Appends an entry if this member leads and a timer is due; returns how much was done. */
-    public int proposeIfDue(final long appliedIndex) {
+    int proposeIfDue(final long appliedIndex) {
         if (!isWaiting(appliedIndex)) {
             return 0;
         }
@@ -102,7 +102,7 @@ public final class TimeEntryProposer {
     }
 
     /** Returns when to call {@link #proposeIfDue} next, or {@code otherwise} if that is earlier. */
-    public long nextDeadlineNs(final long appliedIndex, final long otherwise) {
+    long nextDeadlineNs(final long appliedIndex, final long otherwise) {
         if (!isWaiting(appliedIndex)) {
             return otherwise;
         }

@@ -12,7 +12,7 @@ import java.nio.file.Path;
  * different transports do not hear each other, so a change member by member would end the cluster
  * with the second restart. A member therefore refuses another transport until the file is removed.
  */
-public final class TransportNameFile {
+final class TransportNameFile {
     private static final String FILE = "transport";
 
     private TransportNameFile() {
@@ -23,7 +23,7 @@ public final class TransportNameFile {
      *
      * @throws ConfigException naming both transports, and how to change that of a whole cluster
      */
-    public static void require(final Path directory, final String transport) {
+    static void require(final Path directory, final String transport) {
         final String used = read(directory);
         if (!used.isEmpty() && !used.equals(transport)) {
             throw new ConfigException("transport = " + transport + ", but the member in "
@@ -35,7 +35,7 @@ public final class TransportNameFile {
     }
 
     /** Stores the transport. Call it while the member's storage is open. */
-    public static void store(final Path directory, final String transport) {
+    static void store(final Path directory, final String transport) {
         try {
             if (!read(directory).equals(transport)) {
                 Files.writeString(directory.resolve(FILE), transport + "\n");

@@ -8,7 +8,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * are such entries, each part of it once, and a limited amount in each cycle. Until it has caught
  * up, the result is too low.
  */
-public final class UnappliedBytes {
+final class UnappliedBytes {
     private static final int RUN_BYTES = 64 << 10;
     private static final int RUNS_PER_CYCLE = 16;
 
@@ -18,7 +18,7 @@ public final class UnappliedBytes {
     private long seenRestoredIndex;
     private long seenBytes;                             // running total, comparable to appliedBytes
 
-    public UnappliedBytes(final LogStorage log) {
+    UnappliedBytes(final LogStorage log) {
         this.log = log;
     }
 
@@ -29,7 +29,7 @@ public final class UnappliedBytes {
      * @param restoredIndex the last entry of the newest snapshot that was restored; the entries
      *                      before it were never applied
      */
-    public long recount(final long appliedIndex, final long appliedBytes, final long restoredIndex,
+    long recount(final long appliedIndex, final long appliedBytes, final long restoredIndex,
             final long commitIndex) {
         if (seenIndex <= appliedIndex || seenRestoredIndex != restoredIndex) {
             seenRestoredIndex = restoredIndex;

@@ -15,18 +15,20 @@ import io.quorate.node.Explanation.Subject;
 import io.quorate.node.Explanation;
 import io.quorate.node.Health;
 import io.quorate.node.Overload;
-import io.quorate.node.engine.AdmissionControl;
 import io.quorate.raft.ChangeState;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.Fitness;
+import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
 import io.quorate.raft.Standing;
+import io.quorate.raft.StoredDamage;
 import io.quorate.wire.MemberProblem;
 import io.quorate.wire.VoteRefusal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -34,6 +36,12 @@ import java.util.function.Predicate;
  * Explains in sentences why there is no leader, or why commits, reads or changes of members wait.
  */
 public final class ExplanationBuilder {
+    /** For how long an explanation mentions an overload, or damage that was received. */
+    /** The likely cause when heartbeats pass and entries do not. */
+    static final String LONG_DATAGRAMS = "The path probably drops long datagrams: see that"
+            + " every link and switch port carries transport.aeron.mtu and 28 bytes more, or lower"
+            + " that setting";
+    public static final long RECENT_NS = TimeUnit.SECONDS.toNanos(10);
     private final Standing standing;
     private final Waiting waiting;
     private final List<Finding> findings = new ArrayList<>();
@@ -85,7 +93,7 @@ public final class ExplanationBuilder {
                 || standing.configuration().isJoint()) {
             explain.members();
         }
-        explain.findings.addAll(TroubledMembersReport.of(waiting.troubles(), cluster,
+        explain.findings.addAll(troubledMembers(waiting.troubles(), cluster,
                 standing.leaderId()));
         if (waiting.foreign() != 0) {
             explain.find(MEMBERS, "member " + waiting.foreign() + " belongs to another cluster with"
@@ -97,7 +105,7 @@ public final class ExplanationBuilder {
         }
         if (waiting.overload() != null) {
             explain.find(OVERLOAD, "requests were refused in the last "
-                    + time(AdmissionControl.RECENT_NS) + ", the newest by " + waiting.overload(),
+                    + time(RECENT_NS) + ", the newest by " + waiting.overload(),
                     List.of());
         }
         return new Explanation(explain.node(), cluster, explain.findings);
@@ -291,5 +299,73 @@ public final class ExplanationBuilder {
     private static String time(final long ns) {
         final long ms = ns / 1_000_000;
         return ms < 10_000 ? ms + " ms" : ms / 1000 + " s";
+    }
+
+    /**
+     * Adds the damage that a member has found on its disk since it started, even if it is repaired,
+     * and the damage that it has received lately.
+     */
+    public static Explanation withDamage(final Explanation explanation, final Raft raft) {
+        final List<Finding> findings = new ArrayList<>(explanation.findings());
+        final StoredDamage stored = raft.storedDamage();
+        if (stored.inLog() > 0) {
+            findings.add(onDisk(stored.logFinding(), stored.isLogDamaged()
+                    ? "it lets others lead until a snapshot covers that"
+                    : "it no longer needs that"));
+        }
+        if (stored.inSnapshots() > 0) {
+            findings.add(onDisk(stored.snapshotFinding(), stored.isSnapshotDamaged()
+                    ? "it takes a new snapshot" : "it has a new snapshot"));
+        }
+        if (raft.receivedDamage().isWithin(RECENT_NS)) {
+            findings.add(damage(raft.receivedDamage().describeLast()));
+        }
+        return new Explanation(explanation.node(), explanation.cluster(), findings);
+    }
+
+    private static Finding onDisk(final String place, final String consequence) {
+        return damage("this member has found damage in " + place + "; " + consequence
+                + "; check its disk");
+    }
+
+    private static Finding damage(final String sentence) {
+        return new Finding(Explanation.Subject.DAMAGE, sentence, List.of());
+    }
+
+    /**
+     * Returns a finding that lists the members with problems; none if there is nothing to report.
+     * Unless the cluster's health is yellow, only members with the wrong storage are listed.
+     *
+     * @param troubles by member; a follower's may be a few heartbeats old
+     */
+    static List<Finding> troubledMembers(final Map<Integer, MemberProblem> troubles,
+            final ClusterHealth cluster, final int leaderId) {
+        final List<Detail> details = troubles.entrySet().stream()
+                .filter(entry -> cluster == ClusterHealth.YELLOW
+                        || entry.getValue() == MemberProblem.DISPLACED)
+                .map(entry ->
+                new Detail(entry.getKey(), describeProblem(entry.getKey(), entry.getValue())))
+                .toList();
+        if (!details.isEmpty()) {
+            return List.of(new Finding(Subject.MEMBERS, "the cluster cannot count on "
+                    + (details.size() == 1 ? "1 member" : details.size() + " members"), details));
+        }
+        return cluster != ClusterHealth.YELLOW ? List.of() : List.of(new Finding(Subject.MEMBERS,
+                "the leader, member " + leaderId + ", does not say which voter it misses; ask it",
+                List.of()));
+    }
+
+    /** Describes a member's problem as a phrase that follows the member's name. */
+    static String describeProblem(final int id, final MemberProblem trouble) {
+        return switch (trouble) {
+            case NONE -> "is up to date";
+            case SILENT -> "does not answer the leader";
+            case BEHIND -> "lacks entries that are committed";
+            case STARVED -> "answers heartbeats, but receives no entries. " + LONG_DATAGRAMS;
+            case DISPLACED -> "has lost its disk: the cluster knows it by another storage, so it"
+                    + " has no vote and gets no entries. Bring its own directory back, or let it"
+                    + " rejoin: \"members remove " + id + "\", start it with an empty directory and"
+                    + " join = true, \"members add " + id + " HOST:PORT\"";
+        };
     }
 }

@@ -43,7 +43,7 @@ final class MemberProblemLogger {
             stalledTerm = raft.stall().term();
             log.log(Level.WARNING, "has given up leading term ", stalledTerm,
                     ", as a majority answered its heartbeats but received none of its entries. ",
-                    TroubledMembersReport.LONG_DATAGRAMS);
+                    ExplanationBuilder.LONG_DATAGRAMS);
         }
         wasTroubled = !watched.isEmpty();
         final boolean isDisplaced = raft.troubles().of(self) == MemberProblem.DISPLACED;
@@ -73,7 +73,7 @@ final class MemberProblemLogger {
             member.isDue = trouble == MemberProblem.DISPLACED;
             member.dueNs = nowNs + REPEAT_NS;
             log.log(Level.WARNING, id == self ? "" : "sees that member " + id + " ",
-                    TroubledMembersReport.words(id, trouble));
+                    ExplanationBuilder.describeProblem(id, trouble));
         }
     }
 }

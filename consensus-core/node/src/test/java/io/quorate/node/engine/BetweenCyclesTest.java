@@ -13,6 +13,7 @@ import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeParts;
 import io.quorate.node.RaftNode;
 import io.quorate.node.Threading;
+import io.quorate.node.config.Settings;
 import io.quorate.port.Durability;
 import io.quorate.port.ForwardingLog;
 import io.quorate.port.LogStorage;
@@ -142,8 +143,7 @@ class BetweenCyclesTest {
         @Override
         public long durableIndex() {
             if (isFailing && StackWalker.getInstance().walk(frames -> frames
-                    .anyMatch(frame -> frame.getClassName()
-                            .equals(IdleWaitPolicy.class.getName())))) {
+                    .anyMatch(frame -> frame.getMethodName().equals("idleNs")))) {
                 throw error;
             }
             return super.durableIndex();

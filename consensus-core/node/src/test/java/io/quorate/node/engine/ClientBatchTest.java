@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.AdmissionLimits;
 import io.quorate.node.CuttableTransport;
+import io.quorate.node.IngressConfig;
 import io.quorate.node.InlineCluster;
 import io.quorate.node.NodeAgent;
 import io.quorate.node.NodeCounter;
@@ -91,7 +92,7 @@ class ClientBatchTest {
 
     @Test
     void aRunIsTakenAsFarAsABreakerAllowsAndItsBytesAreReleasedWithItsAnswers() {
-        final int five = 5 * (8 + IncomingRequest.OVERHEAD);
+        final int five = 5 * (8 + IngressConfig.OVERHEAD);
         try (InlineCluster cluster = InlineCluster.limited(3, id -> ECHO,
                 new AdmissionLimits(five, 0, 0, 0, 100))) {
             final NodeAgent leader = cluster.lead();

@@ -7,8 +7,9 @@ import io.quorate.node.Clocks;
 import io.quorate.node.IngressConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
+import io.quorate.node.SnapshotPolicy;
+import io.quorate.node.addresses.PeerAddresses;
 import io.quorate.port.Storage;
-import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.Raft;
@@ -51,16 +52,17 @@ class MessageReceiverTest {
     private final Storage storage = new Storage(new MemoryLog(), new MemoryVoteStore(1001).open(),
             new MemorySnapshotStore(CLUSTER));
     private final Raft raft = new Raft(config, storage, 0);
-    private final RequestPipeline clients = new RequestPipeline(raft, config,
-            IngressConfig.of(256, 256),
-            storage, new LoopbackNetwork().open(1, List.of(1, 2, 3)), ECHO, Clocks.system(),
-            counters.values());
+    private final NodeDescription node = new NodeDescription(config, IngressConfig.of(256, 256),
+            SnapshotPolicy.OFF, storage, new LoopbackNetwork().open(1, List.of(1, 2, 3)), ECHO,
+            Clocks.system(), counters);
+    private final Ingress clients = new Ingress(node, raft,
+            new RequestPipeline(node, raft),
+            new PeerAddresses(config, raft, 1001, node.transport(), 0), request -> {});
     private final MessageReceiver receiver = clients.receiver;
     private long heard;
 
     @BeforeEach
     void followMemberTwo() {
-        receiver.peers(List.of(new Peer(2, ""), new Peer(3, "")));
         receive(frame(spoken(CLUSTER, 2, 1, AppendEntries.allocated()), 0));
         assertEquals(2, raft.leaderId());
         heard = 0;

@@ -1,4 +1,4 @@
-package io.quorate.node;
+package io.quorate.node.engine;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import io.quorate.Await;
-import io.quorate.node.engine.IncomingRequest;
-import io.quorate.node.engine.LocalSubmitters;
-import io.quorate.node.engine.OutgoingReply;
-import io.quorate.node.engine.RequestRingLayout;
+import io.quorate.node.IngressConfig;
+import io.quorate.node.Outcome;
+import io.quorate.node.Reply;
+import io.quorate.node.Submitter;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Arrays;
