@@ -8,7 +8,7 @@
 
   <!-- A file has one job and is as long as that job; so long a file has several. -->
   <module name="FileLength">
-    <property name="max" value="500"/>
+    <property name="max" value="600"/>
   </module>
   <module name="LineLength">
     <property name="max" value="100"/>

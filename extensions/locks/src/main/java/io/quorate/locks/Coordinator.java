@@ -35,6 +35,7 @@ import io.quorate.session.HistoryState;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * The state machine that {@link Session} and {@link Store} talk to. It adds sessions, locks,
@@ -300,6 +301,35 @@ public final class Coordinator extends ForwardingStateMachine
         final CloseableStateMachine service = machine.ability(CloseableStateMachine.class);
         if (service != null) {
             service.close();
+        }
+    }
+
+    /** Lets a service validate its commands also if a {@link Condition} has wrapped them. */
+    private record GuardedCommandValidator(CommandValidator service) implements CommandValidator {
+        @Override
+        public void onStart(final Versions versions, final boolean isAsked) {
+            service.onStart(versions, isAsked);
+        }
+
+        @Override
+        public String refusalOf(final DirectBuffer command, final int offset, final int length) {
+            if (!CoordinatorRequest.isOne(command, offset, length)) {
+                return service.refusalOf(command, offset, length);
+            }
+            final CoordinatorRequest request = CoordinatorRequest.decode(command, offset, length);
+            return request == null || request.op() != Opcode.GUARDED ? null
+                    : service.refusalOf(new UnsafeBuffer(request.body()), 0, request.body().length);
+        }
+
+        @Override
+        public byte[] standInFor(final DirectBuffer command, final int offset, final int length,
+                final String refusal) {
+            if (!CoordinatorRequest.isOne(command, offset, length)) {
+                return service.standInFor(command, offset, length, refusal);
+            }
+            final CoordinatorRequest guarded = CoordinatorRequest.decode(command, offset, length);
+            return guarded.withBody(service.standInFor(new UnsafeBuffer(guarded.body()), 0,
+                    guarded.body().length, refusal)).encode();
         }
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.node.addresses;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.node.addresses.AddressProbes.ConfigurationRecency;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.Raft;
 import io.quorate.wire.AddressReport;

@@ -1,6 +1,7 @@
 package io.quorate.node.addresses;
 
 import io.quorate.node.MembershipView;
+import io.quorate.node.addresses.AddressProbes.ConfigurationRecency;
 import io.quorate.port.Liveness;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;

@@ -1,6 +1,30 @@
 package io.quorate.node.engine;
 
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
+import io.quorate.node.ChangeAnswer;
+import io.quorate.node.Outcome;
+import io.quorate.node.addresses.AddressChangeGuard;
+import io.quorate.node.addresses.PeerAddresses;
+import io.quorate.node.status.BootstrapBlockedReport;
+import io.quorate.port.LogStorage;
+import io.quorate.raft.ChangeState;
+import io.quorate.raft.Configuration;
+import io.quorate.raft.FormatUpgradeAttempt;
+import io.quorate.raft.MemberRole;
+import io.quorate.raft.MembershipChange;
+import io.quorate.raft.Raft;
+import io.quorate.raft.Refusal;
+import io.quorate.raft.Role;
+import io.quorate.raft.TransferOutcome;
+import io.quorate.wire.EntryFrame;
+import io.quorate.wire.EntryType;
+import io.quorate.wire.SessionEntry;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Something that the node's thread does for an operator, in one duty cycle or in many.
@@ -36,5 +60,314 @@ abstract class AdminTask<T> {
     protected final void fail(final String reason) {
         isDone = true;
         result.completeExceptionally(new IllegalStateException(reason));
+    }
+
+    /** A change of members. It completes when the change has ended or was refused. */
+    static final class MembershipChangeTask extends AdminTask<ChangeAnswer> {
+        private final Raft raft;
+        private final PeerAddresses addresses;
+        private final AddressChangeGuard guard;
+        private final MembershipChange change;
+        private long sinceTicks = -1;
+        private boolean isBegun;
+        private long code = Raft.NOT_LEADER;
+
+        MembershipChangeTask(final Raft raft, final PeerAddresses addresses,
+                final AddressChangeGuard guard, final MembershipChange change) {
+            this.raft = raft;
+            this.addresses = addresses;
+            this.guard = guard;
+            this.change = change;
+        }
+
+        @Override
+        protected void poll() {
+            if (!isBegun) {
+                begin();
+            }
+            final ChangeState state = code < 0 ? ChangeState.NONE : raft.changeState();
+            if (isBegun && !state.isUnderWay()) {
+                complete(state == ChangeState.ABORTED
+                        ? new ChangeAnswer(code, state, raft.leaderId(), remedy())
+                        : new ChangeAnswer(code, state, raft.leaderId()));
+            }
+        }
+
+        /** Starts the change, unless it moves a member that may still run at its old address. */
+        private void begin() {
+            sinceTicks = sinceTicks < 0 ? addresses.ticks() : sinceTicks;
+            final String objection = guard.objection(change, addresses.ticks() - sinceTicks);
+            if (objection.isEmpty()) {
+                isBegun = true;
+                code = raft.change(change);
+            } else if (!objection.equals(AddressChangeGuard.UNDECIDED)) {
+                complete(new ChangeAnswer(Refusal.STILL_AT_OLD_ADDRESS, ChangeState.NONE,
+                        raft.leaderId(), objection));
+            }
+        }
+
+        /**
+         * Completes the task as the node has stopped: with an unknown outcome if the change had
+         * begun, else as not done.
+         */
+        @Override
+        protected void onStopped() {
+            complete(new ChangeAnswer(code, isBegun ? ChangeState.LOST : ChangeState.NONE,
+                    raft.leaderId()));
+        }
+
+        /**
+         * Returns advice for the operator after members have failed to catch up during a change.
+         */
+        private String remedy() {
+            final Configuration now = raft.configuration();
+            for (final int id : raft.upgrade().shutOut()) {
+                if (now.member(id).after() == MemberRole.LEARNER) {
+                    return raft.upgrade().name(id)
+                            + " runs an old build, and the cluster is upgraded;"
+                            + " it stays listed as a learner, without a vote: start it with the new"
+                            + " build and ask again, or remove it";
+                }
+            }
+            final String learners = change.members().stream()
+                    .filter(wanted -> wanted.role() == MemberRole.VOTER
+                            && now.member(wanted.id()) != null
+                            && now.member(wanted.id()).after() == MemberRole.LEARNER)
+                    .map(wanted -> "member " + wanted.id() + (wanted.address().isEmpty() ? ""
+                            : " at " + wanted.address()))
+                    .collect(Collectors.joining(", "));
+            return learners.isEmpty()
+                    ? "a voter that stays did not hold the log in time; see that all"
+                            + " are up, and ask again"
+                    : learners
+                            + " did not answer or did not catch up, and stays listed as a learner,"
+                            + " without a vote; start it with join = true and an empty directory,"
+                            + " and ask again, or remove it";
+        }
+    }
+
+    /** A transfer of leadership. One that comes while another is under way is refused. */
+    static final class LeadershipTransferTask extends AdminTask<TransferOutcome> {
+        private final Raft raft;
+        private final int toId;
+        private boolean isBegun;
+
+        /** Creates a transfer to that member; 0 for the best one. */
+        LeadershipTransferTask(final Raft raft, final int toId) {
+            this.raft = raft;
+            this.toId = toId;
+        }
+
+        @Override
+        protected boolean waitsFor(final AdminTask<?> underWay) {
+            refuse(Refusal.TRANSFER_IN_FLIGHT);
+            return false;
+        }
+
+        @Override
+        protected void poll() {
+            if (!isBegun) {
+                isBegun = true;
+                final long attempt = raft.transfer(toId);
+                if (attempt < 0) {
+                    refuse(attempt);
+                }
+            } else if (raft.transferOutcome() != TransferOutcome.UNDER_WAY) {
+                complete(raft.transferOutcome());
+            }
+        }
+
+        private void refuse(final long code) {
+            fail("leadership was not transferred: " + Refusal.name(code));
+        }
+
+        @Override
+        protected void onStopped() {
+            fail("the node has stopped while it transferred leadership");
+        }
+    }
+
+    /**
+     * An order to found the cluster without its silent members. It completes when the cluster has
+     * committed its first entry. Orders that come while one is under way share its outcome.
+     */
+    static final class ForcedBootstrapTask extends AdminTask<Void> {
+        private final int self;
+        private final Raft raft;
+        private final List<ForcedBootstrapTask> sharing = new ArrayList<>(List.of(this));
+        private boolean isBegun;
+
+        ForcedBootstrapTask(final int self, final Raft raft) {
+            this.self = self;
+            this.raft = raft;
+        }
+
+        @Override
+        protected boolean waitsFor(final AdminTask<?> underWay) {
+            ((ForcedBootstrapTask) underWay).sharing.add(this);
+            return false;
+        }
+
+        @Override
+        protected void poll() {
+            if (!isBegun) {
+                isBegun = true;
+                if (!raft.founding().order()) {
+                    end("no cluster was founded: " + whyNoOrder());
+                }
+            } else if (raft.commitIndex() > 0) {
+                sharing.forEach(order -> order.complete(null));
+            } else if (raft.lastIndex() > 0 && raft.leaderId() == 0) {
+                end("a leader was elected and lost before its first commit; the members that have"
+                        + " its log go on by themselves");
+            } else if (raft.lastIndex() == 0 && !raft.founding().isOrderOpen()) {
+                raft.founding().withdrawOrder();
+                end("no cluster was founded: " + new BootstrapBlockedReport(self, raft).refusal());
+            }
+        }
+
+        private String whyNoOrder() {
+            if (raft.lastIndex() > 0) {
+                return "member " + self + " has a log, so its cluster exists already";
+            }
+            return raft.leaderId() != 0
+                    ? "member " + raft.leaderId() + " leads, so the cluster exists already"
+                    : "member " + self + " is no voter by its own file; ask one that is";
+        }
+
+        @Override
+        protected void onStopped() {
+            end("member " + self + " has stopped; ask the others whether the cluster was founded");
+        }
+
+        private void end(final String failure) {
+            sharing.forEach(order -> order.fail(failure));
+        }
+    }
+
+    /** One attempt to upgrade the cluster. It completes once the upgrade is committed. */
+    static final class UpgradeTask extends AdminTask<Void> {
+        /** False if the task has failed because this member does not lead. */
+        boolean isLeader = true;
+
+        private final Raft raft;
+        private FormatUpgradeAttempt attempt;
+
+        UpgradeTask(final Raft raft) {
+            this.raft = raft;
+        }
+
+        @Override
+        protected void poll() {
+            if (attempt == null) {
+                attempt = new FormatUpgradeAttempt(raft);
+            }
+            switch (attempt.poll()) {
+                case UNDER_WAY -> {
+                    // messages and deadlines end it
+                }
+                case DONE -> complete(null);
+                case REFUSED -> fail(attempt.refusal());
+                case NOT_LEADER -> {
+                    isLeader = false;
+                    fail("this member does not lead; ask "
+                            + (raft.leaderId() == 0 ? "the next leader"
+                                    : "member " + raft.leaderId()) + " to upgrade the cluster");
+                }
+            }
+        }
+
+        @Override
+        protected void onStopped() {
+            fail("the node has stopped; ask the leader to upgrade the cluster");
+        }
+    }
+
+    /**
+     * Lets the cluster agree to skip an entry that stops every state machine, and completes once
+     * the decision is committed. The decision takes no place among the commands that wait for their
+     * replies, as the held entry may have filled them.
+     */
+    static final class SkipEntryTask extends AdminTask<OutgoingReply> {
+        private final Raft raft;
+        private final LogStorage log;
+        private final PendingCommands pending;
+        private final long index;
+        private final boolean withTimers;
+        private long decisionIndex;                  // 0 until it is appended
+        private long term;
+
+        /**
+         * Creates a task that skips that entry and, if asked to, the timers that expire with it.
+         */
+        SkipEntryTask(final Raft raft, final LogStorage log, final PendingCommands pending,
+                final long index, final boolean withTimers) {
+            this.raft = raft;
+            this.log = log;
+            this.pending = pending;
+            this.index = index;
+            this.withTimers = withTimers;
+        }
+
+        @Override
+        protected boolean waitsFor(final AdminTask<?> underWay) {
+            fail("another entry is being skipped; try again");
+            return false;
+        }
+
+        @Override
+        protected void poll() {
+            if (decisionIndex == 0) {
+                begin();
+            } else if (raft.role() != Role.LEADER || raft.term() != term) {
+                complete(OutgoingReply.of(Outcome.INDETERMINATE));
+            } else if (raft.commitIndex() >= decisionIndex) {
+                complete(OutgoingReply.of(Outcome.ANSWERED, decisionIndex,
+                        "agreed by entry " + decisionIndex));
+            }
+        }
+
+        private void begin() {
+            if (raft.role() != Role.LEADER) {
+                complete(OutgoingReply.of(Outcome.NOT_LEADER));
+                return;
+            }
+            final String refusal = refusal();
+            if (refusal != null) {
+                fail(refusal);
+                return;
+            }
+            final UnsafeBuffer payload =
+                    new UnsafeBuffer(new byte[Long.BYTES + (withTimers ? 1 : 0)]);
+            payload.putLong(0, index, LITTLE_ENDIAN);
+            decisionIndex = raft.propose(EntryType.SKIP, payload, 0, payload.capacity());
+            term = raft.term();
+            if (decisionIndex < 0) {
+                complete(OutgoingReply.of(Outcome.BACK_PRESSURED));
+            }
+        }
+
+        private String refusal() {
+            if (index <= pending.answeredIndex()) {
+                return "entry " + index
+                        + " is executed already; to skip it, first start all members"
+                        + " with hold-entries = " + index;
+            }
+            if (index > raft.commitIndex()) {
+                return "entry " + index + " is not committed";
+            }
+            final UnsafeBuffer entry = new UnsafeBuffer(0, 0);
+            log.read(index, index, 1, entry);
+            final int type = EntryFrame.type(entry, 0);
+            final boolean isCommand =
+                    type == EntryType.COMMAND || type == EntryType.SESSION_COMMAND;
+            return isCommand || withTimers && SessionEntry.hasStamp(type) ? null
+                    : "entry " + index + " is no command";
+        }
+
+        @Override
+        protected void onStopped() {
+            complete(OutgoingReply.of(Outcome.INDETERMINATE));
+        }
     }
 }

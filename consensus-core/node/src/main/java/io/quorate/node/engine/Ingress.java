@@ -1,9 +1,38 @@
 package io.quorate.node.engine;
 
+import io.quorate.node.NodeCounter;
 import io.quorate.node.addresses.PeerAddresses;
+import io.quorate.node.engine.LocalSubmitters.RequestRingLayout;
+import io.quorate.node.status.CounterValues;
+import io.quorate.port.Transport.FrameHandler;
 import io.quorate.port.Transport;
 import io.quorate.raft.Raft;
+import io.quorate.wire.AddressReport;
+import io.quorate.wire.AppendEntries;
+import io.quorate.wire.AppendReply;
+import io.quorate.wire.Check;
+import io.quorate.wire.CheckReply;
+import io.quorate.wire.ClientReply;
+import io.quorate.wire.ClientRequest;
+import io.quorate.wire.CommandRun;
+import io.quorate.wire.InstallSnapshot;
+import io.quorate.wire.Message;
+import io.quorate.wire.MessageType;
+import io.quorate.wire.ReadReply;
+import io.quorate.wire.ReadRequest;
+import io.quorate.wire.RequestVote;
+import io.quorate.wire.SnapshotReply;
+import io.quorate.wire.TimeoutNow;
+import io.quorate.wire.VoteReply;
+import java.util.List;
 import java.util.function.Consumer;
+import org.agrona.BufferUtil;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.collections.Int2ObjectHashMap;
+import org.agrona.concurrent.MessageHandler;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
 
 /**
  * Takes what members, clients and submitters have sent, and starts each request on its way.
@@ -66,5 +95,158 @@ final class Ingress {
 
     boolean hasLocalRequests() {
         return !local.isEmpty();
+    }
+
+    /**
+     * Checks each frame from another member and passes its message on: to Raft, or to the forwarded
+     * requests. Frames that are damaged, belong to another cluster or come from an unknown member
+     * are dropped and counted.
+     */
+    static final class MessageReceiver implements FrameHandler {
+        private final Raft raft;
+        private final RequestDispatcher requests;
+        private final ForwardedRequests forwarded;
+        private final CounterValues counters;
+        private final long clusterId;
+        private final PeerAddresses peers;
+        private final Int2ObjectHashMap<Message> flyweights = new Int2ObjectHashMap<>();  // by type
+
+        MessageReceiver(final NodeDescription node, final Raft raft, final PeerAddresses peers,
+                final RequestDispatcher requests, final ForwardedRequests forwarded) {
+            this.peers = peers;
+            this.raft = raft;
+            this.requests = requests;
+            this.forwarded = forwarded;
+            counters = node.counters().values();
+            clusterId = node.config().clusterId();
+            List.of(new RequestVote(), new VoteReply(), new AppendEntries(), new AppendReply(),
+                    new InstallSnapshot(), new SnapshotReply(), new ReadRequest(), new ReadReply(),
+                    new TimeoutNow(), new Check(), new CheckReply(), new AddressReport(),
+                    new ClientRequest(), new ClientReply())
+                    .forEach(message -> flyweights.put(message.type(), message));
+        }
+
+        @Override
+        public void onFrame(final DirectBuffer buffer, final int offset, final int length) {
+            final Message.Validity validity = Message.validate(buffer, offset, length, clusterId);
+            if (validity != Message.Validity.SOUND) {
+                counters.countDropped(validity);
+                return;
+            }
+            final Message message = flyweights.get(Message.typeOf(buffer, offset));
+            if (message == null) {
+                counters.increment(NodeCounter.MALFORMED);
+                return;
+            }
+            message.wrap(buffer, offset, length);
+            if (!peers.contains(message.from())) {
+                counters.increment(NodeCounter.UNKNOWN_MEMBER);
+            } else if (peers.passesOn(message)) {
+                receive(message);
+            }
+        }
+
+        private void receive(final Message message) {
+            switch (message.type()) {
+                case MessageType.CLIENT_REQUEST -> requests.onForwarded((ClientRequest) message);
+                case MessageType.CLIENT_REPLY -> forwarded.onReply((ClientReply) message);
+                default -> raft.hear(message);
+            }
+        }
+    }
+
+    /**
+     * Reads the requests that submitters of this process have put into their common ring. Commands
+     * that follow one another there are joined into a run, as a client joins them in a message.
+     */
+    private static final class LocalIngress {
+        private final LocalSubmitters submitters;
+        private final RequestDispatcher requests;
+        private final MessageHandler onRecord = this::onRecord;
+        private final IncomingRequest request = new IncomingRequest();
+        private final IncomingRequest run = new IncomingRequest();
+        private final UnsafeBuffer joined;
+        private int count;
+        private int end;
+
+        /** Creates a reader whose runs have up to that many bytes. */
+        LocalIngress(final LocalSubmitters submitters, final RequestDispatcher requests,
+                final int runCapacity) {
+            this.submitters = submitters;
+            this.requests = requests;
+            joined = new UnsafeBuffer(BufferUtil.allocateDirectAligned(runCapacity, Long.BYTES));
+            run.requesters = new long[runCapacity / CommandRun.lengthOf(0)];
+            run.correlations = new long[run.requesters.length];
+        }
+
+        /** Whether no request is waiting. */
+        boolean isEmpty() {
+            final ManyToOneRingBuffer ring = submitters.requests();
+            return ring == null || ring.size() == 0;
+        }
+
+        /** Handles requests up to that limit; returns how many there were. */
+        int poll(final int limit) {
+            final ManyToOneRingBuffer ring = submitters.requests();
+            if (ring == null) {
+                return 0;
+            }
+            int taken = ring.read(onRecord, limit);
+            if (taken < limit) {
+                taken += ring.read(onRecord, limit - taken);  // a read stops at the end of the ring
+            }
+            flush();
+            return taken;
+        }
+
+        private void onRecord(final int type, final MutableDirectBuffer ring, final int at,
+                final int length) {
+            RequestRingLayout.read(type, ring, at, length, request);
+            if (request.kind == ClientRequest.READ) {          // has no place among the commands
+                requests.take(request);
+                return;
+            }
+            if (!fits() || !continuesSession()) {
+                flush();
+            }
+            if (fits()) {
+                join();
+            } else {
+                requests.take(request);
+            }
+        }
+
+        private boolean fits() {
+            return request.kind == ClientRequest.COMMAND
+                    && end + CommandRun.lengthOf(request.length) <= joined.capacity();
+        }
+
+        private boolean continuesSession() {
+            return request.session == run.session && (request.session == 0
+                    || request.seq == run.seq + count
+                            && request.firstOutstanding == run.firstOutstanding);
+        }
+
+        private void join() {
+            if (count == 0) {
+                run.session = request.session;
+                run.seq = request.seq;
+                run.firstOutstanding = request.firstOutstanding;
+            }
+            run.requesters[count] = request.requester;
+            run.correlations[count] = request.correlation;
+            count++;
+            end = CommandRun.write(joined, end, request.buffer, request.offset, request.length);
+        }
+
+        private void flush() {
+            if (count > 0) {
+                run.body(joined, 0, end);
+                run.beginRun();
+                count = 0;
+                end = 0;
+                requests.takeRun(run);
+            }
+        }
     }
 }

@@ -5,6 +5,7 @@ import io.quorate.node.Metric.Kind;
 import io.quorate.node.Metric;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
+import io.quorate.node.engine.MetricsSampler.DurationMetric;
 import io.quorate.raft.Role;
 import java.util.ArrayList;
 import java.util.List;

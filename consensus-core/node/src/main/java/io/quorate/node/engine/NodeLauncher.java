@@ -1,8 +1,10 @@
 package io.quorate.node.engine;
 
+import io.quorate.FileErrorMessages;
 import io.quorate.Idle;
 import io.quorate.JvmFlags;
 import io.quorate.Uninterrupted;
+import io.quorate.linux.BareMetalDetector;
 import io.quorate.node.ConfigException;
 import io.quorate.node.FileProbe;
 import io.quorate.node.HeapGauge;
@@ -16,6 +18,7 @@ import io.quorate.node.config.HoldEntriesSettingCodec;
 import io.quorate.node.config.LostHistoryMarker;
 import io.quorate.node.config.SecuritySettings;
 import io.quorate.node.config.ShardCountFile;
+import io.quorate.node.engine.ApplyPipeline.StateMachineCloser;
 import io.quorate.node.status.NodeEventLogger;
 import io.quorate.node.status.SecurityLog;
 import io.quorate.node.status.StartAndCloseLogger;
@@ -27,7 +30,13 @@ import io.quorate.port.Storage;
 import io.quorate.port.StorageFactory;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory;
+import io.quorate.raft.RaftConfig;
+import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
@@ -174,6 +183,106 @@ public final class NodeLauncher {
             new StateMachineCloser(stateMachine).close();
         } catch (final IllegalStateException e) {
             failure.addSuppressed(e);
+        }
+    }
+
+    /**
+     * Turns leases off where no clock can measure them. A hypervisor that pauses, saves or migrates
+     * a machine may stop its monotonic clock and its wall clock together. A leader there would go
+     * on trusting a lease that has expired, and answer reads with old values.
+     */
+    static final class LeaseClockGuard {
+        private static final AtomicBoolean HAS_WARNED = new AtomicBoolean();  // once for all shards
+
+        private LeaseClockGuard() {
+        }
+
+        /** The settings of the Raft core on this host. */
+        static RaftConfig raftOf(final NodeConfig config) {
+            return raftOf(config, Path.of("/"));
+        }
+
+        /**
+         * Returns the Raft settings, with leases turned off unless the clock is trusted or the host
+         * is bare metal. A member without leases asks for no lease promise, but still gives and
+         * keeps promises to others.
+         */
+        static RaftConfig raftOf(final NodeConfig config, final Path root) {
+            if (config.timing().promiseNs() == 0 || config.timing().leading().isClockTrusted()
+                    || BareMetalDetector.isProven(root)) {
+                return config.raft();
+            }
+            if (!HAS_WARNED.getAndSet(true)) {
+                System.getLogger("io.quorate.node").log(Level.WARNING, "member " + config.memberId()
+                        + " holds no lease and answers LEASE reads as LINEARIZABLE: its host may"
+                        + " be a"
+                        + " virtual machine, whose clocks stand still while it is paused or"
+                        + " migrated;"
+                        + " set lease.trust-clock = true if that never happens, or promise = 0");
+            }
+            return config.raft().withPromise(0);
+        }
+    }
+
+    /**
+     * The transport that a member of a cluster has used, in a file of its directory. Members with
+     * different transports do not hear each other, so a change member by member would end the
+     * cluster with the second restart. A member therefore refuses another transport until the file
+     * is removed.
+     */
+    private static final class TransportNameFile {
+        private static final String FILE = "transport";
+
+        private TransportNameFile() {
+        }
+
+        /**
+         * Checks that a member's directory has not been used with another transport.
+         *
+         * @throws ConfigException naming both transports, and how to change that of a whole cluster
+         */
+        static void require(final Path directory, final String transport) {
+            final String used = read(directory);
+            if (!used.isEmpty() && !used.equals(transport)) {
+                throw new ConfigException("transport = " + transport + ", but the member in "
+                        + directory + " has used transport = " + used
+                        + ", and members with different"
+                        + " transports do not hear each other; set it back, or change all at once:"
+                        + " stop"
+                        + " all members, remove each file named \"" + FILE
+                        + "\" in their directories, and start them");
+            }
+        }
+
+        /** Stores the transport. Call it while the member's storage is open. */
+        static void store(final Path directory, final String transport) {
+            try {
+                if (!read(directory).equals(transport)) {
+                    Files.writeString(directory.resolve(FILE), transport + "\n");
+                }
+            } catch (final IOException e) {
+                throw failure(directory, e);
+            }
+        }
+
+        /**
+         * Returns the stored transport name; empty if the file is missing or a crash has left it
+         * empty.
+         */
+        private static String read(final Path directory) {
+            try {
+                return Files.readString(directory.resolve(FILE)).trim();      // trim() removes NULs
+            } catch (final NoSuchFileException e) {
+                return "";
+            } catch (final IOException e) {
+                throw failure(directory, e);
+            }
+        }
+
+        private static ConfigException failure(final Path directory, final IOException reason) {
+            return new ConfigException("cannot use " + directory.resolve(FILE) + " ("
+                    + FileErrorMessages.describe(reason) + "); check the disk and the permissions",
+                    reason);
         }
     }
 }

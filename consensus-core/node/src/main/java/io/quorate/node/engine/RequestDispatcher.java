@@ -3,6 +3,7 @@ package io.quorate.node.engine;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
+import io.quorate.node.engine.ForwardedRequests.ForwardedWriteCodec;
 import io.quorate.node.status.CounterValues;
 import io.quorate.port.ClientHandler;
 import io.quorate.port.SenderListener;

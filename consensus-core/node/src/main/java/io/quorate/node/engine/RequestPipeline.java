@@ -2,6 +2,7 @@ package io.quorate.node.engine;
 
 import io.quorate.node.Clocks;
 import io.quorate.node.IngressConfig;
+import io.quorate.node.engine.AdmissionControl.UnappliedBytes;
 import io.quorate.node.status.CounterValues;
 import io.quorate.node.status.NodeLoggerFacade;
 import io.quorate.port.CommandValidator;

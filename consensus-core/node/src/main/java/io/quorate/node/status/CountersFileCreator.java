@@ -2,6 +2,7 @@ package io.quorate.node.status;
 
 import io.quorate.DirectoryLock;
 import io.quorate.ThreadJoiner;
+import io.quorate.node.status.CountersFile.CountersFileWriter;
 import io.quorate.port.StorageException;
 import java.io.IOException;
 import java.lang.System.Logger.Level;

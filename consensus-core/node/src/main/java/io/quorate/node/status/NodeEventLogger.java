@@ -3,13 +3,18 @@ package io.quorate.node.status;
 import io.quorate.node.MembershipView;
 import io.quorate.node.NodeCounter;
 import io.quorate.port.Liveness;
+import io.quorate.raft.Configuration;
 import io.quorate.raft.Raft;
 import io.quorate.raft.RaftConfig;
+import io.quorate.raft.RaftStatusView;
 import io.quorate.raft.Role;
+import io.quorate.wire.Message;
 import java.lang.System.Logger.Level;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
+import org.agrona.collections.IntHashSet;
 
 /**
  * Logs a node's elections, members, snapshots, refusals and health. The node's thread calls it
@@ -108,5 +113,106 @@ public final class NodeEventLogger {
         counterEvents.report(nowNs, raft.role() == Role.LEADER, isReceiving);
         isReceiving = raft.compaction().isReceiving();
         members.report(membership.get(), counters.applyAsLong(NodeCounter.COMMIT_INDEX));
+    }
+
+    /** Logs when the processes of the other members come and go, as the links to them tell. */
+    private static final class PeerConnectionLogger {
+        private final Liveness links;
+        private final LazyLogSink log;
+        private final IntHashSet connected = new IntHashSet();
+
+        PeerConnectionLogger(final Liveness links, final LazyLogSink log) {
+            this.links = links;
+            this.log = log;
+        }
+
+        /** Logs what has changed since the last call. */
+        void report(final List<Configuration.Member> members) {
+            for (int i = 0; i < members.size(); i++) {           // an iterator would be allocated
+                final int id = members.get(i).id();
+                final boolean isConnected = links.isWatching(id);
+                if (isConnected ? connected.add(id) : connected.remove(id)) {
+                    log.log(Level.INFO, isConnected ? "is connected" : "has lost its link",
+                            " to member ", id);
+                }
+            }
+        }
+    }
+
+    /**
+     * Logs the upgrade of a cluster, and the members that it shuts out because they are old builds.
+     */
+    private static final class UpgradeLogger {
+        private final Raft raft;
+        private final LazyLogSink log;
+        private int version = Message.NEWEST_VERSION;       // the lowest that the log was seen with
+        private List<Integer> refused = List.of();
+
+        UpgradeLogger(final Raft raft, final LazyLogSink log) {
+            this.raft = raft;
+            this.log = log;
+        }
+
+        /** Logs what has changed since the last call. */
+        void report() {
+            if (raft.lastIndex() > 0) {
+                version = Math.min(version, raft.upgrade().versionInLog());
+            }
+            if (raft.upgrade().versionAt(raft.commitIndex()) > version) {
+                version = raft.upgrade().versionAt(raft.commitIndex());
+                log.log(Level.INFO, "sees that the cluster is upgraded: it writes the new"
+                        + " formats, and no member can go back to an old build");
+            }
+            if (raft.role() == Role.LEADER || raft.leaderId() == 0) {
+                reportRefused(raft.upgrade().shutOut());
+            }
+        }
+
+        private void reportRefused(final List<Integer> old) {
+            for (int i = 0; i < old.size(); i++) {
+                if (!refused.contains(old.get(i))) {
+                    log.log(Level.WARNING, "refuses ",
+                            raft.upgrade().name(old.get(i)),
+                            ": it runs an old build, and the cluster"
+                                    + " is upgraded; start it with the new build, or remove it");
+                }
+            }
+            refused = old;
+        }
+    }
+
+    /** Logs that a new history has begun while this process ran, once that is committed. */
+    private static final class NewHistoryLogger {
+        private final Raft raft;
+        private final LazyLogSink log;
+        private long seenIndex;
+        private long seenDroppedFrom;
+
+        NewHistoryLogger(final Raft raft, final LazyLogSink log) {
+            this.raft = raft;
+            this.log = log;
+            seenIndex = raft.membership().historyIndex();
+        }
+
+        /** Logs what has changed since the last call. */
+        void report() {
+            final RaftStatusView status = raft.status();
+            if (status.droppedFrom() != seenDroppedFrom) {      // perhaps with its own last history
+                seenDroppedFrom = status.droppedFrom();
+                seenIndex = Math.min(seenIndex, seenDroppedFrom - 1);
+            }
+            final long index = raft.membership().historyIndex();
+            if (index > seenIndex && index <= raft.commitIndex()) {
+                seenIndex = index;
+                log.log(Level.WARNING, "follows a new history from entry ", index, " on: after"
+                        + " \"quorate recover\" acknowledged writes may be lost, and sessions end");
+                if (status.droppedFrom() > 0 && status.droppedFrom() <= index) {
+                    log.log(Level.WARNING, "has dropped its entries " + status.droppedFrom()
+                            + " to "
+                            + status.droppedTo() + ", which that history lacks; they may have been"
+                            + " acknowledged");
+                }
+            }
+        }
     }
 }

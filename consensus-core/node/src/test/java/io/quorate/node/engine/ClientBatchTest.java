@@ -12,6 +12,7 @@ import io.quorate.node.NodeAgent;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.Outcome;
+import io.quorate.node.engine.ResponseRouter.RemoteReplyBatch;
 import io.quorate.node.status.CounterValues;
 import io.quorate.raft.Role;
 import io.quorate.transport.loopback.LoopbackNetwork;

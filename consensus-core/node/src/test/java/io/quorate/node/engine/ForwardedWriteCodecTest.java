@@ -3,6 +3,7 @@ package io.quorate.node.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.engine.ForwardedRequests.ForwardedWriteCodec;
 import io.quorate.wire.ClientRequest;
 import java.nio.charset.StandardCharsets;
 import java.util.List;

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.management.ThreadMXBean;
 import io.quorate.node.Health;
 import io.quorate.node.HealthLimits;
+import io.quorate.node.engine.HealthMonitor.OldestEntryAge;
 import java.lang.management.ManagementFactory;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;

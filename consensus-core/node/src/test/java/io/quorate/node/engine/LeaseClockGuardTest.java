@@ -3,6 +3,7 @@ package io.quorate.node.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.node.NodeConfig;
+import io.quorate.node.engine.NodeLauncher.LeaseClockGuard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

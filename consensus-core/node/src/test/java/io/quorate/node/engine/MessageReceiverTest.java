@@ -9,6 +9,7 @@ import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.SnapshotPolicy;
 import io.quorate.node.addresses.PeerAddresses;
+import io.quorate.node.engine.Ingress.MessageReceiver;
 import io.quorate.port.Storage;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;

@@ -8,6 +8,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.node.LocalCluster;
 import io.quorate.node.Metric;
 import io.quorate.node.RaftNode;
+import io.quorate.node.engine.MetricsSampler.DurationMetric;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

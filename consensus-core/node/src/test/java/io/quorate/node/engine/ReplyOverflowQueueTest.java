@@ -10,6 +10,7 @@ import io.quorate.node.IngressConfig;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
 import io.quorate.node.Submitter;
+import io.quorate.node.engine.LocalSubmitters.RequestRingLayout;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.Arrays;

@@ -3,6 +3,7 @@ package io.quorate.node.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.quorate.node.engine.AccessControl.RequiredRights;
 import io.quorate.security.Right;
 import io.quorate.wire.ClientRequest;
 import java.lang.reflect.Field;

@@ -2,6 +2,7 @@ package io.quorate.node.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.quorate.node.engine.AdmissionControl.UnappliedBytes;
 import io.quorate.storage.memory.MemoryLog;
 import io.quorate.wire.EntryFrame;
 import io.quorate.wire.EntryType;
