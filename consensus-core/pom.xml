@@ -24,6 +24,11 @@
     <module>all</module>
   </modules>
 
+  <properties>
+    <!-- So that "mvn -pl :core-sim -am test -Dtest=..." passes the layers below. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+  </properties>
+
   <build>
     <plugins>
       <!-- Test helpers, and the contract suites that adapters inherit. -->

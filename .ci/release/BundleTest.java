@@ -89,6 +89,8 @@ final class BundleTest {
         }
         expect(text(pom, "parent").isEmpty() && !new String(bytes, UTF_8).contains("${"),
                 artifact + ": its POM is not flattened");
+        expect(!new String(bytes, UTF_8).contains("<artifactId>core-"),
+                artifact + ": its POM names a layer of the core, and those are not published");
         expect(text(pom, "version").endsWith("-SNAPSHOT") || !text(pom, "url").contains("example."),
                 artifact + ": its url is a placeholder; add -Dquorate.url=...");
         expect(!artifact.equals("storage-chronicle") || text(pom, "dependencies/dependency["

@@ -89,8 +89,10 @@ class JvmFlagsTest {
     void aModularApplicationIsToldTheModulesThatNeedAFlag(@TempDir Path folder) throws Exception {
         final Path core = folder.resolve("quorate-core.jar");
         final String requirer = Requirer.class.getName().replace('.', '/') + ".class";
+        final Path layer = Path.of(home(JvmFlags.class));    // a jar once it is packaged
+        final String classes = layer.resolveSibling("classes").toString();
         assertEquals(0, ToolProvider.findFirst("jar").orElseThrow().run(System.out, System.err,
-                "--create", "--file", core.toString(), "-C", home(JvmFlags.class), ".",
+                "--create", "--file", core.toString(), "-C", classes, ".",
                 "-C", home(Requirer.class), requirer));
         final String[] modular = {
             "-p", core + File.pathSeparator + home(DirectBuffer.class),

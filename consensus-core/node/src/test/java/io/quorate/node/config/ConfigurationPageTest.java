@@ -48,7 +48,7 @@ class ConfigurationPageTest {
             Files.writeString(PAGE, page());
         }
         assertEquals(page(), Files.readString(PAGE),
-                "run mvn -pl consensus-core test -Dtest=ConfigurationPageTest"
+                "run mvn -pl :core-node -am test -Dtest=ConfigurationPageTest"
                         + " -Dquorate.docs=write and commit the page");
     }
 
