@@ -198,7 +198,8 @@ class KubernetesTest {
 
         assertEquals("Memory", shm.getEmptyDir().getMedium());
         assertEquals("/dev/shm", mount(shm.getName()).getMountPath());
-        assertTrue(bytes >= constant("io.quorate.transport.aeron.AeronDirectory", "ENOUGH_BYTES"));
+        assertTrue(bytes >= constant("io.quorate.transport.aeron.driver.AeronDirectory",
+                "ENOUGH_BYTES"));
         assertTrue(bytes(node.getResources().getLimits().get("memory")) >= 3 * bytes);
         assertEquals(node.getResources().getLimits().get("memory"),
                 node.getResources().getRequests().get("memory"));

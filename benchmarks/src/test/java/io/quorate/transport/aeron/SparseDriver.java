@@ -9,7 +9,7 @@ public final class SparseDriver {
 
     public static AeronDriver start() {
         final AeronDriver driver = AeronDriver.embedded(new SleepingMillisIdleStrategy(1));
-        driver.streamMemory().close();
+        driver.handle().streamMemory().close();
         return driver;
     }
 }

@@ -6,6 +6,14 @@ import io.quorate.port.Transport;
 import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory;
+import io.quorate.transport.aeron.client.ClientTransportStartup;
+import io.quorate.transport.aeron.driver.AeronOptions;
+import io.quorate.transport.aeron.driver.DriverConnection.DriverLease;
+import io.quorate.transport.aeron.driver.DriverHandle;
+import io.quorate.transport.aeron.driver.SharedDrivers;
+import io.quorate.transport.aeron.member.MemberTransportStartup;
+import io.quorate.transport.aeron.streams.AeronErrors;
+import io.quorate.transport.aeron.streams.MemberAddresses;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.SystemNanoClock;
@@ -35,14 +43,14 @@ import org.agrona.concurrent.SystemNanoClock;
  */
 public final class AeronTransportFactory implements TransportFactory {
     /** The transport for members on any hosts. */
-    public static final String UDP = "aeron-udp";
+    public static final String UDP = MemberAddresses.UDP;
     /** The transport for members that share a media driver. */
     public static final String IPC = "aeron-ipc";
 
     /** How long a member waits for a lost external media driver to be started again. */
     private static final long REOPEN_NS = TimeUnit.MINUTES.toNanos(1);
 
-    private final AeronDriver given;
+    private final DriverHandle given;
 
     /** Chooses the driver by each transport's options. */
     public AeronTransportFactory() {
@@ -51,7 +59,7 @@ public final class AeronTransportFactory implements TransportFactory {
 
     /** Opens all transports on that driver. The caller closes the driver after them. */
     public AeronTransportFactory(final AeronDriver driver) {
-        this.given = driver;
+        given = driver == null ? null : driver.handle();
     }
 
     @Override
@@ -78,10 +86,10 @@ public final class AeronTransportFactory implements TransportFactory {
             return new DriverLease(given, () -> {});
         }
         if (options.directory() != null) {
-            final AeronDriver external = AeronDriver.external(options.directory());
+            final DriverHandle external = DriverHandle.external(options.directory());
             return new DriverLease(external, external::close);
         }
-        final AeronDriver shared = SharedDrivers.acquire(options, !endpoints.isUdp());
+        final DriverHandle shared = SharedDrivers.acquire(options, !endpoints.isUdp());
         return new DriverLease(shared, () -> SharedDrivers.release(shared));
     }
 

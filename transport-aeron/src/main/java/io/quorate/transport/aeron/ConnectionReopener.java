@@ -3,6 +3,7 @@ package io.quorate.transport.aeron;
 import io.aeron.exceptions.AeronException;
 import io.quorate.Uninterrupted;
 import io.quorate.port.TransportException;
+import io.quorate.transport.aeron.streams.AeronResources;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.agrona.ErrorHandler;

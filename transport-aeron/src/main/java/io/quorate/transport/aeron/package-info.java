@@ -18,6 +18,15 @@
  *
  * <p>For users: {@link io.quorate.transport.aeron.AeronTransportFactory}, and
  * {@link io.quorate.transport.aeron.AeronDriver} to share a media driver. The rest is internal.
+ * Each package uses only those listed after it:
+ * <pre>
+ *   member      a member's connections to its peers and clients
+ *   client      a client's connections to the members
+ *   encryption  the handshake and the keys of one stream
+ *   driver      starts, runs and shares media drivers
+ *   sockets     all that extends Aeron's driver: batching, windows, waiting
+ *   streams     addresses, stream ids, offers and errors
+ * </pre>
  *
  * <p><b>A batch spans many datagrams.</b> A frame of up to 64 KiB is one Aeron message, which Aeron
  * cuts into fragments of one datagram each. The embedded driver moves them together: after each of

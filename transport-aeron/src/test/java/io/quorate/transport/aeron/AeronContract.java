@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** The contract of a transport, over Aeron: all members of a test on one driver. */
-abstract class AeronContract extends TransportContract {
+public abstract class AeronContract extends TransportContract {
     /** Long timeouts, so that a busy host does not lose frames. */
-    static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(4);
+    public static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(4);
 
     private final String name;
     private final AeronDriver driver;

@@ -16,6 +16,9 @@ import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
 import io.quorate.port.TransportFactory;
+import io.quorate.transport.aeron.member.MemberTransportStartup;
+import io.quorate.transport.aeron.streams.MemberAddresses;
+import io.quorate.transport.aeron.streams.StreamIds;
 import io.quorate.wire.AppendReply;
 import io.quorate.wire.ClientReplies;
 import io.quorate.wire.ClientRequest;
@@ -268,7 +271,7 @@ class AeronTransportTest {
     void garbageIsPassedOnAndDoesNoHarm() {
         final AeronDriver driver = kept(AeronDriver.invoked());
         final Transport two = open(driver, AeronTransportFactory.UDP, CLUSTER_ID, 2);
-        final Aeron stranger = kept(Aeron.connect(driver.clientContext()));
+        final Aeron stranger = kept(Aeron.connect(driver.handle().clientContext()));
         final ExclusivePublication noise = stranger.addExclusivePublication(
                 "aeron:udp?endpoint=" + members.get(1).address(),
                 StreamIds.streamId(CLUSTER_ID, 1, 2, StreamIds.CONTROL));

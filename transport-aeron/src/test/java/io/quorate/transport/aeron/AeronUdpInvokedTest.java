@@ -2,6 +2,6 @@ package io.quorate.transport.aeron;
 
 class AeronUdpInvokedTest extends AeronContract {
     AeronUdpInvokedTest() {
-        super(AeronTransportFactory.UDP, AeronDriver.invoked(SILENCE_NS));
+        super(AeronTransportFactory.UDP, TestDrivers.invoked(SILENCE_NS));
     }
 }

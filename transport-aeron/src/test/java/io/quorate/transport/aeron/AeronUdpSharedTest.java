@@ -5,6 +5,6 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 class AeronUdpSharedTest extends AeronContract {
     AeronUdpSharedTest() {
         super(AeronTransportFactory.UDP,
-                AeronDriver.embedded(YieldingIdleStrategy.INSTANCE, SILENCE_NS));
+                TestDrivers.embedded(YieldingIdleStrategy.INSTANCE, SILENCE_NS));
     }
 }

@@ -8,6 +8,7 @@ import io.quorate.node.FreePorts;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
+import io.quorate.transport.aeron.streams.StreamIds;
 import io.quorate.wire.AppendEntries;
 import io.quorate.wire.AppendReply;
 import java.util.List;
@@ -28,7 +29,7 @@ class DriverInvocationPolicyTest {
 
     // It stands still, so that a busy machine does not make the loop a slow one.
     private final CachedNanoClock clock = new CachedNanoClock();
-    private final AeronDriver driver = AeronDriver.invoked(clock);
+    private final AeronDriver driver = TestDrivers.invoked(clock);
     private final List<Peer> members = FreePorts.members(2);
     private final Transport one = open(1);
     private final Transport two = open(2);
@@ -79,46 +80,46 @@ class DriverInvocationPolicyTest {
     @Test
     void anIdleLoopRunsItsDriverEverySecondRound() {
         final int rounds = 100;
-        final long before = driver.runner().runs();
+        final long before = driver.handle().runner().runs();
         for (int round = 0; round < rounds; round++) {
             one.poll(DEAF, LIMIT);
             two.poll(DEAF, LIMIT);
         }
-        assertEquals(rounds / 2, driver.runner().runs() - before);
+        assertEquals(rounds / 2, driver.handle().runner().runs() - before);
     }
 
     @Test
     void aLoopWithLongRoundsRunsItsDriverInEachPoll() {
         final int rounds = 100;
-        final long before = driver.runner().runs();
+        final long before = driver.handle().runner().runs();
         for (int round = 0; round < rounds; round++) {
             clock.advance(TimeUnit.MILLISECONDS.toNanos(150));
             one.poll(DEAF, LIMIT);
             two.poll(DEAF, LIMIT);
         }
-        final long runs = driver.runner().runs() - before;
+        final long runs = driver.handle().runner().runs() - before;
         assertTrue(runs >= 2 * rounds - LIMIT, runs + " runs for " + rounds + " rounds");
     }
 
     @Test
     void aFlushLeavesTheSendingToTheSharedRuns() {
-        final long before = driver.runner().runs();
+        final long before = driver.handle().runner().runs();
         one.send(2, word);
         one.flush();
-        assertEquals(before, driver.runner().runs());
+        assertEquals(before, driver.handle().runner().runs());
     }
 
     @Test
     void aRequestAndItsReplyTakeOneRunEach() {
         final int rounds = 1_000;
-        final long before = driver.runner().runs();
+        final long before = driver.handle().runner().runs();
         for (int round = 0; round < rounds; round++) {
             one.send(2, word);
             two.poll((buffer, offset, length) -> two.send(1, word), LIMIT);
             one.poll((buffer, offset, length) -> heard++, LIMIT);
         }
         assertTrue(heard >= rounds - LIMIT, heard + " of " + rounds);
-        final long runs = driver.runner().runs() - before;
+        final long runs = driver.handle().runner().runs() - before;
         assertTrue(runs <= 2 * rounds + LIMIT, runs + " runs for " + rounds + " rounds");
     }
 
@@ -126,14 +127,14 @@ class DriverInvocationPolicyTest {
     @Test
     void theSecondOfTwoRepliesTakesNoRunOfItsOwn() {
         final int rounds = 1_000;
-        final long before = driver.runner().runs();
+        final long before = driver.handle().runner().runs();
         for (int round = 0; round < rounds; round++) {
             askForTwoAnswers();
             one.poll((buffer, offset, length) -> heard++, LIMIT);
             one.poll((buffer, offset, length) -> heard++, LIMIT);
         }
         assertTrue(heard >= 2 * rounds - LIMIT, heard + " of " + 2 * rounds);
-        final long runs = driver.runner().runs() - before;
+        final long runs = driver.handle().runner().runs() - before;
         assertTrue(runs <= 2 * rounds + LIMIT, runs + " runs for " + rounds + " rounds");
     }
 

@@ -29,7 +29,7 @@ class EndedStreamTest {
     private static final Transport.FrameHandler DEAF = (buffer, offset, length) -> {};
 
     private final List<Peer> members = FreePorts.members(2);
-    private final AeronDriver driver = AeronDriver.embedded(YieldingIdleStrategy.INSTANCE,
+    private final AeronDriver driver = TestDrivers.embedded(YieldingIdleStrategy.INSTANCE,
             TimeUnit.MILLISECONDS.toNanos(300));
 
     @AfterEach

@@ -8,5 +8,5 @@ import java.lang.annotation.Target;
 /** Marks a test that provokes errors of Aeron, which fail every other test. */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
-@interface ExpectsAeronErrors {
+public @interface ExpectsAeronErrors {
 }

@@ -27,15 +27,15 @@ import org.agrona.concurrent.UnsafeBuffer;
  * The transports of two members and of clients, on one invoked driver and the test's thread. They
  * exchange texts. A member answers a client's text with the name of its key and that text.
  */
-final class KeyedTransports implements AutoCloseable {
+public final class KeyedTransports implements AutoCloseable {
     static final long CLUSTER = 77;
 
-    final AeronDriver driver = AeronDriver.invoked(AeronContract.SILENCE_NS);
+    final AeronDriver driver = TestDrivers.invoked(AeronContract.SILENCE_NS);
     final List<Peer> peers = new ArrayList<>(FreePorts.members(2));
     /** What members have received of each other, and of clients. */
     final List<String> received = new ArrayList<>();
-    final List<String> requests = new ArrayList<>();
-    final List<String> replies = new ArrayList<>();
+    public final List<String> requests = new ArrayList<>();
+    public final List<String> replies = new ArrayList<>();
     private final Map<Integer, Transport> members = new TreeMap<>();
     private final List<ClientTransport> clients = new ArrayList<>();
     private final ClientRequest request = ClientRequest.allocated();
@@ -43,7 +43,7 @@ final class KeyedTransports implements AutoCloseable {
     private int texts;
 
     /** Starts a member, or starts it again. */
-    Transport member(final int id, final Keyring keyring) {
+    public Transport member(final int id, final Keyring keyring) {
         if (members.containsKey(id)) {
             members.remove(id).close();
         }
@@ -51,7 +51,7 @@ final class KeyedTransports implements AutoCloseable {
         return members.get(id);
     }
 
-    ClientTransport client(final Keyring keyring) {
+    public ClientTransport client(final Keyring keyring) {
         clients.add(new AeronTransportFactory(driver).openClient(settings(0, keyring)));
         return clients.get(clients.size() - 1);
     }
@@ -69,7 +69,7 @@ final class KeyedTransports implements AutoCloseable {
     }
 
     /** Sends a text of a client to member 1. */
-    boolean send(final ClientTransport client, final String text) {
+    public boolean send(final ClientTransport client, final String text) {
         final UnsafeBuffer body = new UnsafeBuffer(text.getBytes(US_ASCII));
         request.speaker(CLUSTER, 0, 0);
         request.kind(ClientRequest.COMMAND, 0).body(body, 0, body.capacity());
@@ -87,7 +87,7 @@ final class KeyedTransports implements AutoCloseable {
     }
 
     /** Waits until member 1 answers a client, and knows it by that name. */
-    void awaitServed(final ClientTransport client, final String name) {
+    public void awaitServed(final ClientTransport client, final String name) {
         final String text = "call " + ++texts;
         await(name + " to be served", () -> {
             send(client, text);
@@ -95,7 +95,7 @@ final class KeyedTransports implements AutoCloseable {
         });
     }
 
-    void await(final String what, final BooleanSupplier condition) {
+    public void await(final String what, final BooleanSupplier condition) {
         final long startNs = System.nanoTime();
         while (!condition.getAsBoolean()) {
             assertTrue(System.nanoTime() - startNs < Await.TIMEOUT.toNanos(), "no " + what);

@@ -32,7 +32,7 @@ class MovedPeerTest {
     }
 
     private Transport open(final int self, final Peer two) {
-        final AeronDriver driver = AeronDriver.invoked(AeronContract.SILENCE_NS);
+        final AeronDriver driver = TestDrivers.invoked(AeronContract.SILENCE_NS);
         drivers.add(driver);
         open.add(new AeronTransportFactory(driver).open(new Settings(AeronTransportFactory.UDP, 5,
                 self, List.of(one, two), Map.of(), 1024)));

@@ -2,6 +2,7 @@ package io.quorate.transport.aeron;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.quorate.transport.aeron.streams.AeronErrors;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;
@@ -40,7 +41,7 @@ public final class NoAeronErrors implements BeforeEachCallback, AfterTestExecuti
     private long before;
 
     /** What was logged since the test began. */
-    static ConcurrentLinkedQueue<String> lines() {
+    public static ConcurrentLinkedQueue<String> lines() {
         return LINES;
     }
 

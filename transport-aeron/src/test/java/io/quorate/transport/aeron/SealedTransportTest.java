@@ -11,7 +11,7 @@ class SealedTransportTest extends AeronContract {
     private final ClusterKeys keys = new ClusterKeys();
 
     SealedTransportTest() {
-        super(AeronTransportFactory.UDP, AeronDriver.invoked(SILENCE_NS));
+        super(AeronTransportFactory.UDP, TestDrivers.invoked(SILENCE_NS));
     }
 
     @Override

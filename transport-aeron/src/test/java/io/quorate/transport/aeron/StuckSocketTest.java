@@ -8,6 +8,7 @@ import io.quorate.port.ClientTransport;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
+import io.quorate.transport.aeron.sockets.UdpRelay;
 import io.quorate.wire.AppendEntries;
 import io.quorate.wire.AppendReply;
 import io.quorate.wire.ClientReplies;
@@ -31,8 +32,8 @@ class StuckSocketTest {
     private final List<Peer> members = FreePorts.members(2);
     private final UdpRelay relay = new UdpRelay(members.get(1).address());
     private final List<Peer> translated = List.of(members.get(0), new Peer(2, relay.address()));
-    private final AeronDriver near = AeronDriver.invoked(SILENCE_NS);
-    private final AeronDriver far = AeronDriver.invoked(SILENCE_NS);
+    private final AeronDriver near = TestDrivers.invoked(SILENCE_NS);
+    private final AeronDriver far = TestDrivers.invoked(SILENCE_NS);
     private final Transport two = new AeronTransportFactory(far).open(settings(2, members));
     private final UnsafeBuffer body = new UnsafeBuffer(new byte[8]);
 

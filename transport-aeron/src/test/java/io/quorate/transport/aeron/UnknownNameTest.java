@@ -11,6 +11,12 @@ import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
+import io.quorate.transport.aeron.client.ClientTransportStartup;
+import io.quorate.transport.aeron.driver.AeronOptions;
+import io.quorate.transport.aeron.driver.DriverConnection.DriverLease;
+import io.quorate.transport.aeron.member.MemberTransportStartup;
+import io.quorate.transport.aeron.streams.AeronErrors;
+import io.quorate.transport.aeron.streams.MemberAddresses;
 import io.quorate.wire.AppendReply;
 import io.quorate.wire.ClientRequest;
 import java.net.InetAddress;
@@ -40,7 +46,7 @@ class UnknownNameTest {
     private final List<Peer> members = List.of(named(0, "alpha"), named(1, "beta"),
             named(2, "gamma"));
     private final Deque<AutoCloseable> toClose = new ArrayDeque<>();
-    private final AeronDriver driver = AeronDriver.invoked(AeronContract.SILENCE_NS);
+    private final AeronDriver driver = TestDrivers.invoked(AeronContract.SILENCE_NS);
 
     private static Peer named(final int index, final String host) {
         final String address = NUMBERS.get(index).address();
@@ -68,7 +74,7 @@ class UnknownNameTest {
     }
 
     private DriverLease lease() {
-        return new DriverLease(driver, () -> {});
+        return new DriverLease(driver.handle(), () -> {});
     }
 
     private Transport open(final int self) {

@@ -9,6 +9,7 @@ import io.quorate.port.ClientTransport;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
+import io.quorate.transport.aeron.sockets.UdpRelay;
 import io.quorate.wire.AppendEntries;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.Message;
@@ -38,8 +39,8 @@ class UnreliableLinkTest {
     private final List<Peer> members = FreePorts.members(2);
     private final UdpRelay relay = new UdpRelay(members.get(1).address());
     private final List<Peer> relayed = List.of(members.get(0), new Peer(2, relay.address()));
-    private final AeronDriver ofSenders = AeronDriver.invoked(Await.TIMEOUT.toNanos());
-    private final AeronDriver ofReceiver = AeronDriver.invoked(Await.TIMEOUT.toNanos());
+    private final AeronDriver ofSenders = TestDrivers.invoked(Await.TIMEOUT.toNanos());
+    private final AeronDriver ofReceiver = TestDrivers.invoked(Await.TIMEOUT.toNanos());
     private final Transport member =
             new AeronTransportFactory(ofSenders).open(settings(1, "1408B"));
     private final Transport receiver = new AeronTransportFactory(ofReceiver)

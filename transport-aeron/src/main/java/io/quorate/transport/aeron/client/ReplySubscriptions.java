@@ -1,0 +1,91 @@
+package io.quorate.transport.aeron.client;
+
+import io.aeron.Aeron;
+import io.aeron.ChannelUriStringBuilder;
+import io.aeron.Subscription;
+import io.aeron.exceptions.AeronException;
+import io.quorate.port.TransportException;
+import io.quorate.port.TransportFactory.Peer;
+import io.quorate.transport.aeron.driver.DriverConnection;
+import io.quorate.transport.aeron.streams.MemberAddresses;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Opens a client's subscriptions for replies: on the local address from which a member is reached,
+ * at a port that the system chooses. Members reached from one address share a port, not a stream.
+ */
+final class ReplySubscriptions {
+    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private final DriverConnection connection;
+    private final MemberAddresses addresses;
+    private final Map<String, String> tagByLocalAddress = new HashMap<>();
+    private int nextStream = ThreadLocalRandom.current().nextInt();
+
+    /**
+     * Where the replies of one member arrive.
+     *
+     * @param localAddress the address that was asked for, with port 0; empty over IPC
+     * @param endpoint     the same with the chosen port
+     */
+    record Replies(Subscription subscription, String localAddress, String endpoint) {
+    }
+
+    ReplySubscriptions(final DriverConnection connection, final MemberAddresses addresses) {
+        this.connection = connection;
+        this.addresses = addresses;
+    }
+
+    /**
+     * Subscribes to a member's replies; waits for the driver.
+     *
+     * @throws TransportException if there is no route to the member
+     * @throws AeronException     if the driver refuses
+     */
+    Replies open(final Peer member) {
+        final Aeron aeron = connection.aeron();
+        final String local = addresses.freeEndpoint(member);
+        final ChannelUriStringBuilder channel = addresses.channelToClient(local);
+        if (addresses.isUdp()) {
+            channel.tags(tagByLocalAddress.computeIfAbsent(local,
+                    first -> Long.toString(aeron.nextCorrelationId())));
+        }
+        final Subscription subscription = aeron.addSubscription(channel.build(), nextStream++);
+        return new Replies(subscription, local, addresses.isUdp() ? resolved(subscription) : local);
+    }
+
+    /** Makes later subscriptions stop sharing the port of {@code replies}. */
+    void abandon(final Replies replies) {
+        tagByLocalAddress.remove(replies.localAddress());
+    }
+
+    /** Whether the member is reached from another local address by now. */
+    boolean hasMoved(final Peer member, final Replies replies) {
+        try {
+            return !addresses.freeEndpoint(member).equals(replies.localAddress());
+        } catch (final TransportException noRoute) {
+            return false;                        // the old address may come back
+        }
+    }
+
+    /** The address with the port that the system has chosen. */
+    private String resolved(final Subscription subscription) {
+        final long startNs = System.nanoTime();
+        String endpoint = subscription.resolvedEndpoint();
+        while (endpoint == null) {
+            if (System.nanoTime() - startNs > TIMEOUT_NS) {
+                subscription.close();
+                throw new TransportException("no port was given to a client by the Aeron media"
+                        + " driver in " + connection.driver().directory());
+            }
+            connection.driver().runner().run();
+            connection.aeron().conductorAgentInvoker().invoke();
+            Thread.onSpinWait();
+            endpoint = subscription.resolvedEndpoint();
+        }
+        return endpoint;
+    }
+}
