@@ -11,12 +11,12 @@ import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Role;
 import io.quorate.sim.Event;
 import io.quorate.sim.clients.ScriptedClientChannel;
+import io.quorate.sim.clients.ScriptedCluster;
 import io.quorate.sim.cluster.ExactTiming;
-import io.quorate.sim.cluster.ScriptedCluster;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.faults.BootstrapFaults;
-import io.quorate.sim.network.SimulatedNetwork;
+import io.quorate.sim.settings.RunParameters;
 import io.quorate.wire.Message;
 import io.quorate.wire.VoteReply;
 import java.util.List;
@@ -33,7 +33,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * all times are exact. One thread; the seed decides everything.
  */
 public final class VirtualCluster implements ExactTiming {
-    public static final long ID = SimulatedNetwork.CLUSTER_ID;
+    public static final long ID = RunParameters.CLUSTER_ID;
     private static final int QUIET_EVENTS_MAX = 50_000_000;
     private static final int WINDOW = 64;
     private static final long PPM = 1_000_000;
@@ -93,7 +93,8 @@ public final class VirtualCluster implements ExactTiming {
             node.clock().drift(driftPpm(node.id()));
             node.start();
         }
-        new BootstrapFaults(sim).begin();   // on a bad network all members may never answer in time
+        // On a bad network all members may never answer in time.
+        new BootstrapFaults(sim, cluster.checks.commitment).begin();
     }
 
     /**

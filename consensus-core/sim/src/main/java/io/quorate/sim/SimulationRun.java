@@ -2,8 +2,9 @@ package io.quorate.sim;
 
 import io.quorate.node.IngressConfig;
 import io.quorate.raft.Configuration;
-import io.quorate.sim.checks.LivenessChecker;
+import io.quorate.sim.checks.InvariantChecker;
 import io.quorate.sim.clients.CommandClients;
+import io.quorate.sim.clients.HashChainMachine;
 import io.quorate.sim.clients.KeyValueWorkload;
 import io.quorate.sim.clients.MixedSizeLoad;
 import io.quorate.sim.clients.OpaqueWorkload;
@@ -11,27 +12,29 @@ import io.quorate.sim.clients.ReadClients;
 import io.quorate.sim.clients.SessionClients;
 import io.quorate.sim.clients.SimulatedClient;
 import io.quorate.sim.clients.Workload;
-import io.quorate.sim.cluster.HashChainMachine;
+import io.quorate.sim.cluster.MemberSettings;
+import io.quorate.sim.cluster.SimulatedDiskProbe;
+import io.quorate.sim.cluster.SimulatedLiveness;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.disk.SimulatedDiskProbe;
 import io.quorate.sim.faults.AddressChanges;
 import io.quorate.sim.faults.BootstrapFaults;
 import io.quorate.sim.faults.DiskReplacements;
 import io.quorate.sim.faults.DiskRollbacks;
 import io.quorate.sim.faults.FailedFounder;
 import io.quorate.sim.faults.JointConfigFaultTrigger;
+import io.quorate.sim.faults.LongOutages;
 import io.quorate.sim.faults.MembershipChurn;
 import io.quorate.sim.faults.Nemesis;
 import io.quorate.sim.faults.PartialLinks;
+import io.quorate.sim.faults.ProcessFaults;
 import io.quorate.sim.faults.ProcessPauses;
 import io.quorate.sim.faults.RollingUpgrade;
 import io.quorate.sim.faults.SlowMembers;
 import io.quorate.sim.faults.WallClockSteps;
-import io.quorate.sim.network.SimulatedLiveness;
+import io.quorate.sim.liveness.LivenessChecker;
 import io.quorate.sim.recovery.RecoveryRun;
 import io.quorate.sim.settings.FaultSwitches;
-import io.quorate.sim.settings.MemberSettings;
 import io.quorate.sim.settings.RandomSettings;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
@@ -52,6 +55,9 @@ final class SimulationRun {
 
     private final Simulation simulation;
     private final SimulationContext sim;
+    private final InvariantChecker checks;
+    private final ProcessFaults faults;
+    private final MembershipChurn churn;
     private final SeededRandom random;
     private SimulationContext running;                   // this one, or that of the accidents
 
@@ -66,21 +72,23 @@ final class SimulationRun {
                 simulation.traceListener, random.fork());
 
         running = sim;
+        checks = InvariantChecker.attachTo(sim);
+        faults = ProcessFaults.attachTo(sim, checks);
         final int longest = sim.has(Fault.MIXED_TRAFFIC) ? MixedSizeLoad.LONGEST : 2048;
         sim.ingress = new IngressConfig(longest, simulation.maxReply, 1 << 15)
                 .withStaleness(sim.cluster.electionNsMax())
-                .with(sim.unkeptReplies.limit(SessionClients.limits(sim.faults)))
+                .with(faults.unkeptReplies.limit(SessionClients.limits(sim.faults)))
                 .with(RandomSettings.admission(randomOf(OVERLOADS), longest));
         sim.plant = simulation.plant;
         sim.links = SimulatedLiveness.draw(sim, randomOf(LINKS));
         final SeededRandom ofProbes = randomOf(PROBES);
         sim.probes = SimulatedDiskProbe.every(simulation.probeNs != null ? simulation.probeNs
                 : RandomSettings.probeNs(ofProbes, sim.cluster), ofProbes);
-        sim.churn = new MembershipChurn(sim, new SeededRandom(~simulation.seed),
+        churn = new MembershipChurn(sim, new SeededRandom(~simulation.seed),
                 simulation.isChurning == null ? new SeededRandom(~simulation.seed).chance(0.3)
                         || sim.has(Fault.EMPTY_BESIDE_OLD) : simulation.isChurning);
         final Configuration founders = Configuration.ofVoters(
-                IntStream.rangeClosed(1, sim.churn.voters()).boxed().toList());
+                IntStream.rangeClosed(1, churn.voters()).boxed().toList());
         sim.founders = !sim.has(Fault.PRIORITIES) ? founders
                 : MemberSettings.withPriorities(founders, sim.faults.random(Fault.PRIORITIES));
     }
@@ -110,7 +118,7 @@ final class SimulationRun {
         final boolean isOnesOwn = simulation.stateMachine != null || simulation.commands != null;
         if (!isOnesOwn && ofLoad.chance(0.5)) {
             sim.machines = node -> KeyValueWorkload.machine();
-            return new KeyValueWorkload(sim, ofLoad.fork());
+            return new KeyValueWorkload(sim, checks.replies, ofLoad.fork());
         }
         sim.machines = simulation.stateMachine == null ? node -> new HashChainMachine()
                 : node -> simulation.stateMachine.apply(node.disk().database());
@@ -125,12 +133,14 @@ final class SimulationRun {
         final SeededRandom ofLoad = random.fork();
         final SeededRandom healing = random.fork();
         final Workload workload = workload(ofLoad);
-        final CommandClients load = new CommandClients(sim, ofLoad, workload);
-        final ReadClients readers = new ReadClients(sim, random.fork());
-        final SessionClients sessions = new SessionClients(sim, randomOf(SESSIONS), workload);
+        final CommandClients load =
+                new CommandClients(sim, checks.replies, faults, ofLoad, workload);
+        final ReadClients readers = new ReadClients(sim, checks.replies, faults, random.fork());
+        final SessionClients sessions =
+                new SessionClients(sim, checks.replies, faults, randomOf(SESSIONS), workload);
         sim.clients.addAll(List.of(load, readers, sessions));
         if (sim.has(Fault.CLIENT)) {
-            new SimulatedClient(sim, workload).begin();
+            new SimulatedClient(sim, checks.replies, workload).begin();
         }
         sim.createNodes(random);
         final DiskReplacements losses = new DiskReplacements(sim);
@@ -141,27 +151,29 @@ final class SimulationRun {
         sim.nodes.forEach(SimulatedNode::start);
         nemesis.begin();
         beginAmbushes(nemesis);
-        sim.churn.begin();
+        churn.begin();
         load.begin();
         readers.begin();
         sessions.begin();
         new MixedSizeLoad(sim, workload, load, sessions).begin();
-        new WallClockSteps(sim).begin();
-        sim.outages.begin();
-        new BootstrapFaults(sim).begin();
+        new WallClockSteps(sim, checks.dates).begin();
+        final LongOutages outages = new LongOutages(sim);
+        outages.begin();
+        new BootstrapFaults(sim, checks.commitment).begin();
         new SlowMembers(sim).begin();
         new PartialLinks(sim).begin();
         losses.begin();
-        new DiskRollbacks(sim, losses).begin();
+        new DiskRollbacks(sim, checks.commitment, losses).begin();
         moves.begin();
         upgrade.begin();
         sim.time.runUntil(simulation.minutes * 60L * RunParameters.SECONDS);
 
         moves.end();
         upgrade.end();
-        new LivenessChecker(sim, healing, load, losses, sessions).run(moves);
+        new LivenessChecker(sim, checks, churn, healing, load, losses, sessions)
+                .run(moves, faults.slowRestores, outages);
         sessions.check();
-        sim.typedCommands.check();
+        checks.typedCommands.check();
         if (sim.has(Fault.ACCEPTED_LOSS) && sim.cluster.canRestart()) {
             runAccidents();
         }
@@ -176,8 +188,10 @@ final class SimulationRun {
         running.ingress = sim.ingress;
         running.plant = sim.plant.afterLoss();
         running.links = SimulatedLiveness.draw(running, ofLoss.fork());
-        running.churn = new MembershipChurn(running, ofLoss.fork(), false);
-        new RecoveryRun(running, ofLoss).run();
+        ofLoss.fork();                                   // skipped, so that seeds keep their runs
+        final InvariantChecker lossChecks = InvariantChecker.attachTo(running);
+        ProcessFaults.attachTo(running, lossChecks);
+        new RecoveryRun(running, lossChecks, ofLoss).run();
         sim.countIf(Fault.ACCEPTED_LOSS, running.coverage.of(Fault.ACCEPTED_LOSS) > 0);
         running = sim;
     }
@@ -187,7 +201,8 @@ final class SimulationRun {
         final SeededRandom ofPauses = randomOf(PAUSES);
         if (Objects.requireNonNullElse(simulation.isAmbushed, ofPauses.chance(0.4))) {
             new ProcessPauses(sim, ofPauses).begin();
-            sim.jointConfigTrigger = new JointConfigFaultTrigger(sim, randomOf(AMBUSHES), nemesis);
+            sim.afterCycle =
+                    new JointConfigFaultTrigger(sim, randomOf(AMBUSHES), nemesis)::afterCycle;
         }
     }
 
@@ -196,9 +211,9 @@ final class SimulationRun {
         final int checked = workload.check();
         final long checkNs = System.nanoTime() - beganNs;
         return new SimulationReport(simulation.seed, sim.nodes.size(), sim.time.nowNs(),
-                sim.time.happened(), new SimulationReport.Served(sim.replies.submitted(),
-                        sim.replies.committed(), checked, checkNs),
-                sim.checks.leaders(), sim.checks.commitment.lastIndex(), sim.coverage,
+                sim.time.happened(), new SimulationReport.Served(checks.replies.submitted(),
+                        checks.replies.committed(), checked, checkNs),
+                checks.leaders(), checks.commitment.lastIndex(), sim.coverage,
                 sim.trace.hash(), describe());
     }
 

@@ -1,17 +1,24 @@
 /**
  * Runs a whole cluster in virtual time, decided by one seed, and checks Raft's rules after every
  * event. For users: {@link io.quorate.sim.Simulation} puts their own state machine through it, and
- * {@link io.quorate.sim.Rehearsal} runs a script. The packages below this one are internal:
+ * {@link io.quorate.sim.Rehearsal} runs a script. The packages below this one are internal, and
+ * each uses only those listed after it:
  *
  * <pre>
- *   cluster   the members, their processes and clocks, and virtual time
- *   settings  what a run is made of, drawn from its seed
- *   network   delays, losses and partitions between members
- *   disk      log, vote file and snapshots, and what a crash leaves of them
+ *   recovery  a second cluster, which loses acknowledged writes
+ *   liveness  heals the cluster at the end, and checks that it makes progress
+ *   clients   who submits commands and reads, at random or by a script
  *   faults    what makes trouble
- *   clients   who submits commands and reads
- *   checks    which rule is checked by what:
+ *   checks    the rules that are checked after each event
+ *   cluster   the members, their processes and clocks, and the network
+ *   disk      log, vote file and snapshots, and what a crash leaves of them
+ *   settings  what a run is made of, drawn from its seed
+ *   events    virtual time and the trace
+ * </pre>
  *
+ * <p>Which rule is checked by what:
+ *
+ * <pre>
  *   I1 election safety         ElectionSafetyChecker, HardStateChecker
  *   I2 leader append-only      ElectionSafetyChecker
  *   I3 log matching            LogMatchingChecker

@@ -4,7 +4,7 @@ import io.quorate.port.ForwardingTransport;
 import io.quorate.port.Transport;
 import io.quorate.sim.cluster.PlantedBug;
 import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.sim.network.SimulatedNetwork;
+import io.quorate.sim.settings.RunParameters;
 import io.quorate.wire.AppendEntries;
 import io.quorate.wire.AppendReply;
 import io.quorate.wire.Message;
@@ -85,7 +85,7 @@ abstract class MessageForger implements PlantedBug {
             onCycle(node);
             return transport.poll((frame, offset, length) -> {
                 copy.putBytes(0, frame, offset, length);
-                if (Message.validate(copy, 0, length, SimulatedNetwork.CLUSTER_ID)
+                if (Message.validate(copy, 0, length, RunParameters.CLUSTER_ID)
                         != Message.Validity.SOUND || isHeard(length)) {
                     handler.onFrame(copy, 0, length);
                 }

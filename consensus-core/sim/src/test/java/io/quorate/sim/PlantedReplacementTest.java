@@ -4,7 +4,7 @@ import io.quorate.port.Durability;
 import io.quorate.raft.PlantedRaft;
 import io.quorate.sim.cluster.PlantedBug;
 import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.sim.network.SimulatedNetwork;
+import io.quorate.sim.settings.RunParameters;
 import io.quorate.wire.AppendReply;
 import io.quorate.wire.Message;
 import io.quorate.wire.MessageType;
@@ -32,7 +32,7 @@ class PlantedReplacementTest {
 
             /** Each opening of a storage looks like the first. */
             private boolean forget(final Message reply) {
-                reply.speaker(SimulatedNetwork.CLUSTER_ID, reply.from(), 1);
+                reply.speaker(RunParameters.CLUSTER_ID, reply.from(), 1);
                 return true;
             }
         };

@@ -26,7 +26,7 @@ class PlantedUpgradeTest {
                         if (EntryFrame.type(frames, offset) == EntryType.COMMAND
                                 && EntryFrame.count(frames, offset) == 1) {
                             LogChunk.checkedFrameLength(EntryFrame.payloadLength(frames, offset),
-                                    node.sim().limits.of(node).maxCommandLength());
+                                    node.sim().settings.ingressOf(node).maxCommandLength());
                         }
                         log.appendRun(frames, offset, length, lastIndex);
                     }

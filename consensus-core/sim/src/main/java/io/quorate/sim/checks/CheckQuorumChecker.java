@@ -1,6 +1,7 @@
 package io.quorate.sim.checks;
 
 import io.quorate.sim.cluster.SimulatedNode;
+import io.quorate.sim.events.RuleViolation;
 import java.util.Arrays;
 
 /**

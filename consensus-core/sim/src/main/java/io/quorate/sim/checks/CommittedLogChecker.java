@@ -4,6 +4,7 @@ import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.disk.EntryList;
 import io.quorate.sim.disk.SimulatedEntry;
+import io.quorate.sim.events.RuleViolation;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,11 +25,11 @@ public final class CommittedLogChecker {
         commitIndexes = new long[nodes + 1];
     }
 
-    public void onStart(final SimulatedNode node) {
+    void onStart(final SimulatedNode node) {
         commitIndexes[node.id()] = 0;
     }
 
-    public void afterCycle(final SimulatedNode node) {
+    void afterCycle(final SimulatedNode node) {
         final long commitIndex = node.raft().commitIndex();
         long index = commitIndexes[node.id()];
         if (commitIndex <= index) {
@@ -90,7 +91,7 @@ public final class CommittedLogChecker {
     private boolean isQuorum(final SimulatedNode node, final long index, final int holders) {
         return NaiveQuorum.areReached(node.raft().configuration(), holders)
                 || NaiveQuorum.areReached(node.raft().membership().asOf(index), holders)
-                || sim.churn.isOn() && !node.isLeader();
+                || sim.isChurning && !node.isLeader();
     }
 
     /** Checks that a leader's commit index ends at an entry of its own term (§5.4.2). */
@@ -117,7 +118,7 @@ public final class CommittedLogChecker {
         }
     }
 
-    public void onTruncate(final SimulatedNode node, final long index) {
+    void onTruncate(final SimulatedNode node, final long index) {
         final boolean isCommitted = index <= lastIndex()
                 && node.disk().log().live().termAt(index) == get(index).term();
         if (isCommitted) {

@@ -1,6 +1,7 @@
 package io.quorate.sim.checks;
 
 import io.quorate.sim.cluster.SimulatedNode;
+import io.quorate.sim.events.RuleViolation;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -21,14 +22,14 @@ final class ElectionSafetyChecker {
         return leader == null;
     }
 
-    public void onTruncate(final SimulatedNode node, final long index) {
+    void onTruncate(final SimulatedNode node, final long index) {
         if (node.isLeader()) {
             throw new RuleViolation("I2 leader append-only: node {} leads and removes entries from"
                     + " {} on", node.id(), index);
         }
     }
 
-    public long leaders() {
+    long leaders() {
         return leaders.size();
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.sim.checks;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.disk.SimulatedVoteStore;
+import io.quorate.sim.events.RuleViolation;
 import io.quorate.wire.AppendEntries;
 import io.quorate.wire.AppendReply;
 import io.quorate.wire.Message;
@@ -28,7 +29,7 @@ final class HardStateChecker {
         votes = new int[ids];
     }
 
-    public void onStart(final SimulatedNode node) {
+    void onStart(final SimulatedNode node) {
         final SimulatedVoteStore.HardState hardState = node.stored().hardState;
         if (hardState.term() < sentTerms[node.id()]) {
             throw new RuleViolation("I8 terms never fall: node {} begins a life in term {} and has"
@@ -37,12 +38,12 @@ final class HardStateChecker {
     }
 
     /** Forgets the terms and votes that a node has sent, as its disk was replaced. */
-    public void onOtherDisk(final SimulatedNode node) {
+    void onOtherDisk(final SimulatedNode node) {
         sentTerms[node.id()] = 0;
         votedTerms[node.id()] = 0;
     }
 
-    public void onSent(final SimulatedNode node, final int to, final Message message) {
+    void onSent(final SimulatedNode node, final int to, final Message message) {
         final boolean isPreVote = message instanceof RequestVote request && request.isPreVote();
         final long term = isPreVote ? message.term() - 1 : message.term();
         final SimulatedVoteStore.HardState hardState = node.stored().hardState;

@@ -1,6 +1,7 @@
 package io.quorate.sim.checks;
 
 import io.quorate.sim.Event;
+import io.quorate.sim.cluster.ClusterObserver;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.disk.SimulatedEntry;
@@ -12,7 +13,7 @@ import io.quorate.wire.Message;
  * Passes each event of a simulation to all checkers. Each checks only what has changed, so that
  * they can run after every event.
  */
-public final class InvariantChecker {
+public final class InvariantChecker implements ClusterObserver {
     /** The checkers whose memory ends with a process. */
     private record OfProcess(MonotonicityChecker positions, CheckQuorumChecker contact,
             UnhealthyLeaderHandoverChecker handOvers, LeadershipTransferChecker transfers) {
@@ -20,7 +21,9 @@ public final class InvariantChecker {
 
     public final CommittedLogChecker commitment;
     public final ReplicatedClockChecker dates;
-    final StateMachineSafetyChecker states;
+    public final ReplyChecker replies = new ReplyChecker();
+    public final TypedCommandChecker typedCommands = new TypedCommandChecker();
+    private final StateMachineSafetyChecker states;
     private final SimulationContext sim;
     private ElectionSafetyChecker elections = new ElectionSafetyChecker();
     private LogMatchingChecker logs = new LogMatchingChecker();
@@ -30,15 +33,22 @@ public final class InvariantChecker {
     private final OfProcess[] processes;                 // by id
     private boolean mayLoseWrites;
 
-    public InvariantChecker(final SimulationContext sim) {
+    private InvariantChecker(final SimulationContext sim) {
         this.sim = sim;
         commitment = new CommittedLogChecker(sim);
         dates = new ReplicatedClockChecker(sim);
-        states = new StateMachineSafetyChecker(sim);
+        states = new StateMachineSafetyChecker(sim, commitment);
         hardStates = new HardStateChecker(sim);
         preVotes = new PreVoteChecker(sim);
-        upgrades = new UpgradeChecker(sim);
+        upgrades = new UpgradeChecker(sim, commitment);
         processes = new OfProcess[sim.cluster.nodes() + 1];
+    }
+
+    /** Creates the checkers of a cluster, and makes them its observer. */
+    public static InvariantChecker attachTo(final SimulationContext sim) {
+        final InvariantChecker checks = new InvariantChecker(sim);
+        sim.observer = checks;
+        return checks;
     }
 
     /** Turns off the checkers that rely on one committed log; others must take their place. */
@@ -46,6 +56,7 @@ public final class InvariantChecker {
         mayLoseWrites = true;
     }
 
+    @Override
     public boolean mayLoseWrites() {
         return mayLoseWrites;
     }
@@ -57,7 +68,7 @@ public final class InvariantChecker {
         hardStates = new HardStateChecker(sim);
     }
 
-    /** Called when a node starts, after its storage is opened and before its agent is created. */
+    @Override
     public void onStart(final SimulatedNode node) {
         hardStates.onStart(node);
         processes[node.id()] = new OfProcess(new MonotonicityChecker(),
@@ -67,31 +78,29 @@ public final class InvariantChecker {
         commitment.onStart(node);
     }
 
-    /** Called before a node restarts with a new disk, or with an older copy of its own. */
+    @Override
     public void onOtherDisk(final SimulatedNode node) {
         hardStates.onOtherDisk(node);
     }
 
-    /**
-     * Checks an entry that a node appends; {@code termBefore} is the term of the entry before it.
-     */
+    @Override
     public void onAppend(final SimulatedNode node, final SimulatedEntry entry,
             final long termBefore) {
         logs.onAppend(node, entry, termBefore);
         upgrades.onAppend(node, entry);
         if (entry.type() == EntryType.COMMAND && !mayLoseWrites) {
-            sim.replies.onAppend(entry.chunk().getLong(entry.commandOffset()));
+            replies.onAppend(entry.chunk().getLong(entry.commandOffset()));
         }
     }
 
-    /** Checks a truncation before a node removes the entries from {@code index} on. */
+    @Override
     public void onTruncate(final SimulatedNode node, final long index, final long lastIndex) {
         sim.note(Event.TRUNCATE, node, index, lastIndex - index + 1);
         elections.onTruncate(node, index);
         commitment.onTruncate(node, index);
     }
 
-    /** Checks a message that a node has sent, once the transport has accepted it. */
+    @Override
     public void onSent(final SimulatedNode node, final int to, final Message message) {
         if (!message.isOfRaft()) {
             return;
@@ -116,7 +125,7 @@ public final class InvariantChecker {
             final int reply) {
         sim.note(Event.APPLY, node, index, command);
         if (!mayLoseWrites && states.onApply(node, index, reply)) {
-            sim.replies.onFirstApply(command, index, reply);
+            replies.onFirstApply(command, index, reply);
         }
     }
 
@@ -128,15 +137,12 @@ public final class InvariantChecker {
         states.onRestore(node, index);
     }
 
-    /**
-     * Records that a node has opened its storage, and will apply the entries after
-     * {@code appliedIndex}.
-     */
+    @Override
     public void onOpened(final SimulatedNode node, final long appliedIndex) {
         states.onContinue(node, appliedIndex);
     }
 
-    /** Checks the rules that also hold while a node is paused within a duty cycle. */
+    @Override
     public void withinCycle(final SimulatedNode node) {
         if (node.isLeader()) {
             onLeader(node, node.raft().term());
@@ -146,7 +152,7 @@ public final class InvariantChecker {
         }
     }
 
-    /** Checks a node's invariants after each of its duty cycles. */
+    @Override
     public void afterCycle(final SimulatedNode node) {
         final OfProcess process = processes[node.id()];
         process.positions.afterCycle(node);
@@ -159,22 +165,21 @@ public final class InvariantChecker {
         process.transfers.afterCycle(node);
     }
 
-    /**
-     * Records that a leader begins a transfer to member {@code to}, or to the best voter if that is
-     * 0.
-     */
+    @Override
     public void onTransfer(final SimulatedNode node, final int to) {
         processes[node.id()].transfers.onBegin(node, to);
     }
 
-    /**
-     * Records that a node has received an undamaged message, which counts as contact with the
-     * sender.
-     */
+    @Override
     public void onReceived(final SimulatedNode node, final Message message) {
         if (message.isOfRaft()) {
             processes[node.id()].contact.onReceived(node, message.from());
         }
+    }
+
+    /** Whether a node's state includes every command that any node has applied. */
+    public boolean hasAppliedAll(final SimulatedNode node) {
+        return states.hasAppliedAll(node);
     }
 
     public long leaders() {

@@ -4,6 +4,7 @@ import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.TransferOutcome;
 import io.quorate.sim.cluster.SimulatedNode;
+import io.quorate.sim.events.RuleViolation;
 
 /**
  * A leader that hands over goes on as before if that has led to nothing within the shortest
@@ -29,7 +30,7 @@ final class LeadershipTransferChecker {
         hasLeft = false;
     }
 
-    public void afterCycle(final SimulatedNode node) {
+    void afterCycle(final SimulatedNode node) {
         final long boundNs = node.sim().cluster.electionNsMin();
         if (!isUnderWay(node)) {
             term = 0;

@@ -2,6 +2,7 @@ package io.quorate.sim.checks;
 
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.disk.SimulatedEntry;
+import io.quorate.sim.events.RuleViolation;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
@@ -14,7 +15,7 @@ final class LogMatchingChecker {
 
     private final Long2ObjectHashMap<Seen> seen = new Long2ObjectHashMap<>();
 
-    public void onAppend(final SimulatedNode node, final SimulatedEntry entry,
+    void onAppend(final SimulatedNode node, final SimulatedEntry entry,
             final long termBefore) {
         final long key = entry.term() << 32 | entry.index();
         final Seen before =

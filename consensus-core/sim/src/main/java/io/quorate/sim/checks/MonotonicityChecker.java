@@ -3,6 +3,7 @@ package io.quorate.sim.checks;
 import io.quorate.raft.Raft;
 import io.quorate.sim.Event;
 import io.quorate.sim.cluster.SimulatedNode;
+import io.quorate.sim.events.RuleViolation;
 
 /**
  * Checks that term, commit index and applied index never fall while a process runs (I8), and that

@@ -32,7 +32,7 @@ public final class NaiveQuorum {
         return holdBefore > before / 2 && holdAfter > after / 2;
     }
 
-    public static boolean areReached(final Configuration configuration, final int bits) {
+    static boolean areReached(final Configuration configuration, final int bits) {
         return areReached(configuration, id -> (bits >> id & 1) != 0);
     }
 

@@ -2,6 +2,7 @@ package io.quorate.sim.checks;
 
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.sim.events.RuleViolation;
 import io.quorate.wire.Message;
 import io.quorate.wire.RequestVote;
 import io.quorate.wire.TimeoutNow;
@@ -25,7 +26,7 @@ final class PreVoteChecker {
         asked = new long[ids];
     }
 
-    public void onSent(final SimulatedNode node, final int to, final Message message) {
+    void onSent(final SimulatedNode node, final int to, final Message message) {
         if (message instanceof RequestVote request && !request.isInquiry()) {
             if (request.isPreVote()) {
                 soundsOut(node.id(), request.electionNumber());

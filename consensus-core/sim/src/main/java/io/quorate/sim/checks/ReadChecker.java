@@ -3,6 +3,7 @@ package io.quorate.sim.checks;
 import io.quorate.check.KeyValueCall;
 import io.quorate.node.ReadLevel;
 import io.quorate.sim.cluster.SimulatedNode;
+import io.quorate.sim.events.RuleViolation;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

@@ -2,6 +2,7 @@ package io.quorate.sim.checks;
 
 import io.quorate.node.Answer;
 import io.quorate.node.Outcome;
+import io.quorate.sim.events.RuleViolation;
 import io.quorate.wire.Crc32c;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2LongHashMap;
@@ -136,11 +137,11 @@ public final class ReplyChecker {
         return newestAnswered;
     }
 
-    boolean isAnswered(final int number) {
+    public boolean isAnswered(final int number) {
         return command(number).fate != Fate.OPEN;
     }
 
-    boolean areAllAnswered() {
+    public boolean areAllAnswered() {
         return open == 0;
     }
 

@@ -4,6 +4,7 @@ import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.disk.EntryList;
 import io.quorate.sim.disk.SimulatedEntry;
+import io.quorate.sim.events.RuleViolation;
 import io.quorate.wire.EntryType;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -18,16 +19,16 @@ final class StateMachineSafetyChecker {
     private record Applied(long term, int crc, int reply) {
     }
 
-    private final SimulationContext sim;
+    private final CommittedLogChecker commitment;
     private final NavigableMap<Long, Applied> applied = new TreeMap<>();      // by index
     private final long[] positions;                      // the last command's index, by id
 
-    StateMachineSafetyChecker(final SimulationContext sim) {
-        this.sim = sim;
+    StateMachineSafetyChecker(final SimulationContext sim, final CommittedLogChecker commitment) {
+        this.commitment = commitment;
         positions = new long[sim.cluster.nodes() + 1];
     }
 
-    public void onStart(final SimulatedNode node) {
+    void onStart(final SimulatedNode node) {
         positions[node.id()] = 0;
     }
 
@@ -40,12 +41,12 @@ final class StateMachineSafetyChecker {
     }
 
     /** Records that a node restores a state that includes the commands up to {@code lastIndex}. */
-    public void onRestore(final SimulatedNode node, final long lastIndex) {
+    void onRestore(final SimulatedNode node, final long lastIndex) {
         positions[node.id()] = Objects.requireNonNullElse(applied.floorKey(lastIndex), 0L);
     }
 
     /** Checks a node's reply to an entry; returns whether it is the first node to apply it. */
-    public boolean onApply(final SimulatedNode node, final long index, final int reply) {
+    boolean onApply(final SimulatedNode node, final long index, final int reply) {
         final Long expected = applied.higherKey(positions[node.id()]);
         positions[node.id()] = index;
         final SimulatedEntry entry = node.disk().log().live().get(index);
@@ -77,7 +78,7 @@ final class StateMachineSafetyChecker {
         final EntryList log = node.disk().log().live();
         for (long between = last + 1; between < index; between++) {
             final SimulatedEntry entry = log.has(between) ? log.get(between)
-                    : sim.checks.commitment.get(between);      // purged, and so committed
+                    : commitment.get(between);      // purged, and so committed
             if (entry.type() == EntryType.COMMAND) {
                 throw new RuleViolation("I5 state machine safety: node {} skipped the command at"
                         + " {}", node.id(), between);

@@ -1,6 +1,7 @@
 package io.quorate.sim.checks;
 
 import io.quorate.port.CommandValidator;
+import io.quorate.sim.events.RuleViolation;
 import io.quorate.typed.SimulatedCalls;
 import io.quorate.wire.Message;
 import org.agrona.DirectBuffer;

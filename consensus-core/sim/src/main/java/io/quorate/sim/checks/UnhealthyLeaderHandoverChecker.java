@@ -4,6 +4,7 @@ import io.quorate.node.Health;
 import io.quorate.node.NodeCounter;
 import io.quorate.sim.Event;
 import io.quorate.sim.cluster.SimulatedNode;
+import io.quorate.sim.events.RuleViolation;
 
 /**
  * A leader hands over for the sake of its health only while it is unhealthy or has lately given
@@ -13,7 +14,7 @@ final class UnhealthyLeaderHandoverChecker {
     private long counted;                                // hand-overs so far
     private long newestNs;                               // when the last began, by its own clock
 
-    public void afterCycle(final SimulatedNode node) {
+    void afterCycle(final SimulatedNode node) {
         final long count = node.counters().get(NodeCounter.HAND_OVERS);
         if (count == counted) {
             return;

@@ -3,6 +3,7 @@ package io.quorate.sim.checks;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.disk.SimulatedEntry;
+import io.quorate.sim.events.RuleViolation;
 import io.quorate.wire.Message;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -14,13 +15,15 @@ import java.util.TreeMap;
  */
 final class UpgradeChecker {
     private final SimulationContext sim;
+    private final CommittedLogChecker history;
     private long seenIndex;                              // of the committed entries
     /** The committed upgrades, by their entries. */
     private final NavigableMap<Long, Integer> versions =
             new TreeMap<>(Map.of(0L, (int) Message.VERSION));
 
-    UpgradeChecker(final SimulationContext sim) {
+    UpgradeChecker(final SimulationContext sim, final CommittedLogChecker history) {
         this.sim = sim;
+        this.history = history;
     }
 
     void onAppend(final SimulatedNode node, final SimulatedEntry entry) {
@@ -32,7 +35,6 @@ final class UpgradeChecker {
      * the cycle.
      */
     void afterCycle(final SimulatedNode node) {
-        final CommittedLogChecker history = sim.checks.commitment;
         while (seenIndex < history.lastIndex()) {
             if (history.get(++seenIndex).upgradeVersion() > 0) {
                 versions.put(seenIndex, history.get(seenIndex).upgradeVersion());

@@ -1,5 +1,5 @@
 /**
- * Internal: the checkers of Raft's rules, of the replies to clients and of liveness.
+ * Internal: the checkers of Raft's rules and of the replies to clients. They only observe.
  */
 @Internal
 package io.quorate.sim.checks;

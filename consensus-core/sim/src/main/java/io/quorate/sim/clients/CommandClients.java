@@ -5,10 +5,13 @@ import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
 import io.quorate.sim.Event;
 import io.quorate.sim.Fault;
-import io.quorate.sim.checks.RuleViolation;
-import io.quorate.sim.cluster.ObservedStateMachine;
+import io.quorate.sim.checks.ReplyChecker;
+import io.quorate.sim.cluster.SimulatedClientGroup;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.sim.events.RuleViolation;
+import io.quorate.sim.faults.ObservedStateMachine;
+import io.quorate.sim.faults.ProcessFaults;
 import io.quorate.sim.settings.SeededRandom;
 import java.util.BitSet;
 import java.util.List;
@@ -20,6 +23,8 @@ public final class CommandClients implements SimulatedClientGroup {
     private static final DirectBuffer NO_REPLY = new UnsafeBuffer(0, 0);
 
     private final SimulationContext sim;
+    private final ReplyChecker replies;
+    private final ProcessFaults faults;
     private final SeededRandom random;
     private final Workload workload;
     private final BitSet openReads = new BitSet();       // by number
@@ -27,9 +32,11 @@ public final class CommandClients implements SimulatedClientGroup {
     private int reads;
     private int leaderHint;                              // as the newest refusal named it; or 0
 
-    public CommandClients(final SimulationContext sim, final SeededRandom random,
-            final Workload workload) {
+    public CommandClients(final SimulationContext sim, final ReplyChecker replies,
+            final ProcessFaults faults, final SeededRandom random, final Workload workload) {
         this.sim = sim;
+        this.replies = replies;
+        this.faults = faults;
         this.random = random;
         this.workload = workload;
     }
@@ -84,7 +91,7 @@ public final class CommandClients implements SimulatedClientGroup {
 
     /** Submits one command to a node that is up, and returns the command's number. */
     public int submit(final SimulatedNode node) {
-        final int id = sim.replies.nextCommandNumber();
+        final int id = replies.nextCommandNumber();
         final DirectBuffer command = ObservedStateMachine.numbered(id, workload.command(id));
         sim.note(Event.SUBMIT, node, id, 0);
         final Outcome outcome = node.submitter(this).submit(id, command, 0, command.capacity());
@@ -105,19 +112,19 @@ public final class CommandClients implements SimulatedClientGroup {
         if (answer.outcome() == Outcome.NOT_LEADER) {
             leaderHint = answer.leaderId();
         } else if (answer.outcome() == Outcome.COMMITTED) {
-            sim.replies.onCommitted(id, answer);
+            replies.onCommitted(id, answer);
         }
-        sim.longAnswers.check(node, id, answer.outcome());
+        faults.longAnswers.check(node, id, answer.outcome());
         close(node, id, answer.outcome(), answer.reply());
     }
 
     private void close(final SimulatedNode node, final int id, final Outcome outcome,
             final DirectBuffer reply) {
-        sim.replies.close(id, outcome);
+        replies.close(id, outcome);
         sim.countIf(Fault.OVERLOAD, outcome == Outcome.OVERLOADED);
-        sim.fullState.onAnswer(node, outcome, reply);
+        faults.fullState.onAnswer(node, outcome, reply);
         workload.onAnswer(id, outcome, reply);
-        sim.note(Event.ANSWER, node, outcome.name(), id, sim.replies.appliedAt(id), 0, 0);
+        sim.note(Event.ANSWER, node, outcome.name(), id, replies.appliedAt(id), 0, 0);
     }
 
     private void closeRead(final SimulatedNode node, final int number, final Outcome outcome,

@@ -14,10 +14,10 @@ import io.quorate.node.ReadLevel;
 import io.quorate.port.StateMachine;
 import io.quorate.sim.Fault;
 import io.quorate.sim.checks.ReadChecker;
-import io.quorate.sim.checks.RuleViolation;
-import io.quorate.sim.cluster.HashChainMachine;
+import io.quorate.sim.checks.ReplyChecker;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.sim.events.RuleViolation;
 import io.quorate.sim.settings.SeededRandom;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -57,6 +57,7 @@ public final class KeyValueWorkload implements Workload {
     }
 
     private final SimulationContext sim;
+    private final ReplyChecker replies;
     private final SeededRandom random;
     private final int keys;
     private final History<KeyValueCall> history = new History<>();
@@ -69,8 +70,10 @@ public final class KeyValueWorkload implements Workload {
     private final double reads;                                         // their share
     private int clients;
 
-    public KeyValueWorkload(final SimulationContext sim, final SeededRandom random) {
+    public KeyValueWorkload(final SimulationContext sim, final ReplyChecker replies,
+            final SeededRandom random) {
         this.sim = sim;
+        this.replies = replies;
         reads = random.chance(0.75) ? random.factor(0.05, 0.8) : 0;
         this.random = random;
         keys = 1 + random.below(5);
@@ -229,8 +232,8 @@ public final class KeyValueWorkload implements Workload {
     public int check() {
         final List<Placed> placed = new ArrayList<>();
         operations.forEach((number, operation) -> {
-            if (sim.replies.appliedAt(number) > 0) {
-                placed.add(new Placed(sim.replies.appliedAt(number), false,
+            if (replies.appliedAt(number) > 0) {
+                placed.add(new Placed(replies.appliedAt(number), false,
                         history.get(operation)));
             }
         });

@@ -1,9 +1,9 @@
 package io.quorate.sim.clients;
 
 import io.quorate.sim.Fault;
-import io.quorate.sim.cluster.ObservedStateMachine;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.sim.faults.ObservedStateMachine;
 import io.quorate.sim.faults.OptionalFaultInjector;
 import java.util.SplittableRandom;
 
@@ -30,7 +30,7 @@ public final class MixedSizeLoad extends OptionalFaultInjector {
     }
 
     /** Draws the length of a command; each order of magnitude is equally likely. */
-    public static int length(final SplittableRandom random) {
+    static int length(final SplittableRandom random) {
         final int kind = (random.nextInt() >>> 1) % BOUNDS.length;
         return (random.nextInt() >>> 1) % (BOUNDS[kind] + 1);
     }

@@ -4,9 +4,12 @@ import io.quorate.node.Answer;
 import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
 import io.quorate.sim.Fault;
-import io.quorate.sim.checks.RuleViolation;
+import io.quorate.sim.checks.ReplyChecker;
+import io.quorate.sim.cluster.SimulatedClientGroup;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.sim.events.RuleViolation;
+import io.quorate.sim.faults.ProcessFaults;
 import io.quorate.sim.settings.SeededRandom;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -34,6 +37,8 @@ public final class ReadClients implements SimulatedClientGroup {
     }
 
     private final SimulationContext sim;
+    private final ReplyChecker replies;
+    private final ProcessFaults faults;
     private final SeededRandom random;
     private final long boundNs;
     private final Map<Long, Open> open = new HashMap<>();
@@ -42,8 +47,11 @@ public final class ReadClients implements SimulatedClientGroup {
     private long newestSeen;
     private long number;
 
-    public ReadClients(final SimulationContext sim, final SeededRandom random) {
+    public ReadClients(final SimulationContext sim, final ReplyChecker replies,
+            final ProcessFaults faults, final SeededRandom random) {
         this.sim = sim;
+        this.replies = replies;
+        this.faults = faults;
         this.random = random;
         boundNs = (long) (sim.ingress.stalenessNs() * CLOCKS_DIFFER) + sim.cluster.electionNsMin();
     }
@@ -63,12 +71,12 @@ public final class ReadClients implements SimulatedClientGroup {
     }
 
     private void read(final SimulatedNode node, final ReadLevel level) {
-        final DirectBuffer query = sim.longAnswers.queryOr(NO_QUERY, ++number);
+        final DirectBuffer query = faults.longAnswers.queryOr(NO_QUERY, ++number);
         final Outcome outcome = node.submitter(this).read(sim.plant.level(level), number,
                 query, 0, query.capacity());
         if (outcome == Outcome.ACCEPTED) {
             open.put(number, new Open(level, switch (level) {
-                case LINEARIZABLE, LEASE -> Math.max(sim.replies.newestAnswered(), newestSeen);
+                case LINEARIZABLE, LEASE -> Math.max(replies.newestAnswered(), newestSeen);
                 case BOUNDED -> answeredBefore(sim.time.nowNs() - boundNs);
                 case LOCAL -> seenLocally.getOrDefault(node.processId(), 0L);
             }, query != NO_QUERY));
@@ -76,7 +84,7 @@ public final class ReadClients implements SimulatedClientGroup {
     }
 
     private long answeredBefore(final long timeNs) {
-        final long newest = sim.replies.newestAnswered();
+        final long newest = replies.newestAnswered();
         if (history.isEmpty() || history.getLast().index() < newest) {
             history.add(new Answered(sim.time.nowNs(), newest));
         }

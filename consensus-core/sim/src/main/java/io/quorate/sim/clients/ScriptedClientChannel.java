@@ -4,8 +4,9 @@ import io.quorate.client.LocalReply;
 import io.quorate.node.Answer;
 import io.quorate.node.Outcome;
 import io.quorate.sim.Rehearsal;
-import io.quorate.sim.cluster.ObservedStateMachine;
+import io.quorate.sim.checks.ReplyChecker;
 import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.sim.faults.ObservedStateMachine;
 import io.quorate.wire.ClientRequest;
 import java.util.HashMap;
 import java.util.Map;
@@ -20,11 +21,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class ScriptedClientChannel extends SimulatedClientChannel {
     private static final int SEQ_BITS = 24;
 
+    private final ReplyChecker replies;
     private final long delayNs;
     private final Map<Long, Long> numbers = new HashMap<>();     // by the request's correlation
 
-    public ScriptedClientChannel(final SimulationContext sim, final long delayNs) {
+    ScriptedClientChannel(final SimulationContext sim, final ReplyChecker replies,
+            final long delayNs) {
         super(sim);
+        this.replies = replies;
         this.delayNs = delayNs;
     }
 
@@ -48,7 +52,7 @@ public final class ScriptedClientChannel extends SimulatedClientChannel {
     void carryBack(final Answer answer) {
         final Long number = numbers.get(answer.correlationId());
         if (answer.outcome() == Outcome.COMMITTED && number != null) {
-            sim.replies.checkIndex(number, answer);
+            replies.checkIndex(number, answer);
         }
         final LocalReply reply = new LocalReply().keep(answer);
         sim.time.after(delayNs, () -> receive(reply));

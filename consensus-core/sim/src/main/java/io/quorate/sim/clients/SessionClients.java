@@ -6,10 +6,13 @@ import io.quorate.session.SessionLimits;
 import io.quorate.session.SessionTable;
 import io.quorate.sim.Event;
 import io.quorate.sim.Fault;
-import io.quorate.sim.checks.RuleViolation;
-import io.quorate.sim.cluster.ObservedStateMachine;
+import io.quorate.sim.checks.ReplyChecker;
+import io.quorate.sim.cluster.SimulatedClientGroup;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.sim.events.RuleViolation;
+import io.quorate.sim.faults.ObservedStateMachine;
+import io.quorate.sim.faults.ProcessFaults;
 import io.quorate.sim.settings.FaultSwitches;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
@@ -57,6 +60,8 @@ public final class SessionClients implements SimulatedClientGroup {
     }
 
     private final SimulationContext sim;
+    private final ReplyChecker replies;
+    private final ProcessFaults faults;
     private final SeededRandom random;
     private final Workload workload;
     private final ClientRequest request = ClientRequest.allocated();
@@ -66,9 +71,11 @@ public final class SessionClients implements SimulatedClientGroup {
     private final BitSet sent = new BitSet();                        // by number
     private final BitSet sentAgain = new BitSet();
 
-    public SessionClients(final SimulationContext sim, final SeededRandom random,
-            final Workload workload) {
+    public SessionClients(final SimulationContext sim, final ReplyChecker replies,
+            final ProcessFaults faults, final SeededRandom random, final Workload workload) {
         this.sim = sim;
+        this.replies = replies;
+        this.faults = faults;
         this.random = random;
         this.workload = workload;
     }
@@ -144,7 +151,7 @@ public final class SessionClients implements SimulatedClientGroup {
         final Command command = new Command(number, client, client.session, client.nextSeq++,
                 ObservedStateMachine.numbered(-number, workload.harmless(random)));
         commands.add(command);
-        sim.replies.inSession(-number, command.session, command.seq);
+        replies.inSession(-number, command.session, command.seq);
         client.outstanding.add(command);
         send(command, node);
     }
@@ -176,9 +183,9 @@ public final class SessionClients implements SimulatedClientGroup {
         final int number = (int) correlation;
         final Command command = commands.get(number - 1);
         sim.note(Event.ANSWER, node, answer.outcome().name(), -number,
-                sim.replies.appliedAt(-number), 0, 0);
-        if (!sim.unkeptReplies.isUnkept(node, answer, sentAgain.get(number))) {
-            sim.longAnswers.check(node, -number, answer.outcome());
+                replies.appliedAt(-number), 0, 0);
+        if (!faults.unkeptReplies.isUnkept(node, answer, sentAgain.get(number))) {
+            faults.longAnswers.check(node, -number, answer.outcome());
         }
         if (answer.outcome() == Outcome.COMMITTED
                 || answer.outcome() == Outcome.ANSWER_TOO_LONG) {
@@ -198,9 +205,9 @@ public final class SessionClients implements SimulatedClientGroup {
 
     private void committed(final SimulatedNode node, final Command command, final Answer answer) {
         if (answer.outcome() == Outcome.COMMITTED) {
-            sim.replies.onCommitted(-command.number, answer);
+            replies.onCommitted(-command.number, answer);
         } else {
-            sim.replies.checkIndex(-command.number, answer);
+            replies.checkIndex(-command.number, answer);
         }
         if (!command.client.outstanding.remove(command)) {
             sim.struck(Fault.REPETITION, node);
@@ -230,7 +237,7 @@ public final class SessionClients implements SimulatedClientGroup {
             }
         }
         sim.announce(0, "commands of sessions executed", commands.stream()
-                .filter(command -> sim.replies.appliedAt(-command.number) != 0).count());
+                .filter(command -> replies.appliedAt(-command.number) != 0).count());
     }
 
     /**

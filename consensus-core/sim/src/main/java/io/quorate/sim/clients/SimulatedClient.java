@@ -6,10 +6,10 @@ import io.quorate.node.Answer;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
 import io.quorate.sim.Fault;
-import io.quorate.sim.checks.RuleViolation;
-import io.quorate.sim.cluster.ObservedStateMachine;
+import io.quorate.sim.checks.ReplyChecker;
 import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.network.SimulatedNetwork;
+import io.quorate.sim.events.RuleViolation;
+import io.quorate.sim.faults.ObservedStateMachine;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
 import io.quorate.wire.ClientRequest;
@@ -29,6 +29,7 @@ public final class SimulatedClient extends SimulatedClientChannel {
     private static final long POLL_NS = 5 * RunParameters.MILLIS;
     private static final long SILENCE_NS = 12 * RunParameters.SECONDS;
 
+    private final ReplyChecker replies;
     private final SeededRandom random;
     private final Workload workload;
     private final QuorateClient client;
@@ -39,11 +40,13 @@ public final class SimulatedClient extends SimulatedClientChannel {
     private int open;
     private RuleViolation violation;                     // seen in a callback; null for none
 
-    public SimulatedClient(final SimulationContext sim, final Workload workload) {
+    public SimulatedClient(final SimulationContext sim, final ReplyChecker replies,
+            final Workload workload) {
         super(sim);
+        this.replies = replies;
         this.workload = workload;
         random = sim.faults.random(Fault.CLIENT);
-        final var builder = QuorateClient.builder(SimulatedNetwork.CLUSTER_ID).window(WINDOW)
+        final var builder = QuorateClient.builder(RunParameters.CLUSTER_ID).window(WINDOW)
                 .callTimeout(Duration.ofSeconds(random.logUniform(2, 60)))
                 .responseTimeout(Duration.ofNanos(2 * sim.cluster.electionNsMax()));
         for (int id = 1; id <= sim.cluster.nodes(); id++) {
@@ -91,7 +94,7 @@ public final class SimulatedClient extends SimulatedClientChannel {
     /** Checks a reply, and keeps a violation for later: the client ignores what callbacks throw. */
     private void onReply(final long number, final Reply reply) {
         open--;
-        final long executedAt = sim.replies.appliedAt(number);
+        final long executedAt = replies.appliedAt(number);
         final Outcome outcome = reply.outcome();
         sim.countIf(Fault.CLIENT, outcome.isDone());
         if (outcome != Outcome.INDETERMINATE && outcome.isDone() != (executedAt != 0)) {

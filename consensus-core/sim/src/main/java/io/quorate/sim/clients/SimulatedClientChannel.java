@@ -3,6 +3,7 @@ package io.quorate.sim.clients;
 import io.quorate.client.Channel;
 import io.quorate.client.LocalReply;
 import io.quorate.node.Answer;
+import io.quorate.sim.cluster.SimulatedClientGroup;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.wire.ClientRequest;

@@ -37,7 +37,7 @@ public final class CrashPoints {
     }
 
     /** Sometimes schedules a crash right now; called where a crash would do most harm. */
-    public void onPerilousMoment() {
+    void onPerilousMoment() {
         if (!sim.isHealed && fuse < 0 && random.chance(0.05)
                 && sim.conditions.troubles().contains(Fault.CRASH_WITHIN_CYCLE)) {
             crashWithin(1 + random.below(8));
@@ -84,7 +84,7 @@ public final class CrashPoints {
 
     private void stand() {
         final Object life = node.agent();
-        sim.checks.withinCycle(node);
+        sim.observer.withinCycle(node);
         sim.struck(Fault.PAUSE_WITHIN_CYCLE, node);
         node.stand(standsNs, false);
         onPaused.run();

@@ -1,7 +1,7 @@
 package io.quorate.sim.cluster;
 
 import io.quorate.sim.Fault;
-import io.quorate.sim.network.SimulatedTransport;
+import io.quorate.sim.events.EventQueue;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
 
@@ -117,9 +117,7 @@ public final class DutyCycleRunner {
             if (work < 0) {
                 return 0;
             }
-            if (sim.jointConfigTrigger != null) {
-                sim.jointConfigTrigger.afterCycle(node);
-            }
+            sim.afterCycle.accept(node);
             if (node.isBlocked() || isInterrupted(wire.sent())) {
                 break;
             }
@@ -138,5 +136,66 @@ public final class DutyCycleRunner {
             action.run();
         }
         return isDue;
+    }
+
+    /** Runs a process at the earliest time that was asked for, but never while it is paused. */
+    static final class WakeUpTimer {
+        private static final long NEVER = Long.MAX_VALUE;
+
+        private final EventQueue time;
+        private final Runnable wake;
+        private long wakesAtNs = NEVER;
+        private long standsUntilNs;
+        private int lives;                           // what was planned for an earlier one is void
+
+        WakeUpTimer(final EventQueue time, final Runnable wake) {
+            this.time = time;
+            this.wake = wake;
+        }
+
+        /** Cancels all planned wake-ups and pauses, because a new process starts or none runs. */
+        void clear() {
+            lives++;
+            wakesAtNs = NEVER;
+            standsUntilNs = 0;
+        }
+
+        void after(final long delayNs) {
+            final long atNs = Math.max(time.nowNs() + delayNs, standsUntilNs);
+            if (atNs < wakesAtNs) {
+                final int life = lives;
+                wakesAtNs = atNs;
+                time.at(atNs, () -> ring(life, atNs));
+            }
+        }
+
+        private void ring(final int life, final long atNs) {
+            if (life != lives || atNs != wakesAtNs) {
+                return;
+            }
+            wakesAtNs = NEVER;
+            if (isPaused()) {
+                after(0);
+            } else {
+                wake.run();
+            }
+        }
+
+        /** Pauses the process for {@code durationNs}; nothing that arrives wakes it earlier. */
+        void stand(final long durationNs) {
+            standsUntilNs = time.nowNs() + durationNs;
+            after(durationNs);
+        }
+
+        boolean isPaused() {
+            return standsUntilNs > time.nowNs();
+        }
+
+        /** Ends a pause at once; returns how much of it was left. */
+        long goOn() {
+            final long leftNs = Math.max(0, standsUntilNs - time.nowNs());
+            standsUntilNs = 0;
+            return leftNs;
+        }
     }
 }

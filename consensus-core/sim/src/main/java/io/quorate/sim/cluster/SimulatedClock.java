@@ -2,6 +2,7 @@ package io.quorate.sim.cluster;
 
 import io.quorate.node.Clocks;
 import io.quorate.sim.Fault;
+import io.quorate.sim.events.EventQueue;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
 import org.agrona.concurrent.NanoClock;

@@ -13,11 +13,10 @@ import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Role;
 import io.quorate.sim.Event;
 import io.quorate.sim.Fault;
-import io.quorate.sim.checks.RuleViolation;
-import io.quorate.sim.clients.SimulatedClientGroup;
 import io.quorate.sim.disk.DiskContent;
 import io.quorate.sim.disk.SimulatedDisk;
-import io.quorate.sim.network.SimulatedTransport;
+import io.quorate.sim.disk.SimulatedEntry;
+import io.quorate.sim.events.RuleViolation;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
 import java.util.List;
@@ -47,12 +46,12 @@ public final class SimulatedNode {
     private boolean isAway;                              // it starts only when an operator says so
     private boolean isGivenUp;                           // it refuses its directory for good
 
-    public SimulatedNode(final SimulationContext sim, final int id, final SeededRandom random) {
+    SimulatedNode(final SimulationContext sim, final int id, final SeededRandom random) {
         this.sim = sim;
         this.id = id;
         this.random = random;
         crashPoints = new CrashPoints(sim, this, random);
-        disk = new SimulatedDisk(sim, this, random.fork());
+        disk = new SimulatedDisk(new DiskHost(), sim.time, sim.conditions, random.fork());
         clock = new SimulatedClock(sim, random.fork());
         runner = new DutyCycleRunner(this, random);
     }
@@ -69,9 +68,9 @@ public final class SimulatedNode {
         runner.alarm.clear();
         final RaftConfig config = config();
         counters = NodeCounters.inMemory();
-        sim.checks.onStart(this);
+        sim.observer.onStart(this);
         try {
-            agent = NodeAgentFactory.create(this, config, storage, wire, counters);
+            agent = createAgent(config, storage);
         } catch (final SimulatedCrash e) {               // while it puts its storage in order
             sim.coverage.count(Fault.CRASH_WITHIN_CYCLE);
             disk.crash(random.chance(0.7));
@@ -79,9 +78,26 @@ public final class SimulatedNode {
             startLater();
             return;
         }
-        sim.checks.onOpened(this, agent.appliedIndex());
+        sim.observer.onOpened(this, agent.appliedIndex());
         submitters = sim.clients.stream().map(any -> agent.submitter(sim.submitterWindow)).toList();
         wakeSoon();
+    }
+
+    /** Creates the production node on simulated parts. */
+    private NodeAgent createAgent(final RaftConfig config, final Storage storage) {
+        final PlantedBug plant = sim.plant;
+        final NodeAgent next = new NodeAgent(sim.settings.drawWindows(config),
+                sim.settings.drawIngress(this), sim.settings.snapshots(id),
+                plant.storage(this, storage), plant.transport(this, sim.builds.start(this, wire)),
+                plant.stateMachine(this, sim.processSetup.wrap(this, sim.machines.apply(this))),
+                plant.clocks(this, crashPoints.clocks(clock.both())), counters);
+        sim.builds.onStarted(this, next);
+        sim.processSetup.configure(this, next, wire);
+        next.watchHealth(sim.health);
+        next.watchDisk(sim.probes.apply(this));
+        next.watchProcesses(sim.links.of(this));
+        next.connectAlsoTo(sim.network.addresses.file(id));
+        return next;
     }
 
     /** The Raft settings for the process that starts. */
@@ -184,7 +200,7 @@ public final class SimulatedNode {
         wakeSoon();
     }
 
-    public void deliver(final byte[] frame, final boolean isBulk) {
+    void deliver(final byte[] frame, final boolean isBulk) {
         if (agent != null) {
             wire.deliver(frame, isBulk);
             wakeSoon();
@@ -222,7 +238,7 @@ public final class SimulatedNode {
         } finally {
             crashPoints.isInCycle = false;
         }
-        sim.checks.afterCycle(this);
+        sim.observer.afterCycle(this);
         return work;
     }
 
@@ -233,7 +249,7 @@ public final class SimulatedNode {
         } else if (reason instanceof StorageException && disk.isPoisoned()) {
             sim.struck(Fault.DISK_ERROR, this);
             crash(random.chance(0.5));
-        } else if (reason instanceof LostHistoryException && sim.checks.mayLoseWrites()) {
+        } else if (reason instanceof LostHistoryException && sim.observer.mayLoseWrites()) {
             sim.announce(id, "holds a history that was given up", 0);
             isGivenUp = true;
             stayAway();
@@ -337,5 +353,59 @@ public final class SimulatedNode {
     /** A number that only the present process of this member has. */
     public int processId() {
         return lives * sim.cluster.nodes() + id;
+    }
+
+    /** Connects the disk to this node and its cluster. */
+    private final class DiskHost implements SimulatedDisk.Host {
+        @Override
+        public int id() {
+            return id;
+        }
+
+        @Override
+        public boolean hasExactTiming() {
+            return sim.exact != null;
+        }
+
+        @Override
+        public void wakeSoon() {
+            SimulatedNode.this.wakeSoon();
+        }
+
+        @Override
+        public void onPortCall() {
+            crashPoints.onPortCall();
+        }
+
+        @Override
+        public void onPerilousMoment() {
+            crashPoints.onPerilousMoment();
+        }
+
+        @Override
+        public void onOtherDisk() {
+            sim.observer.onOtherDisk(SimulatedNode.this);
+        }
+
+        @Override
+        public void onAppend(final SimulatedEntry entry, final long termBefore) {
+            sim.observer.onAppend(SimulatedNode.this, entry, termBefore);
+        }
+
+        @Override
+        public void onTruncate(final long index, final long lastIndex) {
+            sim.observer.onTruncate(SimulatedNode.this, index, lastIndex);
+        }
+
+        @Override
+        public void struck(final Fault fault) {
+            sim.struck(fault, SimulatedNode.this);
+        }
+
+        @Override
+        public void note(final Event event, final String label, final long a, final long b,
+                final long c, final long d) {
+            sim.note(event, SimulatedNode.this, label, a, b, c, d);
+        }
     }
 }

@@ -3,31 +3,19 @@ package io.quorate.sim.cluster;
 import io.quorate.detector.Detection;
 import io.quorate.node.HealthLimits;
 import io.quorate.node.IngressConfig;
+import io.quorate.node.NodeAgent;
 import io.quorate.port.DiskProbe;
 import io.quorate.port.StateMachine;
+import io.quorate.port.Transport;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
 import io.quorate.sim.Coverage;
 import io.quorate.sim.Event;
 import io.quorate.sim.Fault;
 import io.quorate.sim.Part;
-import io.quorate.sim.checks.InvariantChecker;
-import io.quorate.sim.checks.ReplyChecker;
-import io.quorate.sim.checks.TypedCommandChecker;
-import io.quorate.sim.clients.OversizedReplies;
-import io.quorate.sim.clients.SimulatedClientGroup;
-import io.quorate.sim.faults.JointConfigFaultTrigger;
-import io.quorate.sim.faults.LongOutages;
-import io.quorate.sim.faults.MembershipChurn;
-import io.quorate.sim.faults.MixedSecurityFault;
-import io.quorate.sim.faults.ReplyCacheOverflowFault;
-import io.quorate.sim.faults.SlowRestores;
-import io.quorate.sim.faults.StateSizeLimitFault;
-import io.quorate.sim.network.SimulatedLiveness;
-import io.quorate.sim.network.SimulatedNetwork;
+import io.quorate.sim.events.EventQueue;
+import io.quorate.sim.events.Trace;
 import io.quorate.sim.settings.FaultSwitches;
-import io.quorate.sim.settings.MemberSettings;
-import io.quorate.sim.settings.RandomMemberLimits;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
 import java.util.ArrayList;
@@ -37,7 +25,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Holds the parts of one simulation, which all of them use. */
+/**
+ * One simulated cluster: its time, network and nodes. It knows no checker, fault injector or
+ * client by its class; those attach themselves through interfaces.
+ */
 public final class SimulationContext {
     public final RunParameters conditions;
     public final RunParameters.Cluster cluster;
@@ -48,30 +39,13 @@ public final class SimulationContext {
     public final EventQueue time = new EventQueue();
     public final Trace trace;
     public final Coverage coverage = new Coverage();
-    public final InvariantChecker checks;
-    public final TypedCommandChecker typedCommands = new TypedCommandChecker();
-    public final ReplyChecker replies = new ReplyChecker();
     public final SimulatedNetwork network;
     /** By slot: the member with id 1 is the first. */
     public final List<SimulatedNode> nodes = new ArrayList<>();
     /** In the order in which each process polls their answers. */
     public final List<SimulatedClientGroup> clients = new ArrayList<>();
-    /** What is answered at more length than it may be. */
-    public final OversizedReplies longAnswers;
-    /** The size of the state, and its limit. */
-    public final StateSizeLimitFault fullState;
-    /** Replies that sessions have no room for. */
-    public final ReplyCacheOverflowFault unkeptReplies;
-    /** Which members have keys, and who sent each command. */
-    public final MixedSecurityFault owners;
-    /** Which state machines take seconds to restore. */
-    public final SlowRestores slowRestores;
-    /** Lets hours pass. */
-    public final LongOutages outages;
     /** What each member is started with. */
     public final MemberSettings settings;
-    /** The limits in each member's file. */
-    public final RandomMemberLimits limits;
     /** Which processes are old builds. */
     public final OldBuildSimulator builds = new OldBuildSimulator();
     /** What a test puts between the nodes and their parts. */
@@ -82,10 +56,14 @@ public final class SimulationContext {
     public SimulatedLiveness links;
     /** By which nodes ask their disks. */
     public Function<SimulatedNode, DiskProbe> probes = node -> DiskProbe.NONE;
-    /** Who comes and goes. */
-    public MembershipChurn churn;
-    /** What waits for members to change; null where nothing does. */
-    public JointConfigFaultTrigger jointConfigTrigger;
+    /** Sees what the nodes do; set before the first one starts. */
+    public ClusterObserver observer;
+    /** Adds to each process that starts; set before the first one does. */
+    public ProcessSetup processSetup;
+    /** Called after each duty cycle that a node survives. */
+    public Consumer<SimulatedNode> afterCycle = node -> {};
+    /** Whether members come and go in this run. */
+    public boolean isChurning;
     /** Who the members are when the cluster begins. */
     public Configuration founders;
     /** What members take in. */
@@ -108,15 +86,7 @@ public final class SimulationContext {
         this.detection = detection;
         this.health = health;
         trace = new Trace(time, traceListener);
-        checks = new InvariantChecker(this);
-        longAnswers = new OversizedReplies(this);
-        fullState = new StateSizeLimitFault(this);
-        unkeptReplies = new ReplyCacheOverflowFault(this);
-        owners = new MixedSecurityFault(this);
-        slowRestores = new SlowRestores(this);
-        outages = new LongOutages(this);
         settings = new MemberSettings(this);
-        limits = new RandomMemberLimits(this);
         network = new SimulatedNetwork(this, random.fork());
     }
 
@@ -154,6 +124,13 @@ public final class SimulationContext {
     /** Whether this run has the given optional fault. */
     public boolean has(final Fault fault) {
         return faults.has(fault);
+    }
+
+    /**
+     * Whether this run starts member 1 as a cluster of one, to which the other members are added.
+     */
+    public boolean growsStandalone() {
+        return isChurning && has(Fault.EMPTY_BESIDE_OLD);
     }
 
     /** Repeats an action at random intervals with mean {@code meanNs}, until the faults end. */
@@ -212,7 +189,7 @@ public final class SimulationContext {
     public void transfer(final SimulatedNode leader, final int to) {
         if (leader.raft().transfer(to) > 0) {
             leader.raft().startTransferTimer(leader.clock().nanoTime());
-            checks.onTransfer(leader, to);
+            observer.onTransfer(leader, to);
             struck(Fault.TRANSFER, leader);
             leader.wakeSoon();
         }
@@ -245,5 +222,14 @@ public final class SimulationContext {
                 .map(node -> node.isUp() ? node.raft().toString() : "member " + node.id()
                         + " is down")
                 .collect(Collectors.joining("; "));
+    }
+
+    /** Adds checks and faults to a process that starts. */
+    public interface ProcessSetup {
+        /** Returns the state machine that the process runs in place of {@code machine}. */
+        StateMachine wrap(SimulatedNode node, StateMachine machine);
+
+        /** Configures an agent before its first duty cycle. */
+        void configure(SimulatedNode node, NodeAgent agent, Transport transport);
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Internal: the simulated members, their processes and clocks, and the virtual time that they
- * share. {@link io.quorate.sim.cluster.SimulationContext} holds the parts of one simulation.
+ * Internal: the simulated members, their processes and clocks, and the network between them.
+ * {@link io.quorate.sim.cluster.SimulationContext} holds the parts of one cluster.
  */
 @Internal
 package io.quorate.sim.cluster;

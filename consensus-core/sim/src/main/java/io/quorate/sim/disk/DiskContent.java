@@ -1,13 +1,22 @@
 package io.quorate.sim.disk;
 
 import io.quorate.port.Snapshot;
+import io.quorate.port.SnapshotWriter;
+import io.quorate.port.Storage;
 import io.quorate.port.VoteStore;
+import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
+import io.quorate.storage.memory.MemoryLog;
 import io.quorate.storage.memory.MemorySnapshot;
+import io.quorate.storage.memory.MemorySnapshotStore;
+import io.quorate.storage.memory.MemoryVoteStore;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** All that a disk surely keeps over a crash. */
 public final class DiskContent {
+    private static final int COPY_CHUNK_BYTES = 1 << 17;
+    private static final int COPY_MAX_PAYLOAD = 1 << 16;
+
     private static final int TERMS_PER_BLOCK = 1_000;
 
     public final long identity;
@@ -70,5 +79,40 @@ public final class DiskContent {
     /** Whether the log or the snapshot has {@code entry}. */
     public boolean holds(final SimulatedEntry entry) {
         return log.termAt(entry.index()) == entry.term() || snapshotIndex() >= entry.index();
+    }
+
+    /** Returns an open copy of identity, term, vote, log and snapshot, where no checker looks. */
+    public Storage copyToMemory() {
+        final MemoryVoteStore votes = new MemoryVoteStore(identity).open();
+        votes.store(hardState.term(), hardState.votedFor(), hardState.promiseNs());
+        return new Storage(copyOf(log), votes, storeWith(snapshot));
+    }
+
+    private static MemoryLog copyOf(final EntryList image) {
+        final MemoryLog log = new MemoryLog(COPY_CHUNK_BYTES, COPY_MAX_PAYLOAD);
+        if (image.firstIndex() > 1) {
+            log.resetTo(image.firstIndex() - 1, image.termBeforeFirst());
+        }
+        while (log.lastIndex() < image.lastIndex()) {
+            final SimulatedEntry first = image.get(log.lastIndex() + 1);
+            log.appendRun(first.chunk(), first.offset(), first.length(), first.lastOfFrame());
+        }
+        log.endBatch();
+        return log;
+    }
+
+    private static MemorySnapshotStore storeWith(final Snapshot newest) {
+        final MemorySnapshotStore store = new MemorySnapshotStore(RunParameters.CLUSTER_ID);
+        if (newest != null) {
+            final UnsafeBuffer bytes = new UnsafeBuffer(new byte[(int) newest.length()]);
+            newest.read(0, bytes, 0, bytes.capacity());
+            final SnapshotWriter writer = store.begin(newest.lastIndex(), newest.lastTerm());
+            int written = 0;
+            while (written < bytes.capacity()) {
+                written += writer.offer(bytes, written, bytes.capacity() - written);
+            }
+            writer.finish();
+        }
+        return store;
     }
 }

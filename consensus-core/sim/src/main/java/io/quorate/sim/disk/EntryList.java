@@ -46,14 +46,14 @@ public final class EntryList {
         entries.add(entry);
     }
 
-    public void truncateFrom(final long index) {
+    void truncateFrom(final long index) {
         while (lastIndex() >= index) {
             entries.remove(entries.size() - 1);
         }
     }
 
     /** Drops whole frames up to that index. */
-    public void purgeTo(final long index) {
+    void purgeTo(final long index) {
         long last = Math.min(index, lastIndex());
         if (has(last) && get(last).lastOfFrame() > last) {
             last -= get(last).nth() + 1;

@@ -6,19 +6,22 @@ import io.quorate.port.StorageException;
 import io.quorate.sim.Event;
 import io.quorate.sim.Fault;
 import io.quorate.sim.SimulatedDatabase;
-import io.quorate.sim.checks.RuleViolation;
-import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.sim.events.EventQueue;
+import io.quorate.sim.events.RuleViolation;
+import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
 import java.util.function.Consumer;
+import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A node's disk, which outlives its processes: it syncs in its own time, stalls, fails, runs out
  * of room, and at a crash keeps what was synced and perhaps some of what was not.
  */
 public final class SimulatedDisk {
-    final SimulationContext sim;
-    final SimulatedNode node;
+    final Host host;
+    final RunParameters conditions;
+    private final EventQueue time;
     private final SeededRandom random;
     private DiskContent content;
     private DiskContent replacement;                     // for the next start; null for none
@@ -29,10 +32,11 @@ public final class SimulatedDisk {
     private long fullUntilNs;
     private boolean isPoisoned;
 
-    public SimulatedDisk(final SimulationContext sim, final SimulatedNode node,
+    public SimulatedDisk(final Host host, final EventQueue time, final RunParameters conditions,
             final SeededRandom random) {
-        this.sim = sim;
-        this.node = node;
+        this.host = host;
+        this.time = time;
+        this.conditions = conditions;
         this.random = random;
         content = new DiskContent(random.seed() | 1);
     }
@@ -43,13 +47,13 @@ public final class SimulatedDisk {
         if (replacement != null) {
             content = replacement;
             replacement = null;
-            sim.checks.onOtherDisk(node);
+            host.onOtherDisk();
         }
         content.openings++;
         log = new SimulatedLog(this);
         votes = new SimulatedVoteStore(this);
         snapshots = new SimulatedSnapshotStore(this);
-        sim.note(Event.START, node, null, content.openings, content.hardState.term(),
+        host.note(Event.START, null, content.openings, content.hardState.term(),
                 content.log.lastIndex(), 0);
         return new Storage(log, votes, snapshots);
     }
@@ -77,14 +81,14 @@ public final class SimulatedDisk {
         count(Fault.RETURNED_ENTRIES, returned > 0);
         count(Fault.LOST_VOTE, votes.cache.crash(isPowerLost) > 0);
         count(Fault.LOST_SNAPSHOT, snapshots.crash(random.chance(0.5)));
-        sim.note(Event.CRASH, node, isPowerLost ? "loses power" : "is killed", lost, returned, 0,
+        host.note(Event.CRASH, isPowerLost ? "loses power" : "is killed", lost, returned, 0,
                 0);
     }
 
     /** Records that the process has closed its storage cleanly. */
     public void closed() {
-        sim.struck(Fault.STOP, node);
-        sim.note(Event.CRASH, node, "ends cleanly", 0, 0, 0, 0);
+        host.struck(Fault.STOP);
+        host.note(Event.CRASH, "ends cleanly", 0, 0, 0, 0);
         if (log.trueDurableIndex() < log.lastIndex() || !votes.cache.unsynced().isEmpty()) {
             throw misused("it was closed and not all of it is durable");
         }
@@ -92,7 +96,7 @@ public final class SimulatedDisk {
 
     private void count(final Fault fault, final boolean hasStruck) {
         if (hasStruck) {
-            sim.struck(fault, node);
+            host.struck(fault);
         }
     }
 
@@ -103,15 +107,15 @@ public final class SimulatedDisk {
 
     /** Simulates one disk call: the process may crash here, and a failed disk throws. */
     void touch() {
-        node.crashPoints().onPortCall();
+        host.onPortCall();
         if (isPoisoned) {
-            throw new StorageException("the disk of node " + node.id() + " has failed");
+            throw new StorageException("the disk of node " + host.id() + " has failed");
         }
     }
 
     /** Creates the error for a node that has broken the contract of its storage. */
     RuleViolation misused(final String how) {
-        return new RuleViolation("node {} misused its storage: {}", node.id(), how);
+        return new RuleViolation("node {} misused its storage: {}", host.id(), how);
     }
 
     void afterSync(final Runnable synced) {
@@ -122,36 +126,36 @@ public final class SimulatedDisk {
      * Runs {@code synced} after the duration of a disk sync, which is drawn from the generator
      * {@code itsOwn}.
      */
-    void afterSync(final SeededRandom itsOwn, final Runnable synced) {
-        final long syncNs = sim.conditions.disk().syncNs();
-        if (sim.exact != null) {
-            sim.time.after(syncNs, synced);
+    public void afterSync(final SeededRandom itsOwn, final Runnable synced) {
+        final long syncNs = conditions.disk().syncNs();
+        if (host.hasExactTiming()) {
+            time.after(syncNs, synced);
             return;
         }
-        final long readyNs = sim.time.nowNs() + syncNs / 2 + itsOwn.exponential(syncNs / 2);
-        sim.time.at(readyNs, () -> whenNotStalled(synced));
+        final long readyNs = time.nowNs() + syncNs / 2 + itsOwn.exponential(syncNs / 2);
+        time.at(readyNs, () -> whenNotStalled(synced));
     }
 
     private void whenNotStalled(final Runnable synced) {
-        if (stalledUntilNs > sim.time.nowNs()) {
-            sim.time.at(stalledUntilNs, () -> whenNotStalled(synced));
+        if (stalledUntilNs > time.nowNs()) {
+            time.at(stalledUntilNs, () -> whenNotStalled(synced));
         } else {
             synced.run();
         }
     }
 
     public void stall(final long durationNs) {
-        stalledUntilNs = sim.time.nowNs() + durationNs;
-        sim.struck(Fault.DISK_STALL, node);
-        sim.note(Event.STALL, node, durationNs / 1000, 0);
+        stalledUntilNs = time.nowNs() + durationNs;
+        host.struck(Fault.DISK_STALL);
+        host.note(Event.STALL, null, durationNs / 1000, 0, 0, 0);
     }
 
     public void fill(final long durationNs) {
-        fullUntilNs = sim.time.nowNs() + durationNs;
+        fullUntilNs = time.nowNs() + durationNs;
     }
 
     boolean hasRoom() {
-        final boolean isFull = fullUntilNs > sim.time.nowNs();
+        final boolean isFull = fullUntilNs > time.nowNs();
         count(Fault.NO_ROOM, isFull);
         return !isFull;
     }
@@ -173,8 +177,8 @@ public final class SimulatedDisk {
 
     /** Writes a finished sync to the trace, and wakes the process that waits for it. */
     void onSynced(final Event event, final long a, final long b) {
-        sim.note(event, node, a, b);
-        node.wakeSoon();
+        host.note(event, null, a, b, 0, 0);
+        host.wakeSoon();
     }
 
     /** Decides at random whether obsolete files are deleted at once, or may survive a crash. */
@@ -184,12 +188,12 @@ public final class SimulatedDisk {
 
     /** Draws how many of {@code length} bytes the disk accepts in one write. */
     int takes(final int length) {
-        return sim.exact != null || random.chance(0.8) ? length : random.below(length + 1);
+        return host.hasExactTiming() || random.chance(0.8) ? length : random.below(length + 1);
     }
 
     /** Whether a write is durable only after a sync. */
     boolean needsSync() {
-        return sim.cluster.durability() == Durability.FSYNC;
+        return conditions.cluster().durability() == Durability.FSYNC;
     }
 
     /** The database of the member's state machine. */
@@ -205,5 +209,70 @@ public final class SimulatedDisk {
     /** The log of the running process, or of the last one. */
     public SimulatedLog log() {
         return log;
+    }
+
+    /** The member that a disk belongs to. */
+    public interface Host {
+        /** Returns the member's id. */
+        int id();
+
+        /** Whether syncs take exactly their nominal time, and no write is partial. */
+        boolean hasExactTiming();
+
+        /** Schedules a duty cycle. */
+        void wakeSoon();
+
+        /** Called at each use of the storage, where the process may crash or pause. */
+        void onPortCall();
+
+        /** Called where a crash is especially likely to reveal a bug. */
+        void onPerilousMoment();
+
+        /** Called when the disk's content is replaced. */
+        void onOtherDisk();
+
+        /** Called before an entry is appended. */
+        void onAppend(SimulatedEntry entry, long termBefore);
+
+        /** Called before the entries from {@code index} on are removed. */
+        void onTruncate(long index, long lastIndex);
+
+        /** Counts a fault that has struck the member. */
+        void struck(Fault fault);
+
+        /** Writes an event to the trace; the label may be null. */
+        void note(Event event, String label, long a, long b, long c, long d);
+    }
+
+    /** The database of a member's state machine, on its disk. */
+    private static final class DatabaseFile implements SimulatedDatabase {
+        private final SimulatedDisk disk;
+
+        DatabaseFile(final SimulatedDisk disk) {
+            this.disk = disk;
+        }
+
+        @Override
+        public DirectBuffer content() {
+            return disk.content().database;
+        }
+
+        @Override
+        public void commit(final DirectBuffer bytes, final int offset, final int length) {
+            final UnsafeBuffer copy = new UnsafeBuffer(new byte[length]);
+            copy.putBytes(0, bytes, offset, length);
+            replace(copy);
+        }
+
+        @Override
+        public void clear() {
+            replace(null);
+        }
+
+        private void replace(final UnsafeBuffer next) {
+            disk.host.onPortCall();
+            disk.content().database = next;
+            disk.host.onPortCall();
+        }
     }
 }

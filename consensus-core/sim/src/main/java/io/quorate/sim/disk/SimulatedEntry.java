@@ -17,7 +17,7 @@ public record SimulatedEntry(long index, long term, int crc, int nth, DirectBuff
         int offset, int length) {
 
     /** Returns the first entry of the frame at {@code offset} in {@code chunk}. */
-    public static SimulatedEntry at(final DirectBuffer chunk, final int offset, final long index) {
+    static SimulatedEntry at(final DirectBuffer chunk, final int offset, final long index) {
         return new SimulatedEntry(index, EntryFrame.term(chunk, offset),
                 EntryFrame.crc(chunk, offset), 0,
                 chunk, offset, EntryFrame.frameLengthAt(chunk, offset));
@@ -31,7 +31,7 @@ public record SimulatedEntry(long index, long term, int crc, int nth, DirectBuff
     }
 
     /** The next entry in the same frame; null after the last. */
-    public SimulatedEntry next() {
+    SimulatedEntry next() {
         return index == lastOfFrame() ? null
                 : new SimulatedEntry(index + 1, term, crc, nth + 1, chunk, offset, length);
     }

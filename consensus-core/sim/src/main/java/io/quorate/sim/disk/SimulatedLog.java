@@ -106,7 +106,7 @@ public final class SimulatedLog implements LogStorage {
 
     private void reserve(final int bytes) {
         if (chunk.capacity() - chunkUsed < bytes) {
-            chunk = new UnsafeBuffer(new byte[Math.max(bytes, disk.sim.conditions.disk()
+            chunk = new UnsafeBuffer(new byte[Math.max(bytes, disk.conditions.disk()
                     .chunkBytes())]);
             chunkUsed = 0;
         }
@@ -116,7 +116,7 @@ public final class SimulatedLog implements LogStorage {
     private void add(final SimulatedEntry first) {
         cache.add(first);
         for (SimulatedEntry entry = first; entry != null; entry = entry.next()) {
-            disk.sim.checks.onAppend(disk.node, entry, live.termAt(live.lastIndex()));
+            disk.host.onAppend(entry, live.termAt(live.lastIndex()));
             live.supersede(entry);
         }
     }
@@ -165,8 +165,8 @@ public final class SimulatedLog implements LogStorage {
         if (live.get(index).nth() > 0) {
             throw disk.misused("the log is cut at " + index + ", in the midst of a frame");
         }
-        disk.sim.checks.onTruncate(disk.node, index, live.lastIndex());
-        disk.node.crashPoints().onPerilousMoment();
+        disk.host.onTruncate(index, live.lastIndex());
+        disk.host.onPerilousMoment();
         live.truncateFrom(index);
         durableIndex = Math.min(durableIndex, index - 1);
     }
@@ -188,7 +188,7 @@ public final class SimulatedLog implements LogStorage {
     @Override
     public void resetTo(final long index, final long term) {
         disk.touch();
-        disk.node.crashPoints().onPerilousMoment();
+        disk.host.onPerilousMoment();
         requireSnapshotOf(index);
         live.resetTo(index, term);
         durableIndex = index;

@@ -4,7 +4,7 @@ import io.quorate.port.Snapshot;
 import io.quorate.port.SnapshotStore;
 import io.quorate.port.SnapshotWriter;
 import io.quorate.sim.Event;
-import io.quorate.sim.network.SimulatedNetwork;
+import io.quorate.sim.settings.RunParameters;
 import io.quorate.storage.memory.MemorySnapshot;
 import org.agrona.DirectBuffer;
 
@@ -12,7 +12,7 @@ import org.agrona.DirectBuffer;
  * The snapshots of one process, on a disk that lags behind. A finished snapshot is renamed by a
  * sync; a crash before that leaves the old one or the new one.
  */
-public final class SimulatedSnapshotStore implements SnapshotStore {
+final class SimulatedSnapshotStore implements SnapshotStore {
     private final SimulatedDisk disk;
     private Writer writer;
     private boolean isClosed;
@@ -30,7 +30,7 @@ public final class SimulatedSnapshotStore implements SnapshotStore {
     @Override
     public SnapshotWriter begin(final long lastIndex, final long lastTerm) {
         disk.touch();
-        disk.node.crashPoints().onPerilousMoment();
+        disk.host.onPerilousMoment();
         final long newest = disk.content().snapshotIndex();
         if (lastIndex <= newest) {
             throw disk.misused("a snapshot of entry " + lastIndex + " is begun after one of "
@@ -66,7 +66,7 @@ public final class SimulatedSnapshotStore implements SnapshotStore {
         private boolean isAbandoned;
 
         Writer(final long lastIndex, final long lastTerm) {
-            memory = new MemorySnapshot(SimulatedNetwork.CLUSTER_ID, lastIndex, lastTerm,
+            memory = new MemorySnapshot(RunParameters.CLUSTER_ID, lastIndex, lastTerm,
                     whole -> isSyncing = true);
         }
 
@@ -94,7 +94,7 @@ public final class SimulatedSnapshotStore implements SnapshotStore {
         @Override
         public void finish() {
             disk.touch();
-            disk.node.crashPoints().onPerilousMoment();
+            disk.host.onPerilousMoment();
             memory.finish();
             if (isSyncing && disk.needsSync()) {
                 disk.afterSync(this::synced);

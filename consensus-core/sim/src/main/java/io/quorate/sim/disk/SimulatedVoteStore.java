@@ -62,7 +62,7 @@ public final class SimulatedVoteStore implements VoteStore {
     }
 
     private void write(final HardState next) {
-        disk.node.crashPoints().onPerilousMoment();
+        disk.host.onPerilousMoment();
         live = next;
         cache.add(live);
         cache.publish();

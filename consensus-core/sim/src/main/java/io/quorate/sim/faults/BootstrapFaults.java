@@ -1,6 +1,7 @@
 package io.quorate.sim.faults;
 
 import io.quorate.sim.Fault;
+import io.quorate.sim.checks.CommittedLogChecker;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.settings.SeededRandom;
@@ -16,17 +17,19 @@ public final class BootstrapFaults extends OptionalFaultInjector {
     private static final int TIMEOUTS_MAX = 8;
     private static final int OLD_MEMBER = 1;
 
+    private final CommittedLogChecker commitment;
     private final SeededRandom operator;
     private final long timeoutNs;
 
-    public BootstrapFaults(final SimulationContext sim) {
+    public BootstrapFaults(final SimulationContext sim, final CommittedLogChecker commitment) {
         super(sim, Fault.EMPTY_BESIDE_OLD);
+        this.commitment = commitment;
         operator = sim.faults.random(Fault.LATE_FOUNDER).fork();
         timeoutNs = sim.cluster.electionNsMax();
     }
 
     public void begin() {
-        if (sim.churn.growsStandalone()) {
+        if (sim.growsStandalone()) {
             planSilence();
         } else {
             planOrder();
@@ -34,7 +37,7 @@ public final class BootstrapFaults extends OptionalFaultInjector {
     }
 
     private boolean isFounded() {
-        return sim.checks.commitment.lastIndex() > 0;
+        return commitment.lastIndex() > 0;
     }
 
     // ---- the operator's command -----------------------------------------------------------------

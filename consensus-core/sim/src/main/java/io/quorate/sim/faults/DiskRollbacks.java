@@ -24,11 +24,14 @@ public final class DiskRollbacks extends OptionalFaultInjector {
     private record Copy(SimulatedNode node, DiskContent content) {
     }
 
+    private final CommittedLogChecker commitment;
     private final DiskReplacements losses;
     private final List<Copy> copies = new ArrayList<>();
 
-    public DiskRollbacks(final SimulationContext sim, final DiskReplacements losses) {
+    public DiskRollbacks(final SimulationContext sim, final CommittedLogChecker commitment,
+            final DiskReplacements losses) {
         super(sim, Fault.RESTORED_DISK);
+        this.commitment = commitment;
         this.losses = losses;
     }
 
@@ -57,7 +60,6 @@ public final class DiskRollbacks extends OptionalFaultInjector {
 
     /** Whether the member has been a quorum by itself at any time since the copy was made. */
     private boolean wasAloneSince(final Copy copy) {
-        final CommittedLogChecker commitment = sim.checks.commitment;
         for (long i = copy.content.log.lastIndex() + 1; i <= commitment.lastIndex(); i++) {
             final SimulatedEntry entry = commitment.get(i);
             if (entry.type() == EntryType.CONFIGURATION
@@ -96,7 +98,6 @@ public final class DiskRollbacks extends OptionalFaultInjector {
             }
         }
         final EntryList log = victim.disk().log().live();
-        final CommittedLogChecker commitment = sim.checks.commitment;
         return leader > 0 && leader != victim.id() && !members.isJoint()
                 && (!log.has(log.lastIndex())
                         || isHeldByOthers(victim, members, log.get(log.lastIndex())))

@@ -16,7 +16,7 @@ public final class FailedFounder extends OptionalFaultInjector {
 
     /** Call it before the members start. */
     public void begin() {
-        if (!isOn() || sim.churn.isOn() || sim.nodes.size() == 1 || !sim.cluster.canRestart()) {
+        if (!isOn() || sim.isChurning || sim.nodes.size() == 1 || !sim.cluster.canRestart()) {
             return;
         }
         final int lost = sim.anyNode(random).id();

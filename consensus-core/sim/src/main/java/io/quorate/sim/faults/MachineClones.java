@@ -3,9 +3,9 @@ package io.quorate.sim.faults;
 import io.quorate.raft.Raft;
 import io.quorate.sim.Fault;
 import io.quorate.sim.checks.NaiveQuorum;
+import io.quorate.sim.cluster.ClonedProcess;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.network.ClonedProcess;
 import io.quorate.sim.settings.RunParameters;
 
 /**

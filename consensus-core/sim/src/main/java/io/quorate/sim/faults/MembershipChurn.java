@@ -22,7 +22,6 @@ import java.util.concurrent.CompletableFuture;
 public final class MembershipChurn {
     private final SimulationContext sim;
     private final SeededRandom random;
-    private final boolean isOn;
     private final int voters;
     private final List<CompletableFuture<ChangeAnswer>> asked = new ArrayList<>();
     private final SeededRandom priorities;                     // null while all have the same
@@ -36,19 +35,8 @@ public final class MembershipChurn {
         transfers = sim.faults.random(Fault.TRANSFER);
         priorities = sim.has(Fault.PRIORITIES) ? sim.faults.random(Fault.PRIORITIES).fork() : null;
         final int nodes = sim.cluster.nodes();
-        this.isOn = isOn && nodes > 1;
-        voters = !this.isOn ? nodes : growsStandalone() ? 1 : 1 + random.below(nodes);
-    }
-
-    /**
-     * Whether this run starts member 1 as a cluster of one, to which the other members are added.
-     */
-    public boolean growsStandalone() {
-        return isOn && sim.has(Fault.EMPTY_BESIDE_OLD);
-    }
-
-    public boolean isOn() {
-        return isOn;
+        sim.isChurning = isOn && nodes > 1;
+        voters = !sim.isChurning ? nodes : sim.growsStandalone() ? 1 : 1 + random.below(nodes);
     }
 
     /** The number of initial voters, whose ids begin at 1. */
@@ -57,7 +45,7 @@ public final class MembershipChurn {
     }
 
     public void begin() {
-        if (isOn) {
+        if (sim.isChurning) {
             sim.time.after(random.exponential(8 * sim.cluster.electionNsMax()), this::strike);
         }
     }

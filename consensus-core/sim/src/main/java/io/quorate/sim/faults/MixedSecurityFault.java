@@ -10,9 +10,9 @@ import io.quorate.security.OwnKey;
 import io.quorate.security.SecurityMode;
 import io.quorate.security.TrustedKey;
 import io.quorate.sim.Fault;
-import io.quorate.sim.checks.RuleViolation;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.sim.events.RuleViolation;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -22,18 +22,18 @@ import java.util.Map;
  * session may exist through one member and not through another. Each command must have the same
  * sender on all members, after each replay and each snapshot.
  */
-public final class MixedSecurityFault extends OptionalFaultInjector {
+final class MixedSecurityFault extends OptionalFaultInjector {
     private static final OwnKey KEY = OwnKey.of(new byte[32]);           // no handshake uses it
     private static final double SHARE_WITH_KEYS = 0.8;
 
     private final Map<Long, String> senders = new HashMap<>();           // by index
 
-    public MixedSecurityFault(final SimulationContext sim) {
+    MixedSecurityFault(final SimulationContext sim) {
         super(sim, Fault.SESSION_OWNERS);
     }
 
     /** Turns security on in a random share of the starting processes. */
-    public void secure(final SimulatedNode node, final NodeAgent agent, final Transport transport,
+    void secure(final SimulatedNode node, final NodeAgent agent, final Transport transport,
             final NodeCounters counters) {
         if (isOn() && !sim.builds.isOld(node) && random.chance(SHARE_WITH_KEYS)) {
             final Keyring keys = Keyring.of(SecurityMode.ACCEPTED, KEY,
@@ -44,7 +44,7 @@ public final class MixedSecurityFault extends OptionalFaultInjector {
     }
 
     /** Checks the sender that a state machine was given for the command of that number. */
-    public void onApply(final SimulatedNode node, final long index, final long number,
+    void onApply(final SimulatedNode node, final long index, final long number,
             final String sender) {
         if (!isOn()) {
             return;

@@ -18,7 +18,7 @@ public abstract class OptionalFaultInjector {
     }
 
     /** Whether the run has this fault. */
-    public boolean isOn() {
+    boolean isOn() {
         return sim.has(fault);
     }
 

@@ -28,7 +28,7 @@ final class Partitions {
         ofHalves = sim.faults.random(Fault.HALF_MENDED);
     }
 
-    public void strike(final Fault kind, final SimulatedNode victim, final long durationNs) {
+    void strike(final Fault kind, final SimulatedNode victim, final long durationNs) {
         final int id = victim.id();
         final List<SimulatedNode> one = List.of(victim);
         switch (kind) {

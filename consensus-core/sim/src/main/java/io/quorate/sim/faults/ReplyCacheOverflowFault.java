@@ -4,9 +4,9 @@ import io.quorate.node.Answer;
 import io.quorate.node.Outcome;
 import io.quorate.session.SessionLimits;
 import io.quorate.sim.Fault;
-import io.quorate.sim.checks.RuleViolation;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.sim.events.RuleViolation;
 import org.agrona.MutableDirectBuffer;
 
 /**
@@ -19,7 +19,7 @@ public final class ReplyCacheOverflowFault extends OptionalFaultInjector {
     private static final int LENGTHS = 24;
     private static final int KEPT_BYTES = 100;
 
-    public ReplyCacheOverflowFault(final SimulationContext sim) {
+    ReplyCacheOverflowFault(final SimulationContext sim) {
         super(sim, Fault.UNKEPT_REPLY);
     }
 
@@ -30,7 +30,7 @@ public final class ReplyCacheOverflowFault extends OptionalFaultInjector {
     }
 
     /** Pads the reply if command {@code number} belongs to a session; returns the new length. */
-    public int pad(final long number, final MutableDirectBuffer reply, final int length) {
+    int pad(final long number, final MutableDirectBuffer reply, final int length) {
         final int padded = LENGTH_MIN + Math.floorMod(number, LENGTHS);
         if (!isOn() || number >= 0 || padded <= length || padded > sim.ingress.maxReplyLength()) {
             return length;

@@ -16,7 +16,7 @@ public final class SlowRestores extends OptionalFaultInjector {
     private final long[] leftNs;                         // of each node's restore, by id
     private SimulatedNode chosen;                        // it is slow even with trouble over
 
-    public SlowRestores(final SimulationContext sim) {
+    SlowRestores(final SimulationContext sim) {
         super(sim, Fault.SLOW_RESTORE);
         leftNs = new long[sim.cluster.nodes() + 1];
     }
@@ -27,7 +27,7 @@ public final class SlowRestores extends OptionalFaultInjector {
     }
 
     /** Draws how long the snapshot restore takes that a node now begins. */
-    public void onBegin(final SimulatedNode node) {
+    void onBegin(final SimulatedNode node) {
         if (isOn()) {
             leftNs[node.id()] = node == chosen || random.chance(0.3)
                     ? random.between(RunParameters.SECONDS, RESTORE_NS_MAX) : 0;
@@ -35,7 +35,7 @@ public final class SlowRestores extends OptionalFaultInjector {
     }
 
     /** Blocks the node for a while as it restores a record, if its restore is to be slow. */
-    public void onRecord(final SimulatedNode node) {
+    void onRecord(final SimulatedNode node) {
         if (leftNs[node.id()] == 0 || sim.isHealed && node != chosen) {
             return;
         }

@@ -4,9 +4,9 @@ import io.quorate.node.NodeAgent;
 import io.quorate.node.Outcome;
 import io.quorate.port.GrowingStateMachine;
 import io.quorate.sim.Fault;
-import io.quorate.sim.checks.RuleViolation;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.sim.events.RuleViolation;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -26,13 +26,13 @@ public final class StateSizeLimitFault extends OptionalFaultInjector {
     private final NavigableMap<Long, Long> sizes = new TreeMap<>(Map.of(0L, 0L));     // by index
     private final Map<Long, Long> added = new HashMap<>();                            // by number
 
-    public StateSizeLimitFault(final SimulationContext sim) {
+    StateSizeLimitFault(final SimulationContext sim) {
         super(sim, Fault.FULL_STATE);
         limitBytes = random.logUniform(ADDED_MAX, 8 * ADDED_MAX);
     }
 
     /** Sets the state size limit of a starting process. */
-    public void limit(final NodeAgent agent) {
+    void limit(final NodeAgent agent) {
         if (isOn()) {
             agent.limitState(limitBytes);
         }
@@ -42,7 +42,7 @@ public final class StateSizeLimitFault extends OptionalFaultInjector {
      * Returns an object that reports the node's simulated state size, which depends only on its
      * applied index.
      */
-    public GrowingStateMachine sizeOf(final SimulatedNode node) {
+    GrowingStateMachine sizeOf(final SimulatedNode node) {
         return new GrowingStateMachine() {
             @Override
             public long items() {
@@ -71,7 +71,7 @@ public final class StateSizeLimitFault extends OptionalFaultInjector {
     }
 
     /** Updates and checks the state's size when the first member applies command {@code number}. */
-    public void onApply(final SimulatedNode node, final long index, final long number) {
+    void onApply(final SimulatedNode node, final long index, final long number) {
         if (!isOn() || sizes.containsKey(index)) {
             return;
         }

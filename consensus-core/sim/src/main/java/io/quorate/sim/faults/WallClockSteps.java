@@ -1,6 +1,7 @@
 package io.quorate.sim.faults;
 
 import io.quorate.sim.Fault;
+import io.quorate.sim.checks.ReplicatedClockChecker;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.settings.RunParameters;
@@ -9,8 +10,11 @@ import io.quorate.sim.settings.RunParameters;
 public final class WallClockSteps extends OptionalFaultInjector {
     private static final long DAY_MS = 24 * 60 * 60 * 1000L;
 
-    public WallClockSteps(final SimulationContext sim) {
+    private final ReplicatedClockChecker dates;
+
+    public WallClockSteps(final SimulationContext sim, final ReplicatedClockChecker dates) {
         super(sim, Fault.WALL_CLOCK_STEP);
+        this.dates = dates;
     }
 
     public void begin() {
@@ -32,7 +36,7 @@ public final class WallClockSteps extends OptionalFaultInjector {
      * step would hide the suspension.
      */
     private void step(final SimulatedNode node, final long byMs) {
-        if (sim.checks.dates.keepsClocks()) {
+        if (dates.keepsClocks()) {
             return;                          // it is right already: a step back would make it wrong
         }
         if (node.isPaused()) {

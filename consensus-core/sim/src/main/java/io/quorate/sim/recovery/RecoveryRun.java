@@ -1,27 +1,45 @@
 package io.quorate.sim.recovery;
 
+import io.quorate.node.Answer;
+import io.quorate.node.Outcome;
+import io.quorate.node.ReadLevel;
+import io.quorate.port.HistoryListener;
 import io.quorate.port.Snapshot;
+import io.quorate.port.SnapshotView;
+import io.quorate.port.StateMachine;
+import io.quorate.port.Storage;
+import io.quorate.raft.BackupRestoreBootstrap;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.LastResort;
 import io.quorate.raft.MemberRole;
 import io.quorate.sim.Fault;
-import io.quorate.sim.checks.RuleViolation;
+import io.quorate.sim.checks.InvariantChecker;
+import io.quorate.sim.cluster.SimulatedClientGroup;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.disk.DiskContent;
 import io.quorate.sim.disk.EntryList;
+import io.quorate.sim.events.RuleViolation;
+import io.quorate.sim.faults.ObservedStateMachine;
 import io.quorate.sim.recovery.States.State;
+import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
+import io.quorate.storage.memory.MemorySnapshot;
 import io.quorate.wire.EntryType;
+import io.quorate.wire.SnapshotBuilder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Lets a cluster under load lose writes, several times, and follows the operator's procedures:
@@ -35,6 +53,7 @@ public final class RecoveryRun {
     private static final long TERMS_PER_CLUSTER = 1_000_000_000;
 
     private final SimulationContext sim;
+    private final InvariantChecker checks;
     private final SeededRandom random;
     private final States states = new States();
     private final HistoryClients clients;
@@ -43,12 +62,14 @@ public final class RecoveryRun {
     private int restores;
 
     /** Prepares a cluster that has its settings, and no members yet. */
-    public RecoveryRun(final SimulationContext sim, final SeededRandom random) {
+    public RecoveryRun(final SimulationContext sim, final InvariantChecker checks,
+            final SeededRandom random) {
         this.sim = sim;
+        this.checks = checks;
         this.random = random;
         timeoutNs = sim.cluster.electionNsMax();
         clients = new HistoryClients(sim, random.fork(), states);
-        sim.checks.allowLostWrites();
+        checks.allowLostWrites();
         sim.clients.add(clients);
         sim.machines = node -> {
             machines.put(node.id(), new HistoryMachine(states, index -> beginning(node, index)));
@@ -242,11 +263,11 @@ public final class RecoveryRun {
         sim.nodes.forEach(SimulatedNode::stayAway);
         sim.announce(0, "is restored from a back-up of entry", backup.lastIndex());
         sim.coverage.count(Fault.ACCEPTED_LOSS);
-        sim.checks.onOtherCluster();
+        checks.onOtherCluster();
         restores++;
         final long identity = random.seed() | 1;
         for (final SimulatedNode node : shuffled()) {
-            RestoredDisks.restore(node, backup, identity);
+            restoreDisk(node, backup, identity);
             node.comeBack();
             pass(random.below(3));
         }
@@ -302,5 +323,157 @@ public final class RecoveryRun {
 
     private void pass(final int timeouts) {
         sim.time.runFor(timeouts * timeoutNs + random.exponential(timeoutNs / 4));
+    }
+
+    /** Restores a stopped member into the cluster of that identity. */
+    private static void restoreDisk(final SimulatedNode node, final Snapshot backup,
+            final long identity) {
+        final BackupRestoreBootstrap start = new BackupRestoreBootstrap(node.config(), identity);
+        final SnapshotBuilder builder = start.copy(backup, RunParameters.CLUSTER_ID);
+        final DiskContent disk = new DiskContent(identity + 2L * node.id());
+        final MemorySnapshot snapshot = new MemorySnapshot(RunParameters.CLUSTER_ID,
+                backup.lastIndex(), backup.lastTerm(), disk::snapshot);
+        snapshot.offer(builder.buffer(), 0, builder.length());
+        snapshot.finish();
+        node.disk().replace(disk);
+        node.disk().whileStopped((final Storage storage) -> {
+            storage.votes().markUpgraded(start.copiedVersion());
+            start.beginLog(storage);
+        });
+    }
+
+    /**
+     * A state machine that answers every command and query with the number of its {@link State}.
+     */
+    private static final class HistoryMachine implements StateMachine, HistoryListener {
+        /** Where a new history begins, and its number. */
+        record Beginning(long index, long history) {
+        }
+
+        private final States states;
+        private final LongFunction<Beginning> beginningAfter;
+        private State state;
+
+        /**
+         * {@code beginningAfter} finds the next new history behind an entry of the member's log.
+         */
+        HistoryMachine(final States states, final LongFunction<Beginning> beginningAfter) {
+            this.states = states;
+            this.beginningAfter = beginningAfter;
+            state = states.get(0);
+        }
+
+        State state() {
+            return state;
+        }
+
+        @Override
+        public int apply(final long index, final DirectBuffer command, final int offset,
+                final int length, final MutableDirectBuffer reply) {
+            state = states.after(state, index, command.getLong(offset), state.history());
+            return query(command, offset, length, reply);
+        }
+
+        @Override
+        public void onNewHistory() {
+            final Beginning beginning = beginningAfter.apply(state.index());
+            state = states.after(state, beginning.index, 0, beginning.history);
+        }
+
+        @Override
+        public int query(final DirectBuffer query, final int offset, final int length,
+                final MutableDirectBuffer reply) {
+            reply.putInt(0, state.number());
+            return Integer.BYTES;
+        }
+
+        @Override
+        public SnapshotView snapshot() {
+            final UnsafeBuffer bytes = new UnsafeBuffer(new byte[Integer.BYTES]);
+            bytes.putInt(0, state.number());
+            return SnapshotView.of(bytes);
+        }
+
+        @Override
+        public void beginRestore() {
+            state = states.get(0);
+        }
+
+        @Override
+        public void restore(final DirectBuffer record, final int offset, final int length) {
+            state = states.get(record.getInt(offset));
+        }
+    }
+
+    /**
+     * Clients that write and read at any member, and check that there is one history at a time
+     * (I14). An answer contains all that was answered before its request, unless a new history has
+     * begun since; and nobody answers from an earlier history once a later one has answered.
+     */
+    private static final class HistoryClients implements SimulatedClientGroup {
+        private static final DirectBuffer QUERY = new UnsafeBuffer(new byte[Long.BYTES]);
+
+        private final SimulationContext sim;
+        private final SeededRandom random;
+        private final States states;
+        private final Map<Long, State> mustSee = new HashMap<>();    // by open request
+        private State newest;
+        private long number;
+
+        HistoryClients(final SimulationContext sim, final SeededRandom random,
+                final States states) {
+            this.sim = sim;
+            this.random = random;
+            this.states = states;
+            newest = states.get(0);
+        }
+
+        /** The newest state that was answered. */
+        State newest() {
+            return newest;
+        }
+
+        /** Sends a command or a read to any member. */
+        void ask() {
+            final SimulatedNode node = sim.anyNode(random);
+            if (node.isUp() && submit(node) == Outcome.ACCEPTED) {
+                mustSee.put(number, newest);
+                node.wakeSoon();
+            }
+        }
+
+        private Outcome submit(final SimulatedNode node) {
+            number++;
+            if (random.chance(0.5)) {
+                return node.submitter(this).read(
+                        random.chance(0.5) ? ReadLevel.LINEARIZABLE : ReadLevel.LEASE, number,
+                        QUERY, 0, QUERY.capacity());
+            }
+            final UnsafeBuffer body = new UnsafeBuffer(new byte[Long.BYTES]);
+            body.putLong(0, number);
+            final DirectBuffer command = ObservedStateMachine.numbered(number, body.byteArray());
+            return node.submitter(this).submit(number, command, 0, command.capacity());
+        }
+
+        @Override
+        public void onAnswer(final SimulatedNode node, final Answer answer) {
+            final State before = mustSee.remove(answer.correlationId());
+            if (answer.outcome() != Outcome.COMMITTED && answer.outcome() != Outcome.ANSWERED) {
+                return;
+            }
+            final State seen = states.get(answer.reply().getInt(0));
+            if (seen.history() < before.history()) {
+                throw new RuleViolation("I14 one history: node {} answers from {}, which was"
+                        + " given up for {}", node.id(), seen, before);
+            }
+            if (seen.history() == before.history() && !states.contains(seen, before)) {
+                throw new RuleViolation("I14 one history: node {} answers from {} without {}, and"
+                        + " no new history has begun", node.id(), seen, before);
+            }
+            if (seen.history() > newest.history()
+                    || seen.history() == newest.history() && seen.index() > newest.index()) {
+                newest = seen;
+            }
+        }
     }
 }

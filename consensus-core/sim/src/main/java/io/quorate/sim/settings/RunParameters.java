@@ -22,6 +22,7 @@ import java.util.List;
  */
 public record RunParameters(Cluster cluster, Network network, Disk disk, Load load,
         List<Fault> troubles, long calmNs, Compaction compaction, long driftPpmMax) {
+    public static final long CLUSTER_ID = 0x51_0A_7EL;
     public static final long MICROS = 1_000;
     public static final long MILLIS = 1_000_000;
     public static final long SECONDS = 1_000_000_000;

@@ -1,6 +1,5 @@
 /**
- * Internal: what a run is made of, drawn from its seed: network, disks, load, faults and the
- * settings of each member.
+ * Internal: what a run is made of, drawn from its seed: network, disks, load and faults.
  */
 @Internal
 package io.quorate.sim.settings;

@@ -1,14 +1,19 @@
-package io.quorate.sim.settings;
+package io.quorate.sim.cluster;
 
 import io.quorate.detector.Detection;
+import io.quorate.node.IngressConfig;
 import io.quorate.node.SnapshotPolicy;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.RaftConfig;
+import io.quorate.session.SessionLimits;
 import io.quorate.sim.Fault;
-import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.network.SimulatedNetwork;
+import io.quorate.sim.settings.RandomSettings;
+import io.quorate.sim.settings.RunParameters;
+import io.quorate.sim.settings.SeededRandom;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -18,15 +23,20 @@ import java.util.stream.Stream;
  */
 public final class MemberSettings {
     private static final long HOLD_NS_MAX = 10 * RunParameters.SECONDS;
+    private static final int COMMAND_MIN = 64;           // every query of a workload fits
+    private static final int SESSION_WINDOW_MIN = 3;     // what the simulated clients use
 
     private final SimulationContext sim;
     private final long seed;
+    private final SeededRandom ofLimits;
+    private final Map<Integer, IngressConfig> ingresses = new HashMap<>();     // by id
     private final BitSet joining = new BitSet();         // by id
     private RaftConfig leading;                          // null where hold times are drawn
 
-    public MemberSettings(final SimulationContext sim) {
+    MemberSettings(final SimulationContext sim) {
         this.sim = sim;
         seed = sim.faults.random(Fault.MIXED_SETTINGS).seed();
+        ofLimits = sim.faults.random(Fault.MIXED_LIMITS);
         Stream.of(Fault.MIXED_SETTINGS, Fault.PRIORITIES, Fault.LONG_ROUND_TRIP).filter(sim::has)
                 .forEach(sim.coverage::count);           // these last for the whole run
     }
@@ -42,11 +52,11 @@ public final class MemberSettings {
     }
 
     /** The Raft settings of a node that starts. */
-    public RaftConfig raft(final int id, final long chanceSeed) {
+    RaftConfig raft(final int id, final long chanceSeed) {
         final Configuration listed = sim.network.addresses.asInFile(id, listed(id));
         final RunParameters.Cluster cluster = sim.cluster;
         if (!sim.has(Fault.MIXED_SETTINGS)) {
-            final RaftConfig same = RaftConfig.of(SimulatedNetwork.CLUSTER_ID, id, listed,
+            final RaftConfig same = RaftConfig.of(RunParameters.CLUSTER_ID, id, listed,
                     cluster.heartbeatNs(), cluster.electionNsMin(), cluster.electionNsMax(),
                     chanceSeed).withPromise(cluster.promiseNs())
                     .withLimits(cluster.windowMessages(), cluster.windowBytes(),
@@ -64,7 +74,7 @@ public final class MemberSettings {
         final Detection detection = RandomSettings.detection(own,
                 new RunParameters.Cluster(cluster.nodes(), cluster.durability(), heartbeatNs,
                         minNs, maxNs, cluster.promiseNs(), 1, 1, 1));
-        return RaftConfig.of(SimulatedNetwork.CLUSTER_ID, id, listed, heartbeatNs, minNs, maxNs,
+        return RaftConfig.of(RunParameters.CLUSTER_ID, id, listed, heartbeatNs, minNs, maxNs,
                 chanceSeed).withPromise(own.chance(0.5) ? cluster.promiseNs() : 0)
                 .withLimits(1 << own.below(7), (int) own.logUniform(64, 1 << 16),
                         (int) own.logUniform(4, 2000)).with(detection)
@@ -87,7 +97,7 @@ public final class MemberSettings {
      * nodes.
      */
     private Configuration listed(final int id) {
-        final boolean listsAll = sim.churn.growsStandalone() && sim.founders.member(id) == null;
+        final boolean listsAll = sim.growsStandalone() && sim.founders.member(id) == null;
         return !joining.get(id) && !listsAll ? sim.founders : Configuration.ofVoters(
                 IntStream.rangeClosed(1, sim.cluster.nodes())
                         .filter(other -> other != id || !joining.get(id)).boxed().toList());
@@ -98,10 +108,51 @@ public final class MemberSettings {
     }
 
     /** Returns the policy that decides when node {@code id} takes snapshots. */
-    public SnapshotPolicy snapshots(final int id) {
+    SnapshotPolicy snapshots(final int id) {
         final SnapshotPolicy same = sim.conditions.compaction().policy();
         final SeededRandom own = new SeededRandom(seed ^ id);
         return sim.has(Fault.MIXED_SETTINGS) && own.chance(0.7)
                 ? new SnapshotPolicy(own.logUniform(1, 100), 0, 0, own.logUniform(1, 200)) : same;
+    }
+
+    /**
+     * Draws the limits on requests for a starting process. With {@link Fault#MIXED_LIMITS} they
+     * differ between members, and an operator raises or lowers them before each start.
+     */
+    IngressConfig drawIngress(final SimulatedNode node) {
+        final IngressConfig usual = sim.ingress;
+        if (!sim.has(Fault.MIXED_LIMITS)) {
+            return usual;
+        }
+        final int longest = ofLimits.chance(0.5) ? usual.maxCommandLength()
+                : (int) ofLimits.logUniform(COMMAND_MIN, usual.maxCommandLength());
+        final IngressConfig own =
+                new IngressConfig(longest, usual.maxReplyLength(), usual.ringBytes())
+                        .withStaleness(usual.stalenessNs()).with(sessions(usual.sessions()))
+                        .forwarding(ofLimits.chance(0.7))
+                        .with(RandomSettings.admission(ofLimits, longest));
+        sim.coverage.count(Fault.MIXED_LIMITS);
+        ingresses.put(node.id(), own);
+        return own;
+    }
+
+    private SessionLimits sessions(final SessionLimits usual) {
+        return new SessionLimits(usual.maxSessions() + ofLimits.below(3) - 1,
+                SESSION_WINDOW_MIN + ofLimits.below(8),
+                ofLimits.between(usual.timeoutMs() / 2, usual.timeoutMs()), usual.replyBytes());
+    }
+
+    /**
+     * Returns the Raft settings for a starting process: {@code usual}, with random in-flight limits
+     * if this run mixes limits.
+     */
+    RaftConfig drawWindows(final RaftConfig usual) {
+        return !sim.has(Fault.MIXED_LIMITS) ? usual : usual.withLimits(1 << ofLimits.below(7),
+                (int) ofLimits.logUniform(64, 1 << 16), (int) ofLimits.logUniform(4, 2000));
+    }
+
+    /** Returns the limits that {@link #drawIngress} gave the member's current process. */
+    public IngressConfig ingressOf(final SimulatedNode node) {
+        return ingresses.getOrDefault(node.id(), sim.ingress);
     }
 }

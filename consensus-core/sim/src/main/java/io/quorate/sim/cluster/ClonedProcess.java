@@ -1,4 +1,4 @@
-package io.quorate.sim.network;
+package io.quorate.sim.cluster;
 
 import io.quorate.node.Clocks;
 import io.quorate.node.NodeAgent;
@@ -8,9 +8,6 @@ import io.quorate.port.Storage;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.RaftConfig;
-import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.disk.DiskCopier;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.wire.Message;
 import org.agrona.DirectBuffer;
@@ -32,7 +29,7 @@ public final class ClonedProcess {
         final SimulatedAddresses addresses = sim.network.addresses;
         final int host = addresses.newHost();
         sim.network.forbid(host);
-        final Storage copy = DiskCopier.of(original.stored());
+        final Storage copy = original.stored().copyToMemory();
         agent = new NodeAgent(withoutMembers(sim.settings.raft(original.id(), seed)), sim.ingress,
                 copy, new Wire(sim, original), new Idle(),
                 new Clocks(sim.time::nowNs, () -> sim.time.nowNs() / RunParameters.MILLIS),

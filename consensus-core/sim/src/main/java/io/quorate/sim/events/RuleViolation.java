@@ -1,4 +1,4 @@
-package io.quorate.sim.checks;
+package io.quorate.sim.events;
 
 import java.util.Locale;
 

@@ -1,7 +1,6 @@
-package io.quorate.sim.clients;
+package io.quorate.sim.cluster;
 
 import io.quorate.node.Answer;
-import io.quorate.sim.cluster.SimulatedNode;
 
 /** Clients of one kind, which reach each process through a submitter of their own. */
 public interface SimulatedClientGroup {

@@ -1,12 +1,10 @@
-package io.quorate.sim.network;
+package io.quorate.sim.cluster;
 
 import io.quorate.port.Transport;
 import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.sim.Event;
 import io.quorate.sim.Fault;
-import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.wire.AddressReport;
 import io.quorate.wire.AppendEntries;
 import io.quorate.wire.AppendReply;
@@ -32,7 +30,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** One process's end of the simulated network. */
-public class SimulatedTransport implements Transport {
+class SimulatedTransport implements Transport {
     /** Frames that may wait to be polled; more are lost, as by any socket. */
     private static final int INBOX_LIMIT = 1 << 12;
     /** Frames do not begin where their buffer does: the host that they are sent to is in front. */
@@ -50,7 +48,7 @@ public class SimulatedTransport implements Transport {
     private long sent;
     private long bodies;
 
-    public SimulatedTransport(final SimulationContext sim, final SimulatedNode node) {
+    SimulatedTransport(final SimulationContext sim, final SimulatedNode node) {
         this.sim = sim;
         this.node = node;
     }
@@ -79,7 +77,7 @@ public class SimulatedTransport implements Transport {
         sent++;
         bodies += length > 0 ? 1 : 0;
         tell(to, message);
-        sim.checks.onSent(node, to, message);
+        sim.observer.onSent(node, to, message);
         sim.network.carry(node, to, message, frame, body != null);
         return true;
     }
@@ -165,12 +163,12 @@ public class SimulatedTransport implements Transport {
     }
 
     /** Sets whether frames that have arrived are held back instead of being polled. */
-    public void hold(final boolean isToHold) {
+    void hold(final boolean isToHold) {
         isHeld = isToHold;
     }
 
     /** Adds an arriving frame to the inbox, or drops it if the inbox is full. */
-    public void deliver(final byte[] frame, final boolean isBulk) {
+    void deliver(final byte[] frame, final boolean isBulk) {
         if (control.size() + bulk.size() < INBOX_LIMIT) {
             (isBulk ? bulk : control).add(frame);
         }
@@ -190,17 +188,17 @@ public class SimulatedTransport implements Transport {
     }
 
     /** Returns how many messages with entries or snapshot chunks this transport has accepted. */
-    public long bodies() {
+    long bodies() {
         return bodies;
     }
 
     /** Whether a frame has arrived that was not polled. */
-    public boolean hasFrame() {
+    boolean hasFrame() {
         return !control.isEmpty() || !bulk.isEmpty();
     }
 
     /** Returns how many messages this transport has accepted for sending. */
-    public long sent() {
+    long sent() {
         return sent;
     }
 
@@ -208,7 +206,7 @@ public class SimulatedTransport implements Transport {
      * Whether this transport has refused a message since the last call. Such a message must be
      * offered again.
      */
-    public boolean wasRefused() {
+    boolean wasRefused() {
         final boolean was = wasRefused;
         wasRefused = false;
         return was;

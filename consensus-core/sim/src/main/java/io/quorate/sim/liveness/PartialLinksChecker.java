@@ -1,9 +1,10 @@
-package io.quorate.sim.checks;
+package io.quorate.sim.liveness;
 
 import io.quorate.raft.Role;
 import io.quorate.sim.Fault;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.sim.events.RuleViolation;
 import io.quorate.sim.faults.PartialLinks;
 
 /**

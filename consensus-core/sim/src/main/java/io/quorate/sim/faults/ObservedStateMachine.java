@@ -1,4 +1,4 @@
-package io.quorate.sim.cluster;
+package io.quorate.sim.faults;
 
 import io.quorate.node.engine.LoggedQueries;
 import io.quorate.port.CommandValidator;
@@ -9,10 +9,12 @@ import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
 import io.quorate.port.TimedStateMachine;
+import io.quorate.sim.checks.InvariantChecker;
 import io.quorate.sim.checks.ReplyChecker;
-import io.quorate.sim.checks.RuleViolation;
 import io.quorate.sim.checks.TypedCommandChecker;
-import io.quorate.sim.clients.OversizedReplies;
+import io.quorate.sim.cluster.SimulatedNode;
+import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.sim.events.RuleViolation;
 import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -27,13 +29,17 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
     public static final int PREFIX_LENGTH = 8;
 
     private final SimulationContext sim;
+    private final InvariantChecker checks;
+    private final ProcessFaults faults;
     private final SimulatedNode node;
     private long dateMs = Long.MIN_VALUE;                // as it was told last
     private String sender;                               // likewise
 
-    ObservedStateMachine(final SimulationContext sim, final SimulatedNode node,
-            final StateMachine machine) {
+    ObservedStateMachine(final SimulationContext sim, final InvariantChecker checks,
+            final ProcessFaults faults, final SimulatedNode node, final StateMachine machine) {
         super(machine);
+        this.checks = checks;
+        this.faults = faults;
         this.sim = sim;
         this.node = node;
     }
@@ -52,16 +58,16 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
         final long number = command.getLong(offset);
         final int written = machine.apply(index, command, offset + PREFIX_LENGTH,
                 length - PREFIX_LENGTH, reply);
-        sim.typedCommands.onReply(reply, written);
-        final int replied = sim.unkeptReplies.pad(number, reply, written);
+        checks.typedCommands.onReply(reply, written);
+        final int replied = faults.unkeptReplies.pad(number, reply, written);
         node.clock().spend(sim.conditions.load().applyNs());
-        sim.checks.onApply(node, index, number, ReplyChecker.hash(reply, replied));
-        sim.fullState.onApply(node, index, number);
-        sim.owners.onApply(node, index, number, sender);
-        if (sim.checks.dates.isOn()) {
-            sim.checks.dates.onApply(node, index, dateMs);
+        checks.onApply(node, index, number, ReplyChecker.hash(reply, replied));
+        faults.fullState.onApply(node, index, number);
+        faults.owners.onApply(node, index, number, sender);
+        if (checks.dates.isOn()) {
+            checks.dates.onApply(node, index, dateMs);
         }
-        return sim.longAnswers.isOf(number) ? sim.longAnswers.write(reply) : replied;
+        return faults.longAnswers.isOf(number) ? faults.longAnswers.write(reply) : replied;
     }
 
     /**
@@ -73,10 +79,10 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
         if (type == LoggedQueries.class) {
             return null;                         // the checkers know only commands with their id
         }
-        if (type == GrowingStateMachine.class && sim.fullState.isOn()) {
-            return type.cast(sim.fullState.sizeOf(node));
+        if (type == GrowingStateMachine.class && faults.fullState.isOn()) {
+            return type.cast(faults.fullState.sizeOf(node));
         }
-        if (type == SenderListener.class && sim.owners.isOn()) {
+        if (type == SenderListener.class && faults.owners.isOn()) {
             final SenderListener within = machine.ability(SenderListener.class);
             return type.cast((SenderListener) name -> {
                 sender = name;
@@ -85,7 +91,7 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
                 }
             });
         }
-        if (type == TimedStateMachine.class && sim.checks.dates.isOn()) {
+        if (type == TimedStateMachine.class && checks.dates.isOn()) {
             final TimedStateMachine within = machine.ability(TimedStateMachine.class);
             return type.cast((TimedStateMachine) timeMs -> {
                 dateMs = timeMs;
@@ -136,7 +142,7 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
     public int query(final DirectBuffer query, final int offset, final int length,
             final MutableDirectBuffer reply) {
         if (OversizedReplies.isQuery(length)) {
-            return sim.longAnswers.write(reply);
+            return faults.longAnswers.write(reply);
         }
         return length == 0 ? 0 : machine.query(query, offset, length, reply);
     }
@@ -160,15 +166,15 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
     @Override
     public void beginRestore() {
         machine.beginRestore();
-        sim.slowRestores.onBegin(node);
-        sim.checks.onRestore(node, node.stored().snapshotIndex());
+        faults.slowRestores.onBegin(node);
+        checks.onRestore(node, node.stored().snapshotIndex());
     }
 
     @Override
     public void restore(final DirectBuffer record, final int offset, final int length) {
         node.crashPoints().onPortCall();
         machine.restore(record, offset, length);
-        sim.slowRestores.onRecord(node);
+        faults.slowRestores.onRecord(node);
     }
 
     /** A view whose writing may be the moment at which the process ends. */

@@ -1,4 +1,4 @@
-package io.quorate.sim.cluster;
+package io.quorate.sim.events;
 
 import io.quorate.sim.Event;
 import java.util.ArrayDeque;
@@ -29,13 +29,13 @@ public final class Trace {
     private long hash = 0x51_7C_C1_B7_27_22_0A_95L;
 
     /** {@code listener} is told every event in words as it happens; null for none. */
-    Trace(final EventQueue time, final Consumer<String> listener) {
+    public Trace(final EventQueue time, final Consumer<String> listener) {
         this.time = time;
         this.listener = listener;
     }
 
-    void note(final Event event, final int node, final String label, final long a, final long b,
-            final long c, final long d) {
+    public void note(final Event event, final int node, final String label, final long a,
+            final long b, final long c, final long d) {
         if (newest.size() == REMEMBERED) {
             newest.removeFirst();
         }

@@ -1,4 +1,4 @@
-package io.quorate.sim.network;
+package io.quorate.sim.cluster;
 
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
@@ -43,7 +43,7 @@ public final class SimulatedAddresses {
     }
 
     /** Returns the host at which member {@code id} listens, as its own configuration file says. */
-    public int hostOf(final int id) {
+    int hostOf(final int id) {
         return files[id][id];
     }
 
@@ -68,7 +68,7 @@ public final class SimulatedAddresses {
     }
 
     /** The address of a host; empty in a run without addresses. */
-    public String ofHost(final int host) {
+    String ofHost(final int host) {
         return isOn ? PREFIX + host + PORT : "";
     }
 
@@ -80,7 +80,7 @@ public final class SimulatedAddresses {
     /**
      * Returns all members with the addresses that the configuration file of {@code owner} lists.
      */
-    public List<Peer> file(final int owner) {
+    List<Peer> file(final int owner) {
         return IntStream.range(1, files.length)
                 .mapToObj(member -> new Peer(member, ofHost(files[owner][member]))).toList();
     }
@@ -89,7 +89,7 @@ public final class SimulatedAddresses {
      * Returns {@code members} with the addresses that the configuration file of {@code owner}
      * lists.
      */
-    public Configuration asInFile(final int owner, final Configuration members) {
+    Configuration asInFile(final int owner, final Configuration members) {
         return !isOn ? members : Configuration.of(members.members().stream()
                 .map(m -> new Configuration.Member(m.id(), m.identity(), m.before(), m.after(),
                         m.priority(), ofHost(files[owner][m.id()]))).toList());

@@ -1,11 +1,10 @@
-package io.quorate.sim.clients;
+package io.quorate.sim.faults;
 
 import io.quorate.node.Outcome;
 import io.quorate.sim.Fault;
-import io.quorate.sim.checks.RuleViolation;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.faults.OptionalFaultInjector;
+import io.quorate.sim.events.RuleViolation;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -19,17 +18,17 @@ public final class OversizedReplies extends OptionalFaultInjector {
     /** The whole of such a query; no workload has one as short. */
     private static final DirectBuffer QUERY = new UnsafeBuffer(new byte[1]);
 
-    public OversizedReplies(final SimulationContext sim) {
+    OversizedReplies(final SimulationContext sim) {
         super(sim, Fault.LONG_ANSWER);
     }
 
     /** Whether the command of that number has an oversized reply; the same on every member. */
-    public boolean isOf(final long number) {
+    boolean isOf(final long number) {
         return isOn() && number % ONE_IN == 0;
     }
 
     /** Writes an oversized reply, and returns its length. */
-    public int write(final MutableDirectBuffer reply) {
+    int write(final MutableDirectBuffer reply) {
         final int length = 3 * sim.ingress.replyCapacity();
         reply.putByte(length - 1, (byte) 1);
         return length;
@@ -39,11 +38,11 @@ public final class OversizedReplies extends OptionalFaultInjector {
      * Returns a query whose answer is oversized if read {@code number} is chosen for that;
      * otherwise returns {@code usual}.
      */
-    DirectBuffer queryOr(final DirectBuffer usual, final long number) {
+    public DirectBuffer queryOr(final DirectBuffer usual, final long number) {
         return isOf(number) ? QUERY : usual;
     }
 
-    public static boolean isQuery(final int length) {
+    static boolean isQuery(final int length) {
         return length == QUERY.capacity();
     }
 

@@ -1,4 +1,4 @@
-package io.quorate.sim.checks;
+package io.quorate.sim.liveness;
 
 import io.quorate.node.ChangeAnswer;
 import io.quorate.node.NodeCounter;
@@ -8,6 +8,7 @@ import io.quorate.raft.MembershipChange;
 import io.quorate.sim.Fault;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.sim.events.RuleViolation;
 import io.quorate.sim.faults.SlowRestores;
 import java.util.Comparator;
 import java.util.List;
@@ -21,18 +22,21 @@ final class SlowRestoreChecker {
     private static final int ATTEMPTS = 20;
 
     private final SimulationContext sim;
+    private final SlowRestores slowRestores;
     private final LivenessChecker liveness;
     private final long timeoutNs;
 
-    SlowRestoreChecker(final SimulationContext sim, final LivenessChecker liveness) {
+    SlowRestoreChecker(final SimulationContext sim, final SlowRestores slowRestores,
+            final LivenessChecker liveness) {
         this.sim = sim;
+        this.slowRestores = slowRestores;
         this.liveness = liveness;
         timeoutNs = sim.cluster.electionNsMax();
     }
 
     /** Runs the slow restore scenario, unless this run lacks that fault or has membership churn. */
     void run() {
-        if (!sim.has(Fault.SLOW_RESTORE) || sim.nodes.size() == 1 || sim.churn.isOn()) {
+        if (!sim.has(Fault.SLOW_RESTORE) || sim.nodes.size() == 1 || sim.isChurning) {
             return;
         }
         final Configuration all = sim.node(1).raft().configuration();
@@ -44,9 +48,9 @@ final class SlowRestoreChecker {
         liveness.goesOn(others);
         others.forEach(node -> node.agent().takeSnapshot());
         sim.time.runFor(2 * timeoutNs);
-        sim.slowRestores.choose(member);
+        slowRestores.choose(member);
         change(others, member, MembershipChange.of(all, 0));
-        sim.slowRestores.choose(null);
+        slowRestores.choose(null);
         liveness.goesOn(sim.nodes);
     }
 

@@ -1,4 +1,4 @@
-package io.quorate.sim.cluster;
+package io.quorate.sim.clients;
 
 import io.quorate.node.HealthLimits;
 import io.quorate.node.IngressConfig;
@@ -6,9 +6,11 @@ import io.quorate.node.SnapshotPolicy;
 import io.quorate.port.Durability;
 import io.quorate.port.StateMachine;
 import io.quorate.raft.RaftConfig;
-import io.quorate.sim.clients.ScriptedClientChannel;
-import io.quorate.sim.faults.MembershipChurn;
-import io.quorate.sim.network.SimulatedLiveness;
+import io.quorate.sim.checks.InvariantChecker;
+import io.quorate.sim.cluster.SimulatedLiveness;
+import io.quorate.sim.cluster.SimulatedNode;
+import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.sim.faults.ProcessFaults;
 import io.quorate.sim.settings.FaultSwitches;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
@@ -24,6 +26,7 @@ public final class ScriptedCluster {
 
     /** The parts of the simulation; a script may replace some before {@link #create}. */
     public final SimulationContext sim;
+    public final InvariantChecker checks;
     private final SeededRandom random;
 
     /**
@@ -36,11 +39,13 @@ public final class ScriptedCluster {
         random = new SeededRandom(seed);
         sim = new SimulationContext(parameters, FaultSwitches.none(), raft.detection(), health,
                 null, random.fork());
+        checks = InvariantChecker.attachTo(sim);
+        ProcessFaults.attachTo(sim, checks);
         sim.founders = raft.configuration();
         sim.settings.leadAs(raft);
         sim.ingress = ingress;
         sim.links = new SimulatedLiveness(sim, new SeededRandom(seed), 0);
-        sim.churn = new MembershipChurn(sim, random.fork(), false);
+        random.fork();                                   // skipped, so that seeds keep their runs
     }
 
     /**
@@ -70,7 +75,7 @@ public final class ScriptedCluster {
     /** Creates the members without starting them, and returns one client's channel to them. */
     public ScriptedClientChannel create(final Supplier<StateMachine> machines) {
         final ScriptedClientChannel channel =
-                new ScriptedClientChannel(sim, sim.conditions.network().delayNs());
+                new ScriptedClientChannel(sim, checks.replies, sim.conditions.network().delayNs());
         sim.clients.add(channel);
         sim.machines = node -> machines.get();
         random.fork();                                   // skipped, so that seeds keep their runs
@@ -82,7 +87,7 @@ public final class ScriptedCluster {
      * Appends a command of at least 8 bytes directly to a leader's log; no client gets an answer.
      */
     public void propose(final SimulatedNode leader, final UnsafeBuffer command) {
-        command.putLong(0, sim.replies.nextCommandNumber());
+        command.putLong(0, checks.replies.nextCommandNumber());
         leader.raft().propose(EntryType.COMMAND, command, 0, command.capacity());
         leader.wakeSoon();
     }

@@ -1,8 +1,7 @@
-package io.quorate.sim.disk;
+package io.quorate.sim.cluster;
 
 import io.quorate.port.DiskProbe;
-import io.quorate.sim.cluster.EventQueue;
-import io.quorate.sim.cluster.SimulatedNode;
+import io.quorate.sim.events.EventQueue;
 import io.quorate.sim.settings.SeededRandom;
 import java.util.function.Function;
 

@@ -1,4 +1,4 @@
-package io.quorate.sim.cluster;
+package io.quorate.sim.events;
 
 import java.util.PriorityQueue;
 import java.util.Queue;

@@ -1,10 +1,8 @@
-package io.quorate.sim.network;
+package io.quorate.sim.cluster;
 
 import io.quorate.port.Liveness;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.sim.Fault;
-import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
 import java.util.HashMap;
@@ -43,7 +41,7 @@ public final class SimulatedLiveness {
     }
 
     /** Creates the links of a node that starts. */
-    public Liveness of(final SimulatedNode node) {
+    Liveness of(final SimulatedNode node) {
         links.put(node.id(), new Link());
         gone.remove(node.id());
         return links.get(node.id());
@@ -55,7 +53,7 @@ public final class SimulatedLiveness {
     }
 
     /** Reports that a process has ended, alone or with its host. */
-    public void ended(final SimulatedNode ended, final boolean isHostDown) {
+    void ended(final SimulatedNode ended, final boolean isHostDown) {
         if (!isThere || isHostDown) {
             return;
         }

@@ -1,11 +1,8 @@
-package io.quorate.sim.network;
+package io.quorate.sim.cluster;
 
 import io.quorate.sim.Event;
 import io.quorate.sim.Fault;
-import io.quorate.sim.checks.RuleViolation;
-import io.quorate.sim.cluster.ExactTiming;
-import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.sim.events.RuleViolation;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
 import io.quorate.wire.AppendReply;
@@ -21,7 +18,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * each direction between two nodes may be cut or refuse to take anything.
  */
 public final class SimulatedNetwork {
-    public static final long CLUSTER_ID = 0x51_0A_7EL;
     private static final int KEPT = 16;
     private static final int BITS_FLIPPED_MAX = 3;       // as many as a CRC32C finds for certain
 
@@ -43,7 +39,7 @@ public final class SimulatedNetwork {
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
     private RunParameters.Network now;
 
-    public SimulatedNetwork(final SimulationContext sim, final SeededRandom random) {
+    SimulatedNetwork(final SimulationContext sim, final SeededRandom random) {
         this.sim = sim;
         this.random = random;
         now = sim.conditions.network();
@@ -223,7 +219,7 @@ public final class SimulatedNetwork {
         final int length = copy.length - SimulatedTransport.FRAME_OFFSET;
         final Message message = new Message(typeOf(copy), length) {};
         message.wrap(new UnsafeBuffer(copy), SimulatedTransport.FRAME_OFFSET, length);
-        message.speaker(CLUSTER_ID + 1, message.from(), message.incarnation());
+        message.speaker(RunParameters.CLUSTER_ID + 1, message.from(), message.incarnation());
         message.seal(0);
         return copy;
     }
@@ -267,9 +263,10 @@ public final class SimulatedNetwork {
     }
 
     /** Records in the trace that a node has received a frame. */
-    public void onReceived(final SimulatedNode node, final DirectBuffer frame, final int length) {
+    void onReceived(final SimulatedNode node, final DirectBuffer frame, final int length) {
         final int offset = SimulatedTransport.FRAME_OFFSET;
-        if (Message.validate(frame, offset, length, CLUSTER_ID) != Message.Validity.SOUND) {
+        if (Message.validate(frame, offset, length, RunParameters.CLUSTER_ID)
+                != Message.Validity.SOUND) {
             sim.note(Event.HEAR_DAMAGED, node, 0, 0);
             return;
         }
@@ -280,7 +277,7 @@ public final class SimulatedNetwork {
         if (!sender.isUp() || incarnation != sender.raft().incarnation().number()) {
             sim.struck(Fault.STALE_INCARNATION, node);
         }
-        sim.checks.onReceived(node, any);
+        sim.observer.onReceived(node, any);
         sim.note(eventOf(Message.typeOf(frame, offset)), node, from, incarnation);
     }
 

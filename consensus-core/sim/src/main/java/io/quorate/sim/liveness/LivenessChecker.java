@@ -1,15 +1,20 @@
-package io.quorate.sim.checks;
+package io.quorate.sim.liveness;
 
 import io.quorate.raft.Raft;
 import io.quorate.sim.Fault;
+import io.quorate.sim.checks.InvariantChecker;
 import io.quorate.sim.clients.CommandClients;
 import io.quorate.sim.clients.SessionClients;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
+import io.quorate.sim.events.RuleViolation;
 import io.quorate.sim.faults.AddressChanges;
 import io.quorate.sim.faults.DiskReplacements;
+import io.quorate.sim.faults.LongOutages;
 import io.quorate.sim.faults.MajorityLoss;
+import io.quorate.sim.faults.MembershipChurn;
 import io.quorate.sim.faults.SlowMembers;
+import io.quorate.sim.faults.SlowRestores;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
 import java.util.ArrayList;
@@ -35,16 +40,20 @@ public final class LivenessChecker {
     private static final int ATTEMPTS = 10;
 
     private final SimulationContext sim;
+    private final InvariantChecker checks;
+    private final MembershipChurn churn;
     private final SeededRandom random;
     private final CommandClients load;
     private final DiskReplacements losses;
     private final SessionClients sessions;
     private final long timeoutNs;
 
-    public LivenessChecker(final SimulationContext sim, final SeededRandom random,
-            final CommandClients load, final DiskReplacements losses,
-            final SessionClients sessions) {
+    public LivenessChecker(final SimulationContext sim, final InvariantChecker checks,
+            final MembershipChurn churn, final SeededRandom random, final CommandClients load,
+            final DiskReplacements losses, final SessionClients sessions) {
         this.sessions = sessions;
+        this.checks = checks;
+        this.churn = churn;
         this.losses = losses;
         this.sim = sim;
         this.random = random;
@@ -52,12 +61,13 @@ public final class LivenessChecker {
         timeoutNs = sim.cluster.electionNsMax();
     }
 
-    public void run(final AddressChanges moves) {
+    public void run(final AddressChanges moves, final SlowRestores slowRestores,
+            final LongOutages outages) {
         sim.isHealed = true;
         final SlowMembers slow = new SlowMembers(sim);
         final boolean isMajorityFirst =
                 random.chance(0.5) || sim.has(Fault.HALF_MENDED) || slow.isBearable();
-        if (isMajorityFirst && !sim.churn.isOn() && losses.isNobodyAway()) {
+        if (isMajorityFirst && !sim.isChurning && losses.isNobodyAway()) {
             if (slow.isBearable()) {
                 letLogsDiverge();
             }
@@ -77,10 +87,10 @@ public final class LivenessChecker {
         if (!losses.hasEnded()) {
             awaitCatchUp("every replaced member to be back", GRACE_TIMEOUTS, losses::hasEnded);
         }
-        if (sim.churn.isOn()) {
+        if (sim.isChurning) {
             await("a leader", () -> sim.leader() != null);
-            sim.churn.end();
-            awaitCatchUp("every node to be a voter", GRACE_TIMEOUTS, sim.churn::hasEnded);
+            churn.end();
+            awaitCatchUp("every node to be a voter", GRACE_TIMEOUTS, churn::hasEnded);
         }
         goesOn(sim.nodes);
         if (sim.network.addresses.isOn()) {
@@ -88,15 +98,15 @@ public final class LivenessChecker {
                     () -> moves.areRecorded() && isLevel(sim.nodes));
         }
         awaitCatchUp("an answer to every command", TIMEOUTS,
-                () -> sim.replies.areAllAnswered() && load.openReads().isEmpty());
+                () -> checks.replies.areAllAnswered() && load.openReads().isEmpty());
         if (sim.has(Fault.WALL_CLOCK_STEP)) {
             sessions.comeAnew();
             await("a session for a new client", TIMEOUTS + (int) (2 * RunParameters.MILLIS
                     * SessionClients.LIMITS.timeoutMs() / timeoutNs), sessions::isNewServed);
         }
         new PartialLinksChecker(sim, this).run();
-        new SlowRestoreChecker(sim, this).run();
-        sim.checks.dates.run(this);
+        new SlowRestoreChecker(sim, slowRestores, this).run();
+        new OutageDateChecker(sim, checks.dates, outages, this).run();
         final MajorityLoss loss = new MajorityLoss(sim);
         if (loss.isDue()) {
             awaitCatchUp("the same log and state", TIMEOUTS, () -> isLevel(sim.nodes));
@@ -165,7 +175,7 @@ public final class LivenessChecker {
     void goesOn(final List<SimulatedNode> members) {
         for (int i = 0; i < COMMANDS; i++) {
             final int id = load.submit(awaitLeader(members));
-            awaitCatchUp("an answer", TIMEOUTS, () -> sim.replies.isAnswered(id));
+            awaitCatchUp("an answer", TIMEOUTS, () -> checks.replies.isAnswered(id));
             read(members);
         }
         awaitCatchUp("the same log and state", TIMEOUTS, () -> isLevel(members));
@@ -183,7 +193,7 @@ public final class LivenessChecker {
             members.stream().filter(SimulatedNode::isLeader)
                     .forEach(leader -> commands.add(load.submit(leader)));
             sim.time.runFor(timeoutNs);
-            if (commands.stream().anyMatch(command -> sim.replies.appliedAt(command) != 0)) {
+            if (commands.stream().anyMatch(command -> checks.replies.appliedAt(command) != 0)) {
                 return;
             }
             final long least = members.stream().mapToLong(node -> node.raft().lastIndex()).min()
@@ -237,7 +247,7 @@ public final class LivenessChecker {
             if (member.raft().lastIndex() != lastIndex
                     || member.raft().commitIndex() != lastIndex
                     || member.agent().appliedIndex() != lastIndex
-                    || !sim.checks.states.hasAppliedAll(member)) {
+                    || !checks.hasAppliedAll(member)) {
                 return false;
             }
         }
