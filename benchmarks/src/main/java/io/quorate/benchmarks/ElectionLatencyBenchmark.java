@@ -1,6 +1,6 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.load.JmhParamsConverter;
+import io.quorate.benchmarks.input.JmhParamsConverter;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.benchmarks.trial.ElectionTrial.Cause;

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks;
 
 import io.quorate.benchmarks.cluster.Fault;
-import io.quorate.benchmarks.load.JmhParamsConverter;
+import io.quorate.benchmarks.input.JmhParamsConverter;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.benchmarks.rig.RigCustomizer;

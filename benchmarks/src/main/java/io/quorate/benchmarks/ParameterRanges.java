@@ -3,14 +3,11 @@ package io.quorate.benchmarks;
 import io.quorate.benchmarks.detect.ComparedDetector;
 import io.quorate.benchmarks.detect.DisturbanceKind;
 import io.quorate.benchmarks.floor.FloorRig;
+import io.quorate.benchmarks.input.JmhParamsConverter;
+import io.quorate.benchmarks.input.ParameterLabels;
 import io.quorate.benchmarks.load.ClientTarget;
 import io.quorate.benchmarks.load.ClosedLoop;
-import io.quorate.benchmarks.load.JmhParamsConverter;
-import io.quorate.benchmarks.micro.CoreStepBenchmark;
-import io.quorate.benchmarks.micro.HandOffBenchmark;
-import io.quorate.benchmarks.micro.LogBenchmark;
 import io.quorate.benchmarks.process.TempDataDirectory;
-import io.quorate.benchmarks.rig.ParameterLabels;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.benchmarks.trial.ElectionTrial;
 import io.quorate.benchmarks.trial.FailoverTrial;
@@ -36,6 +33,13 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * nothing, so a command can ask before its first fork.
  */
 public final class ParameterRanges {
+    /** The threads that {@code HandOffBenchmark} has for producers. */
+    public static final int HAND_OFF_PRODUCERS_MAX = 4;
+    /** The entries that one invocation of {@code LogBenchmark} appends, in whole batches. */
+    public static final int LOG_ENTRIES = 128;
+    /** The commands that one invocation of {@code CoreStepBenchmark} commits, in whole batches. */
+    public static final int CORE_STEP_COMMANDS = 64;
+
     private static final int ANY = Integer.MAX_VALUE;
     private static final int PAYLOAD_MAX = 1 << 20;
 
@@ -167,7 +171,7 @@ public final class ParameterRanges {
         List.of("batch", "sessions", "terms").forEach(key -> range(key, 1, ANY));
         range("nodes", 1, name.startsWith("CoreStep") ? Configuration.VOTERS_MAX : ANY);
         range("mebibytes", 0, ANY);
-        range("producers", 1, HandOffBenchmark.PRODUCERS_MAX);
+        range("producers", 1, HAND_OFF_PRODUCERS_MAX);
         range("payload", name.startsWith("HandOff") ? Long.BYTES : 0,
                 name.startsWith("Frame") ? ANY : PAYLOAD_MAX);
         if (params.containsKey("dir")) {                 // it is about files
@@ -176,7 +180,7 @@ public final class ParameterRanges {
             oneOf("storage", "memory", "mapped", "chronicle");
         }
         if (name.startsWith("Log.") || name.equals("CoreStep.commit")) {
-            final int of = name.startsWith("Log.") ? LogBenchmark.ENTRIES : CoreStepBenchmark.STEP;
+            final int of = name.startsWith("Log.") ? LOG_ENTRIES : CORE_STEP_COMMANDS;
             require(of % number("batch") == 0, "batch", "a divisor of " + of);
         }
     }

@@ -1,10 +1,10 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.deployed.ProcFiles;
-import io.quorate.benchmarks.deployed.ProcessCpuTime;
 import io.quorate.benchmarks.process.MemberProcess;
+import io.quorate.benchmarks.process.ProcFiles;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
+import io.quorate.benchmarks.process.ProcessCpuTime;
 import io.quorate.benchmarks.trial.FailoverTimer;
 import io.quorate.benchmarks.trial.FaultSchedule;
 import io.quorate.benchmarks.trial.RepeatedWrites;

@@ -1,9 +1,9 @@
 package io.quorate.peers;
 
-import io.quorate.results.PeerSeries.Statistic;
-import io.quorate.results.PeerSeries;
-import io.quorate.results.Series;
 import io.quorate.results.TextTable;
+import io.quorate.results.run.PeerSeries.Statistic;
+import io.quorate.results.run.PeerSeries;
+import io.quorate.results.run.Series;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,8 +1,8 @@
 package io.quorate.peers;
 
-import io.quorate.results.FigureFormat;
-import io.quorate.results.Interval;
-import io.quorate.results.PeerSeries.Figure;
+import io.quorate.results.run.PeerSeries.Figure;
+import io.quorate.results.stats.FigureFormat;
+import io.quorate.results.stats.Interval;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.quorate.peers;
 
-import io.quorate.benchmarks.deployed.ProcessCpuTime;
 import io.quorate.benchmarks.process.ChildProcess;
+import io.quorate.benchmarks.process.ProcessCpuTime;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;

@@ -1,9 +1,9 @@
 package io.quorate.peers;
 
-import io.quorate.results.FigureFormat;
-import io.quorate.results.PeerSeries;
-import io.quorate.results.Series;
 import io.quorate.results.TextTable;
+import io.quorate.results.run.PeerSeries;
+import io.quorate.results.run.Series;
+import io.quorate.results.stats.FigureFormat;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package io.quorate.peers;
 
-import io.quorate.benchmarks.deployed.ProcessCpuTime;
+import io.quorate.benchmarks.process.ProcessCpuTime;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -4,7 +4,7 @@ import io.quorate.benchmarks.process.OrphanGuard;
 import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.port.Durability;
 import io.quorate.results.Links;
-import io.quorate.results.PeerSeries;
+import io.quorate.results.run.PeerSeries;
 import java.nio.file.Path;
 import java.util.function.BiFunction;
 import org.agrona.CloseHelper;

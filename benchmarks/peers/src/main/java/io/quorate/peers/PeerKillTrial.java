@@ -4,7 +4,7 @@ import io.quorate.benchmarks.rig.SafetyViolation;
 import io.quorate.benchmarks.trial.FailoverTimer;
 import io.quorate.benchmarks.trial.FaultSchedule;
 import io.quorate.benchmarks.trial.RepeatableTrial;
-import io.quorate.results.Measure;
+import io.quorate.results.run.Measure;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;

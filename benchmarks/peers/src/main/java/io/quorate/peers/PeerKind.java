@@ -14,7 +14,7 @@ import io.quorate.peers.quorate.QuorateVariant;
 import io.quorate.peers.ratis.RatisPeer;
 import io.quorate.peers.zookeeper.ZooKeeperPeer;
 import io.quorate.port.Durability;
-import io.quorate.results.PeerSeries;
+import io.quorate.results.run.PeerSeries;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;

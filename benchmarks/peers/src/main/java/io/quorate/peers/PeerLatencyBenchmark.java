@@ -3,7 +3,7 @@ package io.quorate.peers;
 import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.load.RecordedClosedLoop;
 import io.quorate.benchmarks.load.RecordedOpenLoop;
-import io.quorate.results.PeerSeries;
+import io.quorate.results.run.PeerSeries;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;

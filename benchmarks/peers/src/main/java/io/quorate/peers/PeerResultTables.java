@@ -1,14 +1,14 @@
 package io.quorate.peers;
 
-import io.quorate.results.FigureFormat;
 import io.quorate.results.Links;
-import io.quorate.results.PeerSeries.Statistic;
-import io.quorate.results.PeerSeries;
-import io.quorate.results.PerformanceTarget;
-import io.quorate.results.Quantile;
-import io.quorate.results.Quantiles;
-import io.quorate.results.Series;
 import io.quorate.results.TextTable;
+import io.quorate.results.run.PeerSeries.Statistic;
+import io.quorate.results.run.PeerSeries;
+import io.quorate.results.run.Series;
+import io.quorate.results.stats.FigureFormat;
+import io.quorate.results.stats.PerformanceTarget;
+import io.quorate.results.stats.Quantile;
+import io.quorate.results.stats.Quantiles;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

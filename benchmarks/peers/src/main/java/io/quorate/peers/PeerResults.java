@@ -1,10 +1,10 @@
 package io.quorate.peers;
 
 import io.quorate.benchmarks.cli.BenchmarkCase;
-import io.quorate.results.JmhJson;
-import io.quorate.results.PeerSeries;
-import io.quorate.results.Quantiles;
-import io.quorate.results.Series;
+import io.quorate.results.run.JmhJson;
+import io.quorate.results.run.PeerSeries;
+import io.quorate.results.run.Series;
+import io.quorate.results.stats.Quantiles;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

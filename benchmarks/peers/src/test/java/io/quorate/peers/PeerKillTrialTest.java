@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.port.Durability;
-import io.quorate.results.Measure;
+import io.quorate.results.run.Measure;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;

@@ -46,7 +46,7 @@ public final class AtomicFileWriter {
      *
      * @throws ResultsException naming the file and what to do, if it can't be written
      */
-    static void append(final Path file, final String text) {
+    public static void append(final Path file, final String text) {
         try (FileChannel channel = FileChannel.open(
                 file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
             append(channel, text);
@@ -58,7 +58,7 @@ public final class AtomicFileWriter {
     /**
      * Appends {@code text}; if it cannot be written completely, removes the part that was written.
      */
-    static void append(final FileChannel channel, final String text) throws IOException {
+    public static void append(final FileChannel channel, final String text) throws IOException {
         final long end = channel.size();
         final ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
         try {
@@ -79,7 +79,7 @@ public final class AtomicFileWriter {
         }
     }
 
-    static ResultsException unwritable(final Path file, final IOException e) {
+    public static ResultsException unwritable(final Path file, final IOException e) {
         return new ResultsException("cannot write " + file + ": " + Json.reason(e), e);
     }
 }

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /** One line of comma-separated values after RFC 4180; a cell holds no line break. */
-final class Csv {
+public final class Csv {
     private Csv() {
     }
 
     /** Joins cells into a line without a line break; quotes only cells that need it. */
-    static String join(final List<String> cells) {
+    public static String join(final List<String> cells) {
         return cells.stream().map(Csv::quoted).collect(Collectors.joining(","));
     }
 
@@ -25,7 +25,7 @@ final class Csv {
     /**
      * Splits a line into cells; an unclosed quote ends with the line and leaves too few cells.
      */
-    static List<String> split(final String line) {
+    public static List<String> split(final String line) {
         final List<String> cells = new ArrayList<>();
         final StringBuilder cell = new StringBuilder();
         boolean quoted = false;

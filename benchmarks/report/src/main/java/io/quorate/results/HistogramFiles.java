@@ -38,7 +38,7 @@ public final class HistogramFiles {
      * Returns the file name of the log with that name. A name that is too long for a file system is
      * cut and ends with its hash; {@code noise.csv} has all of it.
      */
-    static String fileName(final String name) {
+    public static String fileName(final String name) {
         final String hash = "~" + UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8));
         return (name.length() <= NAME_LENGTH_MAX ? name
                 : name.substring(0, NAME_LENGTH_MAX - hash.length()) + hash) + ".hlog";
@@ -104,7 +104,7 @@ public final class HistogramFiles {
      * percentiles beside it. A comment line marks each fork, because HdrHistogram's tools skip
      * tagged intervals.
      */
-    static void merge(final Map<Path, Integer> forks, final Path hlog) throws IOException {
+    public static void merge(final Map<Path, Integer> forks, final Path hlog) throws IOException {
         Files.deleteIfExists(hlog);
         final Histogram all = new Histogram(3);
         forks.forEach((log, fork) -> {
@@ -122,7 +122,7 @@ public final class HistogramFiles {
      * Reads a log's intervals, ignoring an unfinished last line from a killed writer. In a run's
      * merged log, {@code fork<k>} is appended to each interval's tag.
      */
-    static List<EncodableHistogram> intervals(final Path hlog) {
+    public static List<EncodableHistogram> intervals(final Path hlog) {
         final List<EncodableHistogram> intervals = new ArrayList<>();
         try {
             final String text = Files.readString(hlog, StandardCharsets.ISO_8859_1);

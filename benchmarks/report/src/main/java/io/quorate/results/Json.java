@@ -17,7 +17,7 @@ import java.nio.file.Path;
 /**
  * Reads and writes the JSON files of a run; a file that cannot be read is named in one sentence.
  */
-final class Json {
+public final class Json {
     private static final ObjectMapper MAPPER = JsonMapper.builder()
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -33,11 +33,11 @@ final class Json {
     }
 
     /** Reads any JSON document; throws if the file is truncated or has trailing content. */
-    static JsonNode tree(final Path file) {
+    public static JsonNode tree(final Path file) {
         return read(file, new TypeReference<>() {});
     }
 
-    static <T> T read(final Path file, final TypeReference<T> type) {
+    public static <T> T read(final Path file, final TypeReference<T> type) {
         try {
             final T value = MAPPER.readValue(Files.readString(file), type);
             if (value == null || value instanceof JsonNode node && node.isMissingNode()) {
@@ -54,7 +54,7 @@ final class Json {
         }
     }
 
-    static void write(final Path file, final Object value) {
+    public static void write(final Path file, final Object value) {
         try {
             AtomicFileWriter.replace(file, MAPPER.writeValueAsString(value) + "\n");
         } catch (final JsonProcessingException e) {
@@ -63,7 +63,7 @@ final class Json {
     }
 
     /** Formats a value as JSON on one line. */
-    static String text(final Object value) {
+    public static String text(final Object value) {
         try {
             return MAPPER.writer().without(SerializationFeature.INDENT_OUTPUT)
                     .writeValueAsString(value);
@@ -73,14 +73,15 @@ final class Json {
     }
 
     /** What to do about a file that a run wrote and that is not as the run wrote it. */
-    static final String REMEDY = "use an untouched copy of the folder or run the benchmark again";
+    public static final String REMEDY =
+            "use an untouched copy of the folder or run the benchmark again";
 
-    static ResultsException unreadable(final Path file, final IOException e) {
+    public static ResultsException unreadable(final Path file, final IOException e) {
         return new ResultsException("cannot read " + file + ": " + reason(e), e);
     }
 
     /** Describes an I/O failure for the user, with a remedy if one is known. */
-    static String reason(final IOException e) {
+    public static String reason(final IOException e) {
         if (DiskFullErrors.isCauseOf(e)) {
             return "no space left on its disk; make room there and run the same again (compare:"
                     + " with --resume)";

@@ -1,6 +1,10 @@
 /**
  * Internal: the record of a benchmark run, its statistics, and the comparison of two. For the suite
  * and its command line, not for programs that embed a node.
+ *
+ * <p>This package has the file formats that the others share. Each of those uses only the ones
+ * before it: {@code stats}, {@code host}, {@code run}, {@code election}, {@code compare},
+ * {@code page}.
  * <pre>
  *   command line    RunFolder ---- run.json, env.json, jmh/, SHA256SUMS
  *                       |

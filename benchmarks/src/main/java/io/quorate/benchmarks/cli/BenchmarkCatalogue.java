@@ -2,7 +2,7 @@ package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.ParameterRanges;
 import io.quorate.results.Links;
-import io.quorate.results.NetworkSetup;
+import io.quorate.results.compare.NetworkSetup;
 import io.quorate.server.BadInputException;
 import java.lang.reflect.Field;
 import java.util.ArrayList;

@@ -1,13 +1,14 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.benchmarks.input.TomlFiles;
 import io.quorate.benchmarks.process.TestHosts;
-import io.quorate.results.Comparison;
-import io.quorate.results.ComparisonCsv;
-import io.quorate.results.ComparisonSummary;
-import io.quorate.results.ComparisonTable;
-import io.quorate.results.ComparisonVerdict;
 import io.quorate.results.Links;
 import io.quorate.results.ResultsException;
+import io.quorate.results.compare.Comparison;
+import io.quorate.results.compare.ComparisonCsv;
+import io.quorate.results.compare.ComparisonSummary;
+import io.quorate.results.compare.ComparisonTable;
+import io.quorate.results.compare.ComparisonVerdict;
 import io.quorate.server.BadInputException;
 import io.quorate.server.Durations;
 import io.quorate.server.ExitCode;

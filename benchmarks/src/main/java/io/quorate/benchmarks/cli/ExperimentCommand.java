@@ -2,11 +2,11 @@ package io.quorate.benchmarks.cli;
 
 import static java.util.Objects.requireNonNullElse;
 
-import io.quorate.results.HtmlReport;
-import io.quorate.results.Plot;
-import io.quorate.results.RecordedRun;
-import io.quorate.results.RunNotes;
-import io.quorate.results.RunPlotBuilder;
+import io.quorate.results.compare.RunNotes;
+import io.quorate.results.page.HtmlReport;
+import io.quorate.results.page.Plot;
+import io.quorate.results.page.RunPlotBuilder;
+import io.quorate.results.run.RecordedRun;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;

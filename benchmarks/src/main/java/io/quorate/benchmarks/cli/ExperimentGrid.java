@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.results.Quantile;
+import io.quorate.results.stats.Quantile;
 import io.quorate.server.BadInputException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.results.Environment;
+import io.quorate.results.host.Environment;
 import io.quorate.server.BadInputException;
 import java.io.IOException;
 import java.io.OutputStream;

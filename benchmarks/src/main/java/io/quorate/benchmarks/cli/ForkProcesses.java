@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.results.RunFolder;
+import io.quorate.results.run.RunFolder;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.results.Git;
-import io.quorate.results.InterruptedRun;
-import io.quorate.results.RunFolder;
+import io.quorate.results.run.Git;
+import io.quorate.results.run.InterruptedRun;
+import io.quorate.results.run.RunFolder;
 import io.quorate.server.BadInputException;
 import java.io.File;
 import java.nio.file.Path;

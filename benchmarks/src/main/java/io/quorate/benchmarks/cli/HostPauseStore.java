@@ -3,7 +3,7 @@ package io.quorate.benchmarks.cli;
 import io.quorate.benchmarks.Main;
 import io.quorate.benchmarks.doctor.HostPauseSampler;
 import io.quorate.benchmarks.process.ChildProcess;
-import io.quorate.results.HostPauseLog;
+import io.quorate.results.election.HostPauseLog;
 import io.quorate.server.BadInputException;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -4,7 +4,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.quorate.JvmFlags;
-import io.quorate.benchmarks.load.JmhParamsConverter;
+import io.quorate.benchmarks.input.JmhParamsConverter;
 import io.quorate.benchmarks.load.LatencyProfiler;
 import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.benchmarks.profile.ElectionPhasesProfiler;

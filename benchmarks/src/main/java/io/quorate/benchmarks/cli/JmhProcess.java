@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.process.OrphanGuard;
-import io.quorate.results.JmhJson;
+import io.quorate.results.run.JmhJson;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;

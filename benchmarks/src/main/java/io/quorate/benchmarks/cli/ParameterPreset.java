@@ -3,6 +3,8 @@ package io.quorate.benchmarks.cli;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
+import io.quorate.benchmarks.input.TomlFiles;
+import io.quorate.benchmarks.input.TypoSuggestion;
 import io.quorate.node.ConfigException;
 import io.quorate.server.BadInputException;
 import java.io.IOException;

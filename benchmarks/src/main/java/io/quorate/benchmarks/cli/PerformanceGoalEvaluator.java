@@ -2,9 +2,9 @@ package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.cli.PerformanceGoals.Figure;
 import io.quorate.benchmarks.cli.PerformanceGoals.Rule;
-import io.quorate.results.ForkEstimate;
-import io.quorate.results.PerformanceTarget;
-import io.quorate.results.Series;
+import io.quorate.results.run.Series;
+import io.quorate.results.stats.ForkEstimate;
+import io.quorate.results.stats.PerformanceTarget;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;

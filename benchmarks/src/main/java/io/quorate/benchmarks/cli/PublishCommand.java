@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.results.AtomicFileWriter;
-import io.quorate.results.RecordedRun;
-import io.quorate.results.RedactedRunCopy;
+import io.quorate.results.run.RecordedRun;
+import io.quorate.results.run.RedactedRunCopy;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;

@@ -1,11 +1,11 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.results.FigureFormat;
 import io.quorate.results.Links;
-import io.quorate.results.PeerSeries.Figure;
-import io.quorate.results.PeerSeries.Statistic;
-import io.quorate.results.PeerSeries;
 import io.quorate.results.TextTable;
+import io.quorate.results.run.PeerSeries.Figure;
+import io.quorate.results.run.PeerSeries.Statistic;
+import io.quorate.results.run.PeerSeries;
+import io.quorate.results.stats.FigureFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.process.TempDataDirectory;
-import io.quorate.results.Environment;
-import io.quorate.results.Git;
-import io.quorate.results.InterruptedRun;
-import io.quorate.results.RunFolder;
-import io.quorate.results.RunPlan;
+import io.quorate.results.host.Environment;
+import io.quorate.results.run.Git;
+import io.quorate.results.run.InterruptedRun;
+import io.quorate.results.run.RunFolder;
+import io.quorate.results.run.RunPlan;
 import io.quorate.server.BadInputException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -1,11 +1,11 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.doctor.HostPauseSampler;
-import io.quorate.results.FigureFormat;
-import io.quorate.results.HostPauseLog;
-import io.quorate.results.Sweep;
-import io.quorate.results.SweepCell;
-import io.quorate.results.SweepTable;
+import io.quorate.results.election.HostPauseLog;
+import io.quorate.results.election.SweepCell;
+import io.quorate.results.page.Sweep;
+import io.quorate.results.page.SweepTable;
+import io.quorate.results.stats.FigureFormat;
 import io.quorate.server.BadInputException;
 import io.quorate.server.Durations;
 import io.quorate.server.ExitCode;

@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.results.LeaderChecks;
+import io.quorate.benchmarks.input.TypoSuggestion;
+import io.quorate.results.election.LeaderChecks;
 import io.quorate.server.BadInputException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.results.ElectionTimes;
-import io.quorate.results.InterruptedRun;
-import io.quorate.results.LeaderChecks;
-import io.quorate.results.RecordedRun;
-import io.quorate.results.RunNotes;
+import io.quorate.results.compare.RunNotes;
+import io.quorate.results.election.ElectionTimes;
+import io.quorate.results.election.LeaderChecks;
+import io.quorate.results.run.InterruptedRun;
+import io.quorate.results.run.RecordedRun;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

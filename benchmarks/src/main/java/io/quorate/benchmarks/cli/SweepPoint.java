@@ -3,10 +3,10 @@ package io.quorate.benchmarks.cli;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.benchmarks.trial.OpenLoopClient;
 import io.quorate.benchmarks.virtual.VirtualClusterSettings;
-import io.quorate.results.ElectionModel;
-import io.quorate.results.LeaderChecks;
-import io.quorate.results.PauseTolerance;
-import io.quorate.results.SweepCell;
+import io.quorate.results.election.ElectionModel;
+import io.quorate.results.election.LeaderChecks;
+import io.quorate.results.election.PauseTolerance;
+import io.quorate.results.election.SweepCell;
 import java.util.Map;
 import java.util.TreeMap;
 

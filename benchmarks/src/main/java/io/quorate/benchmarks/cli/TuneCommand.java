@@ -1,11 +1,11 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.results.ElectionTimes;
-import io.quorate.results.FigureFormat;
-import io.quorate.results.HostPauseLog;
-import io.quorate.results.LeaderChecks;
-import io.quorate.results.SpuriousElectionEstimate;
 import io.quorate.results.TextTable;
+import io.quorate.results.election.ElectionTimes;
+import io.quorate.results.election.HostPauseLog;
+import io.quorate.results.election.LeaderChecks;
+import io.quorate.results.election.SpuriousElectionEstimate;
+import io.quorate.results.stats.FigureFormat;
 import io.quorate.server.BadInputException;
 import io.quorate.server.Durations;
 import io.quorate.server.ExitCode;

@@ -2,6 +2,7 @@ package io.quorate.benchmarks.deployed;
 
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.process.MemberProcess;
+import io.quorate.benchmarks.process.ProcFiles;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.benchmarks.remote.PutLoadTarget;

@@ -5,6 +5,7 @@ import io.quorate.benchmarks.ForkSeed;
 import io.quorate.benchmarks.ParameterRanges;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
+import io.quorate.benchmarks.process.ProcessCpuTime;
 import io.quorate.benchmarks.trial.TrialRunner;
 import io.quorate.results.Links;
 import java.util.Comparator;

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.deployed;
 
+import io.quorate.benchmarks.process.ProcessCpuTime;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

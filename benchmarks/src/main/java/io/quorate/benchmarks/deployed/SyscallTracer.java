@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.deployed;
 
-import io.quorate.benchmarks.remote.ProgramFinder;
+import io.quorate.benchmarks.process.ProcFiles;
+import io.quorate.benchmarks.process.ProgramFinder;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.doctor;
 
-import io.quorate.results.HostPauseLog;
+import io.quorate.results.election.HostPauseLog;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.doctor;
 
-import io.quorate.results.Environment;
-import io.quorate.results.HostNoiseSnapshot;
+import io.quorate.results.host.Environment;
+import io.quorate.results.host.HostNoiseSnapshot;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.quorate.benchmarks.history;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.quorate.benchmarks.history.HistoryLine.Outcome;
-import io.quorate.benchmarks.rig.ParameterLabels;
+import io.quorate.benchmarks.input.ParameterLabels;
 import io.quorate.check.KeyValueCall.Kind;
 import io.quorate.check.KeyValueCall;
 import io.quorate.check.Operation;

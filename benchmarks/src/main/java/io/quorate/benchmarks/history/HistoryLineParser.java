@@ -4,7 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorate.benchmarks.history.HistoryLine.Outcome;
-import io.quorate.benchmarks.rig.ParameterLabels;
+import io.quorate.benchmarks.input.ParameterLabels;
 import io.quorate.check.KeyValueCall.Kind;
 import io.quorate.check.KeyValueCall;
 import io.quorate.check.Operation;

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.load;
 
-import io.quorate.results.JmhJson;
+import io.quorate.results.run.JmhJson;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,7 +1,8 @@
 package io.quorate.benchmarks.load;
 
+import io.quorate.benchmarks.input.JmhParamsConverter;
 import io.quorate.benchmarks.noise.NoiseProfiler;
-import io.quorate.results.RunPart;
+import io.quorate.results.run.RunPart;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 import org.openjdk.jmh.runner.IterationType;

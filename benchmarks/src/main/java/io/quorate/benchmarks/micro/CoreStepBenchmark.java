@@ -40,8 +40,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 @BenchmarkQuestion(
         "What does the protocol itself cost a command, without a disk, a wire or a thread?")
 public class CoreStepBenchmark extends MicroBenchmark {
-    /** The commands that one invocation commits, in whole batches. */
-    public static final int STEP = 64;
+    static final int STEP = ParameterRanges.CORE_STEP_COMMANDS;
 
     private static final long CLUSTER = 1;
     private static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(100);

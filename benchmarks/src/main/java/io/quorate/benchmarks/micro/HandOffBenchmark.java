@@ -43,8 +43,7 @@ import org.openjdk.jmh.infra.Control;
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
 public class HandOffBenchmark extends MicroBenchmark {
-    /** The threads that the group has for producers. */
-    public static final int PRODUCERS_MAX = 4;
+    static final int PRODUCERS_MAX = ParameterRanges.HAND_OFF_PRODUCERS_MAX;
 
     private static final int WINDOW = 256;
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(1);

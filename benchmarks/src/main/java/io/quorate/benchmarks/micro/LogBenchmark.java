@@ -31,8 +31,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  */
 @BenchmarkQuestion("What does an entry cost a log, appended and read, in memory and in files?")
 public class LogBenchmark extends MicroBenchmark {
-    /** The entries that one invocation appends, in whole batches. */
-    public static final int ENTRIES = 128;
+    static final int ENTRIES = ParameterRanges.LOG_ENTRIES;
 
     private static final int READ = 64;
     private static final int KEPT = 1 << 16;

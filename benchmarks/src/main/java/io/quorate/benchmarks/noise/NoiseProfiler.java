@@ -1,11 +1,11 @@
 package io.quorate.benchmarks.noise;
 
-import io.quorate.benchmarks.load.JmhParamsConverter;
+import io.quorate.benchmarks.input.JmhParamsConverter;
 import io.quorate.benchmarks.process.OrphanGuard;
-import io.quorate.results.Disturbance;
-import io.quorate.results.IterationNoise;
-import io.quorate.results.NoiseMeter;
-import io.quorate.results.RunPart;
+import io.quorate.results.host.Disturbance;
+import io.quorate.results.host.NoiseMeter;
+import io.quorate.results.run.IterationNoise;
+import io.quorate.results.run.RunPart;
 import java.util.Collection;
 import java.util.List;
 import org.openjdk.jmh.infra.BenchmarkParams;

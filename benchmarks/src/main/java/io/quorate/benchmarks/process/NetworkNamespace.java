@@ -1,6 +1,5 @@
 package io.quorate.benchmarks.process;
 
-import io.quorate.benchmarks.remote.ProgramFinder;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

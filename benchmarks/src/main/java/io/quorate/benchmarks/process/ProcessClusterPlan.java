@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.process;
 
 import io.quorate.benchmarks.cluster.Fault;
-import io.quorate.benchmarks.rig.ParameterLabels;
+import io.quorate.benchmarks.input.ParameterLabels;
 import io.quorate.results.Links;
 import io.quorate.security.KeyList;
 import io.quorate.security.OwnKey;

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.profile;
 
-import io.quorate.results.Measure;
-import io.quorate.results.Trial;
+import io.quorate.results.run.Measure;
+import io.quorate.results.run.Trial;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.profile;
 
-import io.quorate.benchmarks.load.JmhParamsConverter;
+import io.quorate.benchmarks.input.JmhParamsConverter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.profile;
 
-import io.quorate.results.RunFolder;
+import io.quorate.results.run.RunFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

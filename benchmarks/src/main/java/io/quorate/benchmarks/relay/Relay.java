@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.relay;
 
 import io.quorate.ThreadJoiner;
-import io.quorate.benchmarks.rig.LossyLinks;
+import io.quorate.benchmarks.cluster.LossyLinks;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.relay;
 
-import io.quorate.benchmarks.rig.LossyLinks;
+import io.quorate.benchmarks.cluster.LossyLinks;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;

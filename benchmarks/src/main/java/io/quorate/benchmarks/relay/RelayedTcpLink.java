@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.relay;
 
-import io.quorate.benchmarks.rig.LossyLinks;
+import io.quorate.benchmarks.cluster.LossyLinks;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.rig;
 
+import io.quorate.benchmarks.input.ParameterLabels;
 import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.detector.Detection;
 import io.quorate.detector.DetectorKind;

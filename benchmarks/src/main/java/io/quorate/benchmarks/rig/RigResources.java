@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.rig;
 
 import io.quorate.Idle;
+import io.quorate.benchmarks.cluster.LossyLinks;
 import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;

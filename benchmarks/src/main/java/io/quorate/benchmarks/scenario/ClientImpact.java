@@ -3,7 +3,7 @@ package io.quorate.benchmarks.scenario;
 import io.quorate.benchmarks.load.OpenLoop;
 import io.quorate.client.ClientEffort;
 import io.quorate.node.Outcome;
-import io.quorate.results.Quantiles;
+import io.quorate.results.stats.Quantiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

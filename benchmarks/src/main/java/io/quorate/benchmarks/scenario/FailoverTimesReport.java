@@ -1,9 +1,9 @@
 package io.quorate.benchmarks.scenario;
 
-import io.quorate.results.Measure;
-import io.quorate.results.Quantile;
-import io.quorate.results.Quantiles;
 import io.quorate.results.TextTable;
+import io.quorate.results.run.Measure;
+import io.quorate.results.stats.Quantile;
+import io.quorate.results.stats.Quantiles;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

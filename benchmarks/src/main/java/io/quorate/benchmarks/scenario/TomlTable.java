@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.quorate.benchmarks.cli.TypoSuggestion;
+import io.quorate.benchmarks.input.TypoSuggestion;
 import io.quorate.node.Units;
 import io.quorate.server.BadInputException;
 import java.util.LinkedHashSet;

@@ -2,7 +2,7 @@ package io.quorate.benchmarks.trial;
 
 import io.quorate.benchmarks.rig.ElectionEvent.Kind;
 import io.quorate.benchmarks.rig.ElectionEvent;
-import io.quorate.results.Measure;
+import io.quorate.results.run.Measure;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;

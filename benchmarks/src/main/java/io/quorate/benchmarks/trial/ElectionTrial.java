@@ -1,11 +1,11 @@
 package io.quorate.benchmarks.trial;
 
+import io.quorate.benchmarks.input.ParameterLabels;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.ElectionEvent;
 import io.quorate.benchmarks.rig.Member;
-import io.quorate.benchmarks.rig.ParameterLabels;
 import io.quorate.raft.Role;
-import io.quorate.results.Measure;
+import io.quorate.results.run.Measure;
 import java.util.List;
 import java.util.Map;
 

@@ -8,7 +8,7 @@ import io.quorate.benchmarks.rig.Member;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.detector.DetectorKind;
 import io.quorate.detector.DetectorSettings;
-import io.quorate.results.Measure;
+import io.quorate.results.run.Measure;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

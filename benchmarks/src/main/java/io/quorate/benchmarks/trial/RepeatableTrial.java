@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.trial;
 
-import io.quorate.results.Measure;
-import io.quorate.results.Timeline;
-import io.quorate.results.Trial;
+import io.quorate.results.run.Measure;
+import io.quorate.results.run.Timeline;
+import io.quorate.results.run.Trial;
 import java.util.List;
 import java.util.Map;
 

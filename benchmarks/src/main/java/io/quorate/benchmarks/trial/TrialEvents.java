@@ -1,9 +1,9 @@
 package io.quorate.benchmarks.trial;
 
+import io.quorate.benchmarks.input.ParameterLabels;
 import io.quorate.benchmarks.rig.ElectionEvent;
 import io.quorate.benchmarks.rig.Member;
-import io.quorate.benchmarks.rig.ParameterLabels;
-import io.quorate.results.Timeline;
+import io.quorate.results.run.Timeline;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,11 +1,11 @@
 package io.quorate.benchmarks.trial;
 
-import io.quorate.benchmarks.load.JmhParamsConverter;
+import io.quorate.benchmarks.input.JmhParamsConverter;
 import io.quorate.benchmarks.profile.ElectionPhasesProfiler;
-import io.quorate.results.NoiseMeter;
-import io.quorate.results.RunPart;
-import io.quorate.results.Timeline;
-import io.quorate.results.Trial;
+import io.quorate.results.host.NoiseMeter;
+import io.quorate.results.run.RunPart;
+import io.quorate.results.run.Timeline;
+import io.quorate.results.run.Trial;
 import java.util.Collection;
 import java.util.List;
 import org.openjdk.jmh.infra.BenchmarkParams;

@@ -7,7 +7,7 @@ import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange.Wanted;
 import io.quorate.raft.MembershipChange;
-import io.quorate.results.Measure;
+import io.quorate.results.run.Measure;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;

@@ -1,9 +1,9 @@
 package io.quorate.benchmarks.trial;
 
+import io.quorate.benchmarks.input.ParameterLabels;
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.MemberLoadTarget;
-import io.quorate.benchmarks.rig.ParameterLabels;
 
 /** What a JVM has executed before its first trial; cold and warm code give different results. */
 public enum WarmupMode {

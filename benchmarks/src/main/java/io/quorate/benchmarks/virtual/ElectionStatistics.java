@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.virtual;
 
-import io.quorate.results.Quantiles;
+import io.quorate.results.stats.Quantiles;
 import java.util.List;
 import java.util.function.ToLongFunction;
 

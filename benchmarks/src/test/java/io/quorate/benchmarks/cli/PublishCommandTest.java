@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.quorate.results.Environment;
-import io.quorate.results.RunFolder;
-import io.quorate.results.RunPlan;
+import io.quorate.results.host.Environment;
+import io.quorate.results.run.RunFolder;
+import io.quorate.results.run.RunPlan;
 import io.quorate.server.BadInputException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.OneJmhAtATime;
 import io.quorate.benchmarks.rig.SafetyViolation;
-import io.quorate.results.RecordedRun;
-import io.quorate.results.RunJournal;
+import io.quorate.results.run.RecordedRun;
+import io.quorate.results.run.RunJournal;
 import io.quorate.server.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;

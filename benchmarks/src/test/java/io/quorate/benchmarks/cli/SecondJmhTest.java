@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.OneJmhAtATime;
-import io.quorate.results.Environment;
-import io.quorate.results.RunFolder;
-import io.quorate.results.RunPlan;
+import io.quorate.results.host.Environment;
+import io.quorate.results.run.RunFolder;
+import io.quorate.results.run.RunPlan;
 import io.quorate.server.ExitCode;
 import java.io.PrintWriter;
 import java.io.StringWriter;

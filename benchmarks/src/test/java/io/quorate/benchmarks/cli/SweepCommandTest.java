@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.OneJmhAtATime;
-import io.quorate.results.HostPauseLog;
-import io.quorate.results.RecordedRun;
-import io.quorate.results.Sweep;
 import io.quorate.results.TextTable;
+import io.quorate.results.election.HostPauseLog;
+import io.quorate.results.page.Sweep;
+import io.quorate.results.run.RecordedRun;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -1,13 +1,13 @@
 package io.quorate.benchmarks.cli;
 
-import static io.quorate.results.LeaderChecks.NONE;
+import static io.quorate.results.election.LeaderChecks.NONE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.results.LeaderChecks;
+import io.quorate.results.election.LeaderChecks;
 import io.quorate.server.BadInputException;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -9,7 +9,7 @@ import io.quorate.benchmarks.Main;
 import io.quorate.benchmarks.process.ChildProcess;
 import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.results.Links;
-import io.quorate.results.RecordedRun;
+import io.quorate.results.run.RecordedRun;
 import io.quorate.server.BadInputException;
 import java.io.IOException;
 import java.io.PrintWriter;

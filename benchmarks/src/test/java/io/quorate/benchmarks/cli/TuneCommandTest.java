@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.virtual.VirtualClusterSettings;
 import io.quorate.benchmarks.virtual.VirtualElectionRunner;
-import io.quorate.results.HostPauseLog;
-import io.quorate.results.LeaderChecks;
-import io.quorate.results.PauseTolerance;
+import io.quorate.results.election.HostPauseLog;
+import io.quorate.results.election.LeaderChecks;
+import io.quorate.results.election.PauseTolerance;
 import io.quorate.server.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;

@@ -2,8 +2,8 @@ package io.quorate.benchmarks.profile;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.quorate.results.Measure;
-import io.quorate.results.Trial;
+import io.quorate.results.run.Measure;
+import io.quorate.results.run.Trial;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.benchmarks.input.ParameterLabels;
 import io.quorate.detector.DetectorKind;
 import java.util.List;
 import java.util.Map;

@@ -3,8 +3,8 @@ package io.quorate.benchmarks.scenario;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
-import io.quorate.results.Measure;
-import io.quorate.results.Trial;
+import io.quorate.results.run.Measure;
+import io.quorate.results.run.Trial;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.benchmarks.remote.ExternalFaultInjector;
-import io.quorate.results.Measure;
+import io.quorate.results.run.Measure;
 import io.quorate.server.BadInputException;
 import io.quorate.server.NearbyCluster;
 import io.quorate.server.RemoteCluster;

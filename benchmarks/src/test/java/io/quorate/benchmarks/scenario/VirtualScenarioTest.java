@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.benchmarks.cluster.Fault;
-import io.quorate.results.Measure;
-import io.quorate.results.Trial;
+import io.quorate.results.run.Measure;
+import io.quorate.results.run.Trial;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Map;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.rig.ElectionEvent.Kind;
 import io.quorate.benchmarks.rig.ElectionEvent;
-import io.quorate.results.Measure;
+import io.quorate.results.run.Measure;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

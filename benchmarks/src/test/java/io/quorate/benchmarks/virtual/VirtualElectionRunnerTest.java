@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.rig.Rigs;
-import io.quorate.results.ElectionModel;
+import io.quorate.results.election.ElectionModel;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.DoubleStream;

@@ -1,10 +1,10 @@
 package io.quorate.studies;
 
 import io.quorate.benchmarks.cli.ParameterPreset;
-import io.quorate.benchmarks.cli.TypoSuggestion;
+import io.quorate.benchmarks.input.TypoSuggestion;
 import io.quorate.benchmarks.virtual.VirtualClusterSettings;
-import io.quorate.results.FigureFormat;
 import io.quorate.results.TextTable;
+import io.quorate.results.stats.FigureFormat;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;

@@ -4,8 +4,8 @@ import static io.quorate.benchmarks.virtual.VirtualClusterSettings.Wire;
 
 import io.quorate.benchmarks.virtual.ElectionStatistics;
 import io.quorate.benchmarks.virtual.VirtualClusterSettings;
-import io.quorate.results.ElectionModel;
-import io.quorate.results.PublishedElectionTimes;
+import io.quorate.results.election.ElectionModel;
+import io.quorate.results.election.PublishedElectionTimes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package io.quorate.studies;
 
-import io.quorate.results.IntervalCoverage;
 import io.quorate.results.TextTable;
+import io.quorate.results.compare.IntervalCoverage;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;

@@ -6,7 +6,7 @@ import io.quorate.benchmarks.virtual.ElectionStatistics;
 import io.quorate.benchmarks.virtual.VirtualClusterSettings;
 import io.quorate.benchmarks.virtual.VirtualElectionResult;
 import io.quorate.benchmarks.virtual.VirtualElectionRunner;
-import io.quorate.results.FigureFormat;
+import io.quorate.results.stats.FigureFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

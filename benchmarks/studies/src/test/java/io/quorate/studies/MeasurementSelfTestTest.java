@@ -2,7 +2,7 @@ package io.quorate.studies;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.results.IntervalCoverage;
+import io.quorate.results.compare.IntervalCoverage;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

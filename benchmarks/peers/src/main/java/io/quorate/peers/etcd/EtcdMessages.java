@@ -13,8 +13,8 @@ import java.io.UncheckedIOException;
  * Encodes and decodes by hand the few calls and fields of etcd's {@code rpc.proto} that are needed
  * here.
  */
-final class EtcdMessages {
-    static final MethodDescriptor<byte[], byte[]> PUT = call("etcdserverpb.KV/Put");
+public final class EtcdMessages {
+    public static final MethodDescriptor<byte[], byte[]> PUT = call("etcdserverpb.KV/Put");
     static final MethodDescriptor<byte[], byte[]> RANGE = call("etcdserverpb.KV/Range");
     static final MethodDescriptor<byte[], byte[]> STATUS =
             call("etcdserverpb.Maintenance/Status");
@@ -31,14 +31,14 @@ final class EtcdMessages {
     }
 
     /** Returns the descriptor of the unary gRPC method {@code name}. */
-    static MethodDescriptor<byte[], byte[]> call(final String name) {
+    public static MethodDescriptor<byte[], byte[]> call(final String name) {
         return MethodDescriptor.<byte[], byte[]>newBuilder()
                 .setType(MethodDescriptor.MethodType.UNARY).setFullMethodName(name)
                 .setRequestMarshaller(new Bytes()).setResponseMarshaller(new Bytes()).build();
     }
 
     /** Encodes a request that puts a value under a key. */
-    static byte[] put(final byte[] key, final byte[] value) {
+    public static byte[] put(final byte[] key, final byte[] value) {
         try {
             final byte[] message = new byte[CodedOutputStream.computeByteArraySize(KEY, key)
                     + CodedOutputStream.computeByteArraySize(VALUE, value)];
@@ -79,7 +79,7 @@ final class EtcdMessages {
     }
 
     /** Reads a numeric field of a message; 0 if the field is missing. */
-    static long number(final byte[] message, final int field) {
+    public static long number(final byte[] message, final int field) {
         try {
             final CodedInputStream in = CodedInputStream.newInstance(message);
             for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
@@ -95,7 +95,7 @@ final class EtcdMessages {
     }
 
     /** Reads a bytes field of a message; empty if the field is missing. */
-    static byte[] bytes(final byte[] message, final int field) {
+    public static byte[] bytes(final byte[] message, final int field) {
         try {
             final CodedInputStream in = CodedInputStream.newInstance(message);
             for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {

@@ -7,7 +7,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
-import io.quorate.benchmarks.deployed.ProcessCpuTime;
+import io.quorate.benchmarks.process.ProcessCpuTime;
 import io.quorate.node.FreePorts;
 import io.quorate.peers.AnswerReorderBuffer;
 import io.quorate.peers.AnsweredCommandQueue;
@@ -87,11 +87,11 @@ public final class EtcdPeer implements Peer {
     }
 
     /** Returns the leader's client port. */
-    int leadersPort() {
+    public int leadersPort() {
         return EtcdProcess.clientPort(ports, leader());
     }
 
-    List<ProcessHandle> processes() {
+    public List<ProcessHandle> processes() {
         return members.stream().map(EtcdProcess::handle).toList();
     }
 

@@ -1,7 +1,7 @@
 package io.quorate.peers.etcd;
 
 import io.quorate.benchmarks.process.ChildProcess;
-import io.quorate.benchmarks.remote.ProgramFinder;
+import io.quorate.benchmarks.process.ProgramFinder;
 import io.quorate.peers.PeerConfig;
 import io.quorate.port.Durability;
 import java.nio.file.Path;

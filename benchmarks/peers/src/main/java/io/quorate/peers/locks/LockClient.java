@@ -1,7 +1,7 @@
 package io.quorate.peers.locks;
 
 /** One client with a session, and the one lock that all compete for. For one thread at a time. */
-public interface LockClient extends AutoCloseable {
+interface LockClient extends AutoCloseable {
     void lock() throws Exception;
 
     void unlock() throws Exception;

@@ -1,7 +1,7 @@
 package io.quorate.peers.locks;
 
-import io.quorate.benchmarks.deployed.ProcessCpuTime;
 import io.quorate.benchmarks.process.ChildProcess;
+import io.quorate.benchmarks.process.ProcessCpuTime;
 import io.quorate.peers.ConditionWaiter;
 import io.quorate.peers.locks.CompetingLockOwnerMain.Turn;
 import java.io.IOException;

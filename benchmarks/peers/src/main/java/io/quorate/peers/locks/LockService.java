@@ -3,7 +3,7 @@ package io.quorate.peers.locks;
 import java.util.List;
 
 /** Three members of a lock service as processes on this machine, none of which syncs its disk. */
-public interface LockService extends AutoCloseable {
+interface LockService extends AutoCloseable {
     /** The same for all systems, and above the shortest that each allows. */
     int SESSION_SECONDS = 4;
     /** The same for idle clients: Quorate's default. */

@@ -1,8 +1,5 @@
 package io.quorate.peers.locks;
 
-import io.quorate.peers.etcd.EtcdLockService;
-import io.quorate.peers.quorate.QuorateLockService;
-import io.quorate.peers.zookeeper.CuratorLockService;
 import java.nio.file.Path;
 import java.util.Locale;
 

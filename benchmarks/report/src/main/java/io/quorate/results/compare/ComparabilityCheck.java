@@ -1,0 +1,124 @@
+package io.quorate.results.compare;
+
+import io.quorate.results.host.Environment;
+import io.quorate.results.run.RecordedRun;
+import io.quorate.results.run.Series;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * Finds what makes two runs incomparable: another machine, another durability, another class of
+ * storage, another {@link NetworkSetup}. A log in memory is not a faster log on disk.
+ */
+final class ComparabilityCheck {
+    private static final List<String> OF_PROCESSORS = List.of("model", "logical_count",
+            "available_to_jvm", "cgroup_quota_cpus", "governor", "turbo", "smt");
+
+    private final RecordedRun a;
+    private final RecordedRun b;
+
+    ComparabilityCheck(final RecordedRun a, final RecordedRun b) {
+        this.a = a;
+        this.b = b;
+    }
+
+    /**
+     * Returns the reasons why the runs cannot be compared, each the beginning of a sentence; empty
+     * if they can.
+     */
+    List<String> obstacles(final List<SeriesMatcher.Pair> pairs) {
+        final Set<String> obstacles = new LinkedHashSet<>(host());
+        for (final SeriesMatcher.Pair pair : pairs) {
+            final String title = pair.a().title();
+            unequal(title + " has durability",
+                    durability(a, pair.a()), durability(b, pair.b()), obstacles);
+            unequal(title + " has storage class",
+                    storage(a, pair.a()), storage(b, pair.b()), obstacles);
+            if (!wereConfiguredTogether()) {
+                network(pair, obstacles);
+            }
+        }
+        return List.copyOf(obstacles);
+    }
+
+    /**
+     * Returns whether the runs are two configurations of one {@code compare} command. The user has
+     * then asked for every difference between them.
+     */
+    private boolean wereConfiguredTogether() {
+        return areSidesOfOneComparison() && a.info().git().equals(b.info().git());
+    }
+
+    private boolean areSidesOfOneComparison() {
+        final List<String> command = a.info().commandLine();
+        return command != null && command.indexOf("compare") == 0
+                && command.equals(b.info().commandLine())
+                && !a.info().name().equals(b.info().name());
+    }
+
+    private void network(final SeriesMatcher.Pair pair, final Set<String> obstacles) {
+        if (NetworkSetup.of(pair.a().params()).or(() -> NetworkSetup.of(pair.b().params()))
+                .isPresent()) {
+            final NetworkSetup ofA = NetworkSetup.of(a, pair.a());
+            final NetworkSetup ofB = NetworkSetup.of(b, pair.b());
+            unequal("the links are", ofA.links().label(), ofB.links().label(), obstacles);
+            if (!areSidesOfOneComparison()) {    // a build's default is part of what is compared
+                unequal("the media driver's threading is", ofA.driverThreading(),
+                        ofB.driverThreading(), obstacles);
+            }
+        }
+    }
+
+    /**
+     * Returns the reasons why the runs' hosts are not comparable. Hosts are compared by boot id, as
+     * a container's name may change with every start.
+     */
+    private List<String> host() {
+        final List<String> obstacles = new ArrayList<>();
+        final boolean sameName = a.info().host().equals(b.info().host());
+        final boolean sameBoot = !fact(a, "host", "boot_id").equals(Environment.UNKNOWN)
+                && fact(a, "host", "boot_id").equals(fact(b, "host", "boot_id"));
+        if (!sameName && !sameBoot) {
+            obstacles.add("A ran on host " + a.info().host() + " and B on host " + b.info().host());
+        }
+        for (final String name : OF_PROCESSORS) {
+            if (!fact(a, "cpu", name).equals(fact(b, "cpu", name))) {
+                obstacles.add("A had cpu " + name + " '" + fact(a, "cpu", name) + "' and B '"
+                        + fact(b, "cpu", name) + "'");
+            }
+        }
+        return obstacles;
+    }
+
+    private static void unequal(
+            final String what,
+            final String ofA,
+            final String ofB,
+            final Set<String> obstacles) {
+        if (!ofA.equals(ofB)) {
+            obstacles.add(what + " '" + ofA + "' in A and '" + ofB + "' in B");
+        }
+    }
+
+    private static String durability(final RecordedRun run, final Series series) {
+        return setting("durability", run, series);
+    }
+
+    /** Returns where the log was stored: {@code memory}, or a file system such as tmpfs or ext4. */
+    private static String storage(final RecordedRun run, final Series series) {
+        final boolean inMemory = setting("durability", run, series).equals("memory")
+                || setting("storage", run, series).equals("memory");
+        return inMemory ? "memory" : fact(run, "log_directory", "file_system");
+    }
+
+    private static String setting(final String name, final RecordedRun run, final Series series) {
+        final String general = run.info().settings().getOrDefault(name, "not stated");
+        return series.params().getOrDefault(name, general);
+    }
+
+    private static String fact(final RecordedRun run, final String section, final String name) {
+        return run.environment().fact(section, name);
+    }
+}

@@ -1,0 +1,89 @@
+package io.quorate.results.compare;
+
+import io.quorate.results.Links;
+import io.quorate.results.run.RecordedRun;
+import io.quorate.results.run.Series;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * How the members of a measurement reached each other. Figures of different set-ups are not
+ * comparable. Runs that do not state their links were made on loopback with datagrams of 64 KiB.
+ *
+ * @param links           what connected members and client
+ * @param driverThreading {@code invoker} if a member's own thread ran Aeron's media driver, or
+ *                        {@code shared} if the driver had a thread
+ */
+public record NetworkSetup(Links links, String driverThreading) {
+    /** The setting of a run that lists the lengths of its datagrams. */
+    public static final String DATAGRAM_BYTES = "datagram_bytes";
+    /** The setting of a run that lists how its media drivers were run. */
+    public static final String DRIVER_THREADING = "driver_threading";
+
+    private static final String INVOKER = "invoker";
+    private static final String SHARED = "shared";
+
+    /** Returns the set-up that a benchmark's parameters choose; empty if they have no links. */
+    public static Optional<NetworkSetup> of(final Map<String, String> params) {
+        return Optional.ofNullable(params.get(Links.KEY)).filter(links -> isOverUdp(params))
+                .map(links -> new NetworkSetup(Links.ofLabel(links), driverThreading(params)));
+    }
+
+    /** Returns the set-up of a recorded series that was measured over UDP. */
+    static NetworkSetup of(final RecordedRun run, final Series series) {
+        final Map<String, String> params = series.params();
+        final String stated = run.info().settings().get(Links.KEY);
+        if (stated != null || params.containsKey(Links.KEY)) {
+            // The name of a latency log leaves out links=loopback.
+            return new NetworkSetup(of(params).map(NetworkSetup::links).orElse(Links.LOOPBACK),
+                    ofPeer(run, params.get("peer")).orElse(driverThreading(params)));
+        }
+        // Before links were recorded, a node gave its driver a thread from four processors on.
+        final boolean isNode = !params.containsKey("threading") && !params.containsKey("driver");
+        final boolean hadMany =
+                run.environment().fact("cpu", "available_to_jvm").matches("[4-9]|\\d{2,}");
+        return new NetworkSetup(Links.LOOPBACK_64K,
+                isNode && hadMany ? SHARED : driverThreading(params));
+    }
+
+    /** A comparison of systems states the threading of each, as in {@code etcd=none}. */
+    private static Optional<String> ofPeer(final RecordedRun run, final String peer) {
+        return Stream.of(run.info().settings().getOrDefault(DRIVER_THREADING, "").split(","))
+                .filter(stated -> stated.startsWith(peer + "="))
+                .map(stated -> stated.substring(stated.indexOf('=') + 1)).findAny();
+    }
+
+    private static boolean isOverUdp(final Map<String, String> params) {
+        return params.getOrDefault("transport", "aeron-udp").equals("aeron-udp");
+    }
+
+    private static String driverThreading(final Map<String, String> params) {
+        return params.getOrDefault("driver", "auto").equals("auto")
+                && params.getOrDefault("threading", "inline").equals("inline") ? INVOKER : SHARED;
+    }
+
+    /** Returns the settings that record these set-ups in a run; several values get commas. */
+    public static Map<String, String> settings(final Collection<NetworkSetup> all) {
+        return all.isEmpty() ? Map.of() : Map.of(
+                Links.KEY, joined(all, setup -> setup.links.label()),
+                DATAGRAM_BYTES, joined(all, setup -> Integer.toString(setup.links.datagramBytes())),
+                DRIVER_THREADING, joined(all, NetworkSetup::driverThreading));
+    }
+
+    private static String joined(final Collection<NetworkSetup> all,
+            final Function<NetworkSetup, String> value) {
+        return all.stream().map(value).distinct().sorted().collect(Collectors.joining(","));
+    }
+
+    /** Returns the links that a run states; none if it is older or has used no network. */
+    public static List<Links> statedLinks(final RecordedRun run) {
+        final List<String> labels =
+                List.of(run.info().settings().getOrDefault(Links.KEY, "").split(",", -1));
+        return Stream.of(Links.values()).filter(links -> labels.contains(links.label())).toList();
+    }
+}

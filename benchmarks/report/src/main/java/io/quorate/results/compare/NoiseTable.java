@@ -1,0 +1,65 @@
+package io.quorate.results.compare;
+
+import io.quorate.results.ResultsException;
+import io.quorate.results.run.RecordedRun;
+import io.quorate.results.run.Series;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Prints how many samples were disturbed, and the figures without them. Disturbed samples are never
+ * dropped: a figure that holds only without them is one of a quieter machine.
+ */
+public final class NoiseTable {
+    private NoiseTable() {
+    }
+
+    /**
+     * Formats the noise of one run: empty without {@code noise.csv}, a sentence if nothing was
+     * disturbed.
+     */
+    public static String render(final RecordedRun run) {
+        final String sentence = run.noiseSentence();
+        if (sentence.isEmpty()) {
+            return "";
+        }
+        final Optional<RecordedRun> quiet = run.withoutDisturbed();
+        if (quiet.isEmpty()) {
+            return "noise: " + sentence + "\n";
+        }
+        final List<Series> left = quiet.get().series().stream()
+                .filter(series -> series.metric().isAverage()
+                        || series.metric().quantiles().size() > 1).toList();
+        return "noise: " + sentence + "; they count above. "
+                + (left.isEmpty() ? "Without them nothing is left.\n"
+                        : "Without them:\n\n" + SummaryTable.of(left, run.series()));
+    }
+
+    /** Formats the noise of two compared runs, and their comparison without disturbed samples. */
+    static String render(final Comparison comparison) {
+        final RecordedRun a = comparison.a();
+        final RecordedRun b = comparison.b();
+        if (a.noiseSentence().isEmpty() || b.noiseSentence().isEmpty()) {
+            return "";
+        }
+        final String sentence = "noise: A " + a.noiseSentence() + ", B " + b.noiseSentence();
+        final Optional<RecordedRun> quietA = a.withoutDisturbed();
+        final Optional<RecordedRun> quietB = b.withoutDisturbed();
+        if (quietA.isEmpty() && quietB.isEmpty()) {
+            return sentence + "\n";
+        }
+        return sentence + "; they count above. Without them:\n\n" + rows(quietA.orElse(a),
+                quietB.orElse(b), comparison) + "\n";
+    }
+
+    private static String rows(final RecordedRun a, final RecordedRun b,
+            final Comparison whole) {
+        try {
+            final Comparison rest = whole.ofParts(a, b);
+            return rest.rows().isEmpty() ? "too little is left to compare\n"
+                    : ComparisonTable.rows(rest);
+        } catch (final ResultsException e) {
+            return "nothing is left to compare\n";
+        }
+    }
+}

@@ -1,0 +1,52 @@
+package io.quorate.results.compare;
+
+import io.quorate.results.run.PeerSeries;
+import io.quorate.results.run.RecordedRun;
+import io.quorate.results.run.RunJournal;
+import io.quorate.results.run.Series;
+import io.quorate.results.run.Trial;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Collects what limits the figures of a finished run, for every text that gives its answer. */
+public final class RunNotes {
+    private RunNotes() {
+    }
+
+    /** Returns sentences without a full stop; none if the run measured just what was typed. */
+    public static List<String> of(final RecordedRun run) {
+        final RunJournal journal = RunJournal.read(run.path());
+        final List<String> notes = new ArrayList<>(journal.notes());
+        journal.failures().forEach(failure -> notes.add(failure.note()));
+        final List<String> missed = run.series().stream().filter(Series::missedItsRate)
+                .map(series -> load(series, run)).toList();
+        if (!missed.isEmpty()) {
+            notes.add("the rate was missed at " + String.join(", ", missed)
+                    + ", so those latencies are of a queue that grew");
+        }
+        run.trials().stream().flatMap(trial -> formerMethod(trial).stream()).forEach(notes::add);
+        return notes.stream().distinct().toList();
+    }
+
+    private static String load(final Series series, final RecordedRun run) {
+        final Set<String> names = Series.varying(series.benchmark(), run.series());
+        names.add("rate");
+        return Series.text(series.params(names));
+    }
+
+    /** Recognizes a trial of an earlier version by its name, or by having the run's own seed. */
+    private static Optional<String> formerMethod(final Trial trial) {
+        if (trial.benchmark().equals(PeerSeries.FORMER_FAILOVER)) {
+            return Optional.of("an earlier version of the suite killed these leaders while the JIT"
+                    + " compilers still ran, which makes a failover longer");
+        }
+        return trial.benchmark().startsWith("io.quorate.benchmarks.")
+                && Long.toString(trial.seed()).equals(trial.params().get("seed"))
+                        ? Optional.of("an earlier version of the suite timed these trials: its"
+                                + " forks repeat their random draws, its faults follow the leader"
+                                + " checks, and its phase detect ends later")
+                        : Optional.empty();
+    }
+}

@@ -1,0 +1,56 @@
+package io.quorate.results.election;
+
+import java.util.stream.IntStream;
+
+/**
+ * Predicts whether a pause deposes a healthy leader. Times are milliseconds.
+ *
+ * <p>With every detector, the leader steps down once its newest acknowledged heartbeat is older
+ * than the shortest election timeout (thesis §6.2). Commands do not renew that, so the load does
+ * not matter. With leader checks, its followers may replace it sooner. They are taken to check in
+ * step, as they do after an election; out of step they agree less often.
+ *
+ * @param nodes      members, the leader included
+ * @param heartbeat  the interval of heartbeats
+ * @param timeoutMin the shortest election timeout
+ * @param checks     how followers check the leader
+ */
+public record PauseTolerance(int nodes, double heartbeat, double timeoutMin, LeaderChecks checks) {
+    private static final int PHASES = 100;               // of the check interval, to average over
+
+    /** Returns the probability of an election after a pause that starts at a random moment. */
+    public double deposed(final double pauseMs) {
+        final double stepsDown =
+                Math.min(1, Math.max(0, (pauseMs + heartbeat - timeoutMin) / heartbeat));
+        return stepsDown + (1 - stepsDown) * replaced(pauseMs);
+    }
+
+    /** Returns the probability that failed checks lead to an election. */
+    private double replaced(final double pauseMs) {
+        final double lateMs = pauseMs - checks.suspicionMs();
+        if (!checks.isOn() || lateMs <= 0) {
+            return 0;
+        }
+        return IntStream.range(0, PHASES)
+                .mapToDouble(phase -> lateMs - checks.intervalMs() * (phase + 0.5) / PHASES)
+                .filter(leftMs -> leftMs > 0).map(this::startsElection).sum() / PHASES;
+    }
+
+    /**
+     * Returns the probability of an election if the pause ends {@code leftMs} after the suspicion
+     * began. Each follower first waits for a random part of a heartbeat. Only an answered check
+     * ends that wait, so a leader that wakes between two checks stays suspected until the next.
+     */
+    private double startsElection(final double leftMs) {
+        final double sinceFailureMs = leftMs % (checks.intervalMs() + checks.timeoutMs());
+        final double suspectedMs = leftMs + Math.max(0, checks.intervalMs() - sinceFailureMs);
+        return 1 - Math.pow(Math.max(0, 1 - suspectedMs / heartbeat), nodes - 1);
+    }
+
+    /** Returns the square of the pause from which a leader typically steps down or is suspected. */
+    double squaredLimit() {
+        final double ofLeader = timeoutMin * (timeoutMin - heartbeat);
+        return checks.isOn() ? Math.min(ofLeader,
+                checks.suspicionMs() * (checks.suspicionMs() + checks.intervalMs())) : ofLeader;
+    }
+}

@@ -1,0 +1,123 @@
+package io.quorate.results.page;
+
+import io.quorate.results.AtomicFileWriter;
+import io.quorate.results.TextTable;
+import io.quorate.results.run.Series;
+import io.quorate.results.stats.FigureFormat;
+import io.quorate.results.stats.Interval;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A figure of curves with intervals, in panels side by side. It needs no browser: {@link PlotSvg}
+ * draws it.
+ *
+ * @param id    names its file, and is its anchor in a report
+ * @param note  what a reader must know
+ * @param xAxis the label of the logarithmic x axis that all panels have
+ */
+public record Plot(String id, String title, String note, String xAxis, List<Panel> panels) {
+    /** The most curves of a figure: the eye tells no more colours apart. */
+    static final int CURVES_MAX = 6;
+
+    /** Leaves out curves and panels without points. */
+    public Plot {
+        panels = panels.stream().filter(panel -> !panel.curves.isEmpty()).toList();
+    }
+
+    /**
+     * One pair of axes.
+     *
+     * @param unit   of the y axis, which is logarithmic unless {@code isFromZero}
+     * @param curves their points by their names; a name has one colour in all panels
+     */
+    public record Panel(String title, String unit, boolean isFromZero,
+            Map<String, List<Point>> curves) {
+        /** Orders the points of each curve by x. */
+        public Panel {
+            final Map<String, List<Point>> ordered = new LinkedHashMap<>();
+            curves.forEach((name, points) -> ordered.put(name,
+                    points.stream().sorted(Comparator.comparingDouble(Point::x)).toList()));
+            ordered.values().removeIf(List::isEmpty);
+            curves = ordered;
+        }
+
+        Stream<Point> points() {
+            return curves.values().stream().flatMap(List::stream);
+        }
+    }
+
+    /**
+     * One measured figure.
+     *
+     * @param y        with its 95 % interval, if it has one
+     * @param isFailed whether its load was missed, so that it is drawn apart from its curve
+     */
+    public record Point(double x, Interval y, boolean isFailed) {
+        /**
+         * Creates a plot point at {@code x} whose y is the series' quantile {@code q} divided by
+         * {@code unit}. Empty if the sample is too small.
+         */
+        static Optional<Point> of(final double x, final Series series, final double q,
+                final double unit) {
+            return series.figure(q).map(y -> new Point(x, y.dividedBy(unit), false));
+        }
+
+        boolean hasInterval() {
+            return y.isBounded() && y.low() < y.high();
+        }
+    }
+
+    /** The names of the curves of all panels. */
+    List<String> names() {
+        return panels.stream().flatMap(panel -> panel.curves.keySet().stream()).distinct().toList();
+    }
+
+    /** Splits this plot so that no part has too many colours; returns none if it has no curves. */
+    List<Plot> split() {
+        final List<Plot> plots = new ArrayList<>();
+        for (final List<String> some : ReportChart.parts(names())) {
+            plots.add(new Plot(ReportChart.idOfPart(id, plots.size()), title, note, xAxis,
+                    panels.stream().map(panel -> {
+                        final Map<String, List<Point>> kept = new LinkedHashMap<>(panel.curves);
+                        kept.keySet().retainAll(some);
+                        return new Panel(panel.title, panel.unit, panel.isFromZero, kept);
+                    }).toList()));
+        }
+        return plots;
+    }
+
+    /**
+     * Formats the plot as a text table: a row for each point of a curve, a column for each panel.
+     */
+    public String table() {
+        final TextTable table = new TextTable().left("").right(xAxis);
+        panels.forEach(panel -> table.right(panel.title + ", " + panel.unit));
+        for (final String name : names()) {
+            panels.stream().flatMap(panel -> panel.curves.getOrDefault(name, List.of()).stream())
+                    .mapToDouble(Point::x).distinct().sorted().forEach(x -> table.row(
+                            Stream.concat(Stream.of(name, PlotAxis.label(x)),
+                                    panels.stream().map(panel -> cell(panel, name, x))).toList()));
+        }
+        return table.toString();
+    }
+
+    private static String cell(final Panel panel, final String name, final double x) {
+        return panel.curves.getOrDefault(name, List.of()).stream().filter(point -> point.x == x)
+                .findFirst().map(point -> point.isFailed ? "FAILED" : FigureFormat.of(point.y))
+                .orElse("-");
+    }
+
+    /** Writes the plot as {@code ID.svg} into {@code directory}, and returns the file. */
+    public Path writeSvg(final Path directory) {
+        final Path file = directory.resolve(id + ".svg");
+        AtomicFileWriter.replace(file, new PlotSvg(this).draw(true));
+        return file;
+    }
+}

@@ -1,0 +1,251 @@
+package io.quorate.results.page;
+
+import io.quorate.results.election.ElectionModel;
+import io.quorate.results.election.PublishedElectionTimes;
+import io.quorate.results.run.Measure;
+import io.quorate.results.run.RecordedRun;
+import io.quorate.results.run.Trial;
+import io.quorate.results.run.TrialTimelineSelector;
+import io.quorate.results.stats.Quantile;
+import io.quorate.results.stats.Quantiles;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The figures of elections and failovers: distribution, phases, one trial's course, order. */
+final class TrialCharts {
+    private static final double NANOS_PER_MILLI = 1e6;
+    private static final List<Measure> PHASES = List.of(
+            Measure.DETECT_NS, Measure.STAND_NS, Measure.VOTE_NS, Measure.ANNOUNCE_NS,
+            Measure.ESTABLISH_NS, Measure.CLIENT_NS, Measure.DRAIN_NS);
+
+    private final List<Cell> cells = new ArrayList<>();
+    private final List<Measure> parts;             // those phases that any trial has, and drain
+
+    /** All measured trials of one benchmark with one set of parameters in one run. */
+    private record Cell(String label, RecordedRun run, List<Trial> trials, Measure measure) {
+        double ms(final int rank) {
+            return trials.get(rank).measures().get(measure) / NANOS_PER_MILLI;
+        }
+
+        Trial at(final double q) {
+            return trials.get(q == 1 ? trials.size() - 1 : Quantiles.rank(q, trials.size()));
+        }
+
+        boolean speaksOf(final double q) {
+            return trials.size() >= Quantile.needed(q);
+        }
+    }
+
+    TrialCharts(final List<RecordedRun> runs) {
+        for (final RecordedRun run : runs) {
+            final Map<String, List<Trial>> groups = new LinkedHashMap<>();
+            run.trials().stream().filter(Trial::isMeasured).forEach(trial -> groups
+                    .computeIfAbsent(trial.benchmark() + trial.params(), k -> new ArrayList<>())
+                    .add(trial));
+            groups.values().forEach(group -> addCell(run, ReportLabels.name(runs, run), group));
+        }
+        parts = PHASES.stream().filter(phase -> cells.stream()
+                .flatMap(cell -> cell.trials().stream())
+                .anyMatch(trial -> trial.measures().containsKey(phase))).toList();
+    }
+
+    private void addCell(final RecordedRun run, final String runName, final List<Trial> group) {
+        final Trial first = group.get(0);
+        final Measure measure = first.measures().containsKey(Measure.FAILOVER_NS)
+                ? Measure.FAILOVER_NS : Measure.ELECTION_NS;
+        group.removeIf(trial -> !trial.measures().containsKey(measure));
+        if (group.isEmpty()) {
+            return;
+        }
+        final String label = runName + measure.title() + " "
+                + ReportLabels.varying(run, first.benchmark(), first.params());
+        group.sort(Comparator.comparingLong(trial -> trial.measures().get(measure)));
+        cells.add(new Cell(label.strip(), run, group, measure));
+    }
+
+    List<ReportChart> all() {
+        if (cells.isEmpty()) {
+            return List.of();
+        }
+        final List<ReportChart> figures = new ArrayList<>(distribution().split("curves"));
+        if (withPhases().anyMatch(cell -> cell.speaksOf(0.5))) {
+            figures.add(phases());
+        }
+        if (withPhases().findAny().isPresent() || !lanes().isEmpty()) {
+            figures.add(course());
+        }
+        figures.addAll(order().split("lines"));
+        return figures;
+    }
+
+    /**
+     * Returns the cells whose trials have phase times. Trials of other systems have only a total
+     * time.
+     */
+    private Stream<Cell> withPhases() {
+        return cells.stream().filter(cell -> parts.stream()
+                .anyMatch(cell.at(0.5).measures()::containsKey));
+    }
+
+    private String command() {
+        return ReportLabels.commands(cells.stream().map(Cell::run).distinct().toList());
+    }
+
+    private ReportChart distribution() {
+        final List<Object> curves = new ArrayList<>();
+        for (final Cell cell : cells) {
+            final Map<String, Object> curve = new LinkedHashMap<>();
+            curve.put("name", cell.label());
+            final List<double[]> points = new ArrayList<>();
+            for (int i = 0; i < cell.trials().size(); i++) {
+                points.add(new double[] {cell.ms(i),
+                    cell.trials().get(i).measures().getOrDefault(Measure.ROUNDS, 1L)});
+            }
+            curve.put("points", points);
+            final Map<String, String> params = cell.trials().get(0).params();
+            curve.put("model", model(params));
+            curve.put("published", PublishedElectionTimes.of(params.get("electionTimeoutMinMs"),
+                    params.get("electionTimeoutMaxMs")).map(PublishedElectionTimes::points)
+                    .orElse(List.of()));
+            curves.add(curve);
+        }
+        return new ReportChart("distribution", "distribution",
+                "Failover and election: distribution",
+                "One point for each trial, larger where more than one round of votes was needed."
+                        + " Dashed: the thesis' model of an election on a perfect machine with "
+                        + ElectionModel.LOOPBACK_MS + " ms between members, plus any roundTripMs."
+                        + " Grey: the Raft paper's figure 16, five servers, broadcast time 15 ms,"
+                        + " where it has these timeouts.",
+                command(), Map.of("curves", curves));
+    }
+
+    /**
+     * Returns the election times that the model predicts, as points of a quantile curve. Empty if
+     * the model does not apply to {@code params}.
+     */
+    private static List<double[]> model(final Map<String, String> params) {
+        final Optional<ElectionModel> model = ElectionModel.of(params);
+        if (model.isEmpty()) {
+            return List.of();
+        }
+        final double[] sample = model.get().sample();
+        final List<double[]> quantiles = new ArrayList<>();
+        for (double left = 1; left > 0.0005; left = Math.max(left - 0.01, left * 0.8)) {
+            quantiles.add(new double[] {ReportLabels.round(1 - left), ReportLabels.round(
+                    sample[Quantiles.rank(1 - left, sample.length)])});
+        }
+        return quantiles;
+    }
+
+    private ReportChart phases() {
+        final List<Object> bars = new ArrayList<>();
+        for (final Cell cell : withPhases().toList()) {
+            for (final double q : new double[] {0.5, 0.9, 0.99}) {
+                if (cell.speaksOf(q)) {
+                    bars.add(bar(cell.label() + " " + Quantile.label(q), cell.at(q)));
+                }
+            }
+        }
+        return new ReportChart("phases", "phases", "Where the time goes",
+                "Each bar is one trial: the one at that quantile. Its phases add up to its time"
+                        + " exactly, which sums of the phases' own quantiles would not. Drain,"
+                        + " where it is known, follows: until latency is as usual again.",
+                command(), Map.of("phases", parts.stream().map(Measure::title).toList(),
+                        "bars", bars));
+    }
+
+    private Map<String, Object> bar(final String name, final Trial trial) {
+        final Map<String, Object> bar = new LinkedHashMap<>();
+        bar.put("name", name);
+        bar.put("values", parts.stream().map(trial.measures()::get).map(phase ->
+                phase == null ? null : ReportLabels.round(phase / NANOS_PER_MILLI)).toList());
+        bar.put("fork", trial.fork());
+        bar.put("trial", trial.trial());
+        return bar;
+    }
+
+    private ReportChart course() {
+        final List<Object> lanes = lanes();
+        return lanes.isEmpty() ? moments() : new ReportChart("course", "lanes",
+                "The unavailability of one trial",
+                "A lane for each member, coloured by what it is; marks are what happened to it,"
+                        + " dashed lines the ends of the phases. Below, each request of the"
+                        + " client: when it was due, and how long it waited.",
+                command(), Map.of("trials", lanes));
+    }
+
+    /** The lanes of the trials whose timeline was kept. */
+    private List<Object> lanes() {
+        final List<Object> lanes = new ArrayList<>();
+        for (final Cell cell : cells) {
+            addLanes(cell, "median", cell.at(0.5), lanes);
+            if (cell.speaksOf(0.99)) {
+                addLanes(cell, "p99", cell.at(0.99), lanes);
+            }
+            addLanes(cell, "worst", cell.at(1), lanes);
+        }
+        return lanes;
+    }
+
+    private void addLanes(final Cell cell, final String which, final Trial trial,
+            final List<Object> lanes) {
+        TrialTimelineSelector.of(cell.run().path(), trial).ifPresent(timeline -> {
+            final Map<String, Object> one = course(cell, which, trial);
+            one.putAll(TimelineChart.of(timeline,
+                    (trial.measures().get(cell.measure())
+                            + trial.measures().getOrDefault(Measure.DRAIN_NS, 0L))
+                            / NANOS_PER_MILLI));
+            lanes.add(one);
+        });
+    }
+
+    private ReportChart moments() {
+        final List<Object> trials = new ArrayList<>();
+        for (final Cell cell : withPhases().toList()) {
+            trials.add(course(cell, "median", cell.at(0.5)));
+            if (cell.speaksOf(0.99)) {
+                trials.add(course(cell, "p99", cell.at(0.99)));
+            }
+            trials.add(course(cell, "worst", cell.at(1)));
+        }
+        return new ReportChart("course", "course", "The course of one trial",
+                "Moments since the fault: when the winner last heard the old leader where that was"
+                        + " recorded, suspicion, candidacy, majority, the new leader heard, its"
+                        + " first entry committed, a client answered, latency as usual again.",
+                command(), Map.of("trials", trials));
+    }
+
+    private Map<String, Object> course(
+            final Cell cell, final String which, final Trial trial) {
+        final Map<String, Object> course = bar(cell.label() + " " + which, trial);
+        course.put("rounds", trial.measures().getOrDefault(Measure.ROUNDS, 1L));
+        course.put("phases", parts.stream().map(Measure::title).toList());
+        final Long heard = trial.measures().get(Measure.LAST_HEARD_NS);
+        course.put("last_heard", heard == null ? null : heard / NANOS_PER_MILLI);
+        return course;
+    }
+
+    private ReportChart order() {
+        final List<Object> lines = new ArrayList<>();
+        for (final Cell cell : cells) {
+            final List<Trial> inOrder = new ArrayList<>(cell.trials());
+            inOrder.sort(Comparator.comparingInt(Trial::fork).thenComparingInt(Trial::trial));
+            final Map<Integer, List<double[]>> forks = new LinkedHashMap<>();
+            inOrder.forEach(trial -> forks.computeIfAbsent(trial.fork(), f -> new ArrayList<>())
+                    .add(new double[] {trial.trial(), ReportLabels.round(
+                            trial.measures().get(cell.measure()) / NANOS_PER_MILLI)}));
+            if (inOrder.size() > forks.size()) {
+                lines.add(Map.of("name", cell.label(), "forks", List.copyOf(forks.values())));
+            }
+        }
+        return new ReportChart("order", "lines", "Trial after trial",
+                "Each line is one JVM. A slope is a warm-up that is not over, a step a change of"
+                        + " the machine; both make a distribution of all trials a mixture.",
+                command(), Map.of("lines", lines, "x", "trial", "y", "ms"));
+    }
+}

@@ -1,0 +1,129 @@
+package io.quorate.results.run;
+
+import io.quorate.results.stats.Interval;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Finds the figures of each system among the series that {@code quorate peers} has recorded. */
+public final class PeerSeries {
+    /** JMH's name of the closed loop. */
+    public static final String COMMITS = "io.quorate.peers.PeerCommitsBenchmark.commit";
+    /** JMH's name of the failovers. */
+    public static final String FAILOVER = "io.quorate.peers.PeerFailoverBenchmark.failover";
+    /** The name of the closed loop's latency logs. */
+    public static final String LATENCIES = "peer-commit";
+    /** The layout of a system that has only one. */
+    public static final String ONLY_LAYOUT = "default";
+
+    public static final String FORMER_FAILOVER = "io.quorate.peers.Failover";
+
+    private static final String LAYOUT = "layout";
+    private static final Map<String, String> FORMER_NAMES = Map.of(
+            "io.quorate.peers.Commits", COMMITS, FORMER_FAILOVER, FAILOVER);
+
+    private final List<Series> all;
+
+    /** What is shown of a closed loop. */
+    public enum Statistic {
+        /** Commits per second. */
+        THROUGHPUT,
+        /** The median latency, in nanoseconds. */
+        P50,
+        /** The 99th percentile of the latency, in nanoseconds. */
+        P99
+    }
+
+    /** Quantile {@code q} of a series that has enough observations for it. */
+    public record Figure(Series series, double q) {
+        /** Returns the figure; empty if there are too few observations. */
+        public static Optional<Figure> of(final Series series, final double q) {
+            return series.quantile(q).isSupported() ? Optional.of(new Figure(series, q))
+                    : Optional.empty();
+        }
+
+        /** Returns the estimate with its 95 % interval. */
+        public Interval interval() {
+            return series.figure(q).orElseThrow();
+        }
+
+        /** Returns this figure divided by that of another system of the same run. */
+        public Interval over(final Figure other) {
+            return series.relativeTo(other.series, q).interval();
+        }
+    }
+
+    /** Looks among these series. */
+    public PeerSeries(final List<Series> all) {
+        this.all = all;
+    }
+
+    /**
+     * Names a series the same way whichever version recorded it, so that old and new runs can be
+     * compared. Only a system with several layouts keeps that parameter.
+     */
+    static Series normalized(final Series series) {
+        final SortedMap<String, String> params = new TreeMap<>(series.params());
+        params.remove(LAYOUT, ONLY_LAYOUT);
+        return new Series(FORMER_NAMES.getOrDefault(series.benchmark(), series.benchmark()), params,
+                series.metric(), series.observations());
+    }
+
+    /** Returns all the series. */
+    public List<Series> all() {
+        return all;
+    }
+
+    /** Returns the layout in which a series was measured. */
+    public static String layout(final Series series) {
+        return series.params().getOrDefault(LAYOUT, ONLY_LAYOUT);
+    }
+
+    /** Returns a system's throughput in each of its layouts. */
+    public List<Series> layouts(final String peer, final int payload, final int window) {
+        return find(COMMITS, Map.of("peer", peer, "payload", Integer.toString(payload),
+                "window", Integer.toString(window))).toList();
+    }
+
+    /** Returns a system's throughput in its fastest layout. */
+    public Optional<Series> fastest(final String peer, final int payload, final int window) {
+        return layouts(peer, payload, window).stream().max(
+                Comparator.comparingDouble(each -> each.figure(0.5).orElseThrow().estimate()));
+    }
+
+    /** Returns a figure of a system's fastest layout. */
+    public Optional<Figure> figure(final String peer, final int payload, final int window,
+            final Statistic statistic) {
+        return fastest(peer, payload, window).flatMap(each -> figure(each, statistic));
+    }
+
+    /** Returns a figure of the forks that measured {@code throughput}. */
+    public Optional<Figure> figure(final Series throughput, final Statistic statistic) {
+        if (statistic == Statistic.THROUGHPUT) {
+            return Figure.of(throughput, 0.5);
+        }
+        return find(LATENCIES, throughput.params(Set.of("peer", LAYOUT, "payload", "window")))
+                .findFirst()
+                .flatMap(latency -> Figure.of(latency, statistic == Statistic.P50 ? 0.5 : 0.99));
+    }
+
+    /** Returns a system's failover times at the named timing. */
+    public Optional<Series> failovers(final String peer, final String setting) {
+        return find(FAILOVER, Map.of("peer", peer, "setting", setting)).findFirst();
+    }
+
+    /** Returns the median of {@link #failovers}, in nanoseconds. */
+    public Optional<Figure> medianFailover(final String peer, final String setting) {
+        return failovers(peer, setting).flatMap(times -> Figure.of(times, 0.5));
+    }
+
+    private Stream<Series> find(final String benchmark, final Map<String, String> params) {
+        return all.stream().filter(series -> series.benchmark().equals(benchmark)
+                && series.params().entrySet().containsAll(params.entrySet()));
+    }
+}

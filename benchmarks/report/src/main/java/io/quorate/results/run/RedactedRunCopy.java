@@ -1,0 +1,110 @@
+package io.quorate.results.run;
+
+import io.quorate.results.AtomicFileWriter;
+import io.quorate.results.Json;
+import io.quorate.results.ResultsException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A finished run as it may be shown to everybody: the figures as they are, without where this
+ * machine keeps things. The directory of the project becomes {@code .}, of the kernel's command
+ * line only the options that affect timings are kept, and the copy has checksums of its own.
+ */
+public final class RedactedRunCopy {
+    private static final Set<String> TEXTS = Set.of("json", "txt");
+    private static final Pattern HOME = Pattern.compile("-Dquorate\\.home=([^\\s\"]+)");
+    private static final Pattern RUN = Pattern.compile("-Dquorate\\.run=([^\"]+)/results/runs/");
+    private static final Pattern COMMAND_LINE =
+            Pattern.compile("(command_line(?:\" : \"| {2,}))([^\"\n]*)");
+    private static final Set<String> TIMING = Set.of("clocksource", "idle", "intel_idle.max_cstate",
+            "intel_pstate", "isolcpus", "mitigations", "nohz_full", "nosmt", "preempt",
+            "processor.max_cstate", "psi", "rcu_nocbs", "transparent_hugepage", "tsc");
+
+    private RedactedRunCopy() {
+    }
+
+    /**
+     * Copies a run to {@code to} without local paths, such as the project directory {@code home}.
+     *
+     * @param run  a finished run
+     * @param to   its new folder, which must not exist
+     * @param home the project's directory on this machine
+     * @throws ResultsException naming the folder, if it can't be written
+     */
+    public static void copy(final RecordedRun run, final Path to, final Path home) {
+        final Path from = run.path();
+        final Path next = to.resolveSibling(to.getFileName() + ".next");
+        try {
+            ForkOutputMerger.deleteTree(next);             // of a publication that was killed
+            copyAll(from, next, homes(from, home));
+            Checksums.write(next);
+            Files.move(next, to);
+        } catch (final IOException e) {
+            throw new ResultsException("cannot publish " + from + " in " + to + ": "
+                    + Json.reason(e), e);
+        } finally {
+            ForkOutputMerger.deleteTree(next);
+        }
+    }
+
+    /**
+     * Returns the project directories to hide: the one in which the run was made, and {@code home}.
+     */
+    private static List<String> homes(final Path run, final Path home) throws IOException {
+        final Matcher maker = HOME.matcher(Files.readString(run.resolve("env.json")));
+        final String here = home.toAbsolutePath().normalize().toString();
+        if (maker.find()) {
+            return List.of(maker.group(1), here);
+        }
+        final Path jmh = run.resolve("jmh.json");        // each fork is told its folder
+        final Matcher fork = RUN.matcher(Files.exists(jmh) ? Files.readString(jmh) : "");
+        return fork.find() ? List.of(fork.group(1), here) : List.of(here);
+    }
+
+    private static void copyAll(final Path from, final Path to, final List<String> homes)
+            throws IOException {
+        try (Stream<Path> tree = Files.walk(from)) {
+            for (final Path file : tree.sorted().toList()) {
+                copyOne(file, to.resolve(from.relativize(file).toString()), homes);
+            }
+        }
+    }
+
+    private static void copyOne(final Path file, final Path to, final List<String> homes)
+            throws IOException {
+        final String name = file.getFileName().toString();
+        if (name.equals("report.html")) {
+            return;                          // made again from the copy
+        }
+        if (TEXTS.contains(name.substring(name.lastIndexOf('.') + 1))) {
+            AtomicFileWriter.replace(to, shown(Files.readString(file), homes));
+        } else {
+            Files.copy(file, to);
+        }
+    }
+
+    /** A text without the local paths in it. */
+    static String shown(final String text, final List<String> homes) {
+        String homeless = text;
+        for (final String home : homes) {
+            homeless = homeless.replace(home, ".");
+        }
+        return COMMAND_LINE.matcher(homeless).replaceAll(line ->
+                Matcher.quoteReplacement(line.group(1) + timing(line.group(2))));
+    }
+
+    private static String timing(final String commandLine) {
+        final List<String> words = Arrays.asList(commandLine.split(" ", -1));
+        return words.stream().filter(word -> TIMING.contains(word.replaceFirst("=.*", "")))
+                .collect(Collectors.joining(" "));
+    }
+}

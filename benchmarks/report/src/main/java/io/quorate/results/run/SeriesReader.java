@@ -1,0 +1,132 @@
+package io.quorate.results.run;
+
+import io.quorate.results.stats.HistogramObservations;
+import io.quorate.results.stats.Observations;
+import io.quorate.results.stats.SingleValueObservations;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+
+/**
+ * Collects the series of a run from its records: trials, JMH's own files, and histograms. A
+ * benchmark that recorded trials is read from them alone, for JMH's single shots are the same times
+ * again.
+ */
+final class SeriesReader {
+    private record Key(String benchmark, SortedMap<String, String> params, String metric) {}
+
+    private final Map<Key, Series> byKey = new LinkedHashMap<>();
+
+    private final Map<String, Integer> forksRead = new HashMap<>();
+    private final DisturbedSamples quiet;
+
+    private SeriesReader(final DisturbedSamples quiet) {
+        this.quiet = quiet;
+    }
+
+    static List<Series> read(final Path run) {
+        return read(run, null);
+    }
+
+    /**
+     * Reads all series of a run. If {@code quiet} is not null, leaves out the samples that it marks
+     * as disturbed.
+     */
+    static List<Series> read(final Path run, final DisturbedSamples quiet) {
+        final SeriesReader reader = new SeriesReader(quiet);
+        final Path file = run.resolve(RunPart.TRIALS);
+        final List<Trial> trials = Files.exists(file) ? TrialsCsvFile.read(file) : List.of();
+        reader.addTrials(trials);
+        final Set<String> withTrials = new HashSet<>();
+        trials.forEach(trial -> withTrials.add(trial.benchmark()));
+        for (final Path jmh : RecordedRun.jmhFiles(run)) {
+            for (final Series series : JmhJson.read(jmh)) {
+                if (!withTrials.contains(series.benchmark())) {
+                    reader.addOfJmh(series);
+                }
+            }
+        }
+        LatencyLogReader.read(run, quiet).forEach(reader::add);
+        return reader.byKey.values().stream().map(PeerSeries::normalized).toList();
+    }
+
+    /** Adds a series from JMH's results, numbering its forks in the order in which they ran. */
+    private void addOfJmh(final Series series) {
+        final int forks = series.observations().forks();
+        final int first =
+                forksRead.merge(series.benchmark() + series.params(), forks, Integer::sum) - forks;
+        final BiPredicate<Integer, Integer> isLeftOut = (fork, place) -> quiet != null
+                && quiet.isDisturbed(series.benchmark(), series.params(), first + fork, place);
+        final Observations kept = series.observations() instanceof SingleValueObservations values
+                ? values.without(isLeftOut) : ((HistogramObservations) series.observations())
+                        .without(isLeftOut);
+        if (kept != null) {
+            add(new Series(series.benchmark(), series.params(), series.metric(), kept));
+        }
+    }
+
+    /**
+     * Adds a series, merging it with earlier forks of the same benchmark, which may be in other JMH
+     * files.
+     */
+    private void add(final Series series) {
+        final Key key = new Key(series.benchmark(), series.params(), series.metric().name());
+        byKey.merge(key, series, (first, second) -> new Series(
+                first.benchmark(), first.params(), first.metric(),
+                joined(first.observations(), second.observations())));
+    }
+
+    private static Observations joined(final Observations first, final Observations second) {
+        return first instanceof SingleValueObservations values     // both are of one kind
+                ? values.and((SingleValueObservations) second)
+                : ((HistogramObservations) first).and((HistogramObservations) second);
+    }
+
+    private void addTrials(final List<Trial> trials) {
+        final Map<Key, List<Trial>> groups = new LinkedHashMap<>();
+        for (final Trial trial : trials) {
+            if (trial.isMeasured() && !(quiet != null && trial.isDisturbed())) {
+                final Key key = new Key(trial.benchmark(), trial.params(), "");
+                groups.computeIfAbsent(key, none -> new ArrayList<>()).add(trial);
+            }
+        }
+        groups.forEach((key, group) -> {
+            for (final Measure measure : Measure.values()) {
+                addMeasure(key, group, measure);
+            }
+        });
+    }
+
+    private void addMeasure(final Key key, final List<Trial> group, final Measure measure) {
+        final BenchmarkMetric metric = switch (measure.kind()) {
+            case HEADLINE -> BenchmarkMetric.headline(measure.title());
+            case PHASE, AFTERMATH -> BenchmarkMetric.phase(measure.title());
+            case MARK, COUNT -> null;     // they explain the times, and no ratio of them means much
+        };
+        final List<double[]> forks = metric == null ? List.of() : byFork(group, measure);
+        if (!forks.isEmpty()) {
+            add(new Series(key.benchmark(), key.params(), metric,
+                    new SingleValueObservations(forks)));
+        }
+    }
+
+    private static List<double[]> byFork(final List<Trial> group, final Measure measure) {
+        final SortedMap<Integer, List<Double>> forks = new TreeMap<>();
+        for (final Trial trial : group) {
+            trial.get(measure).ifPresent(value -> forks
+                    .computeIfAbsent(trial.fork(), fork -> new ArrayList<>()).add((double) value));
+        }
+        return forks.values().stream()
+                .map(values -> values.stream().mapToDouble(Double::doubleValue).toArray())
+                .toList();
+    }
+}

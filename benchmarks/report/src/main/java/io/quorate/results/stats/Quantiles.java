@@ -1,0 +1,82 @@
+package io.quorate.results.stats;
+
+import java.util.Arrays;
+import java.util.OptionalDouble;
+
+/**
+ * The exact quantiles of one sample, each an observation that really occurred (nearest rank: the
+ * smallest observation with at least {@code q * n} of the sample at or below it).
+ *
+ * <p>Immutable; the array it is made from is copied.
+ */
+public final class Quantiles {
+    private final double[] sorted;
+
+    private Quantiles(final double[] sorted) {
+        Arrays.sort(sorted);
+        this.sorted = sorted;
+    }
+
+    /** Creates the quantiles of a non-empty sample; values are exact up to 2^53. */
+    public static Quantiles of(final long[] sample) {
+        return of(Arrays.stream(sample).asDoubleStream().toArray());
+    }
+
+    /** The quantiles of a sample that is not empty and has no NaN. */
+    public static Quantiles of(final double[] sample) {
+        if (sample.length == 0) {
+            throw new IllegalArgumentException("an empty sample has no quantiles");
+        }
+        return new Quantiles(sample.clone());
+    }
+
+    /** The rank, from 0, of a quantile among n sorted observations. */
+    public static int rank(final double q, final int n) {
+        return (int) rank(q, (long) n);
+    }
+
+    static long rank(final double q, final long n) {
+        final long below = (long) Math.ceil(q * n - 1e-9);     // 0.9 * 10 is 9 in binary too
+        return Math.min(n - 1, Math.max(0, below - 1));
+    }
+
+    public int n() {
+        return sorted.length;
+    }
+
+    public double min() {
+        return sorted[0];
+    }
+
+    public double max() {
+        return sorted[sorted.length - 1];
+    }
+
+    /**
+     * The observation at a quantile in (0, 1), whether or not the sample is large enough for it.
+     */
+    public double exact(final double q) {
+        return sorted[rank(q, sorted.length)];
+    }
+
+    /**
+     * Returns the median-unbiased estimate of quantile {@code q} (definition 8 of Hyndman and Fan).
+     * The nearest rank of a small sample is too low: of two observations it is the smaller one.
+     */
+    double interpolated(final double q) {
+        final int last = sorted.length - 1;
+        final double place = Math.max(0, Math.min(last, q * sorted.length + (q - 2) / 3));
+        final int below = (int) place;
+        return sorted[below]
+                + (place - below) * (sorted[Math.min(last, below + 1)] - sorted[below]);
+    }
+
+    /** Returns quantile {@code q}, in (0, 1), or the reason why the sample is too small for it. */
+    public Quantile at(final double q) {
+        final boolean supported = sorted.length >= Quantile.needed(q);
+        return new Quantile(
+                q, sorted.length,
+                supported ? OptionalDouble.of(exact(q)) : OptionalDouble.empty(),
+                max());
+    }
+}

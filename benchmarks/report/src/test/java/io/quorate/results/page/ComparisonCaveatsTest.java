@@ -1,0 +1,100 @@
+package io.quorate.results.page;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.results.compare.Comparison;
+import io.quorate.results.compare.ComparisonSummary;
+import io.quorate.results.compare.ComparisonTable;
+import io.quorate.results.run.RecordedRun;
+import io.quorate.results.run.RunFolder;
+import io.quorate.results.run.RunJournal;
+import io.quorate.results.run.Runs;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An answer names what it has left out, and what limits it. */
+class ComparisonCaveatsTest {
+    @TempDir
+    private Path results;
+
+    private Path run(final BiConsumer<Runs, RunFolder> content) {
+        final Runs runs = new Runs(results).typed("compare", "a", "b");
+        final RunFolder run = runs.start("side");
+        content.accept(runs, run);
+        run.finish();
+        return run.path();
+    }
+
+    private Path commits(final String key, final String... values) {
+        return run((runs, run) -> Stream.of(values)
+                .forEach(value -> runs.throughput(run, Map.of(key, value), 6, 1010)));
+    }
+
+    private static Comparison compare(final Path a, final Path b) {
+        return Comparison.of(a, b, Comparison.Options.DEFAULT);
+    }
+
+    @Test
+    void commitsWithoutChecksAreComparedWithThoseAtEachCheckInterval() {
+        final Path none = commits("checkIntervalMs", "0");
+        final Path two = commits("checkIntervalMs", "10", "20");
+
+        for (final Comparison comparison : List.of(compare(none, two), compare(two, none))) {
+            assertEquals(List.of("10", "20"), comparison.rows().stream()
+                    .map(row -> row.key().get("checkIntervalMs")).toList());
+            assertTrue(comparison.isSettled());
+        }
+    }
+
+    @Test
+    void aHeadlineWithTooFewTrialsIsNamedAndLeavesTheComparisonOpen() {
+        final BiConsumer<Runs, RunFolder> content = (runs, run) -> {
+            runs.throughput(run, Map.of(), 6, 1000);
+            runs.failovers(run, Runs.params(10), 2, 2, 40);
+        };
+        final Comparison comparison = compare(run(content), run(content));
+
+        assertTrue(ComparisonSummary.sentences(comparison).endsWith("Not compared:"
+                + " FailoverTime.failover failover, because a median needs 5 trials.\n"));
+        assertFalse(comparison.isSettled());
+    }
+
+    @Test
+    void aMissedRateIsNamedWithItsSide() {
+        assertEquals(List.of("in B, the rate was missed at rate=5000, so those latencies are of a"
+                + " queue that grew"),
+                compare(commits("rate", "1000"), commits("rate", "5000")).caveats());
+    }
+
+    @Test
+    void aSettingWithoutEffectIsRepeatedWithEveryAnswer() {
+        final Path run = commits("window", "1");
+        new RunJournal(List.of(), null, List.of("dir has no effect"), List.of()).write(run);
+        final RecordedRun recorded = RecordedRun.open(run);
+
+        for (final Object answer : List.of(ComparisonTable.headlines(compare(run, run)),
+                ComparisonTable.markdown(compare(run, run)),
+                ComparisonSummary.json(compare(run, run)),
+                new ReportOverview(List.of(recorded)).answer(),
+                new ReportOverview(List.of(recorded, recorded)).answer())) {
+            assertTrue(answer.toString().contains("dir has no effect"), answer.toString());
+        }
+    }
+
+    @Test
+    void trialsThatHadTheRunsOwnSeedAreSaidToBeOfAnEarlierVersion() {
+        final List<String> caveats = compare(
+                run((runs, run) -> runs.failovers(run, Map.of("seed", "42"), 2, 5, 40)),
+                run((runs, run) -> runs.failovers(run, Map.of("seed", "7"), 2, 5, 40))).caveats();
+
+        assertEquals(1, caveats.size());
+        assertTrue(caveats.get(0).startsWith("in A, an earlier version"), caveats.toString());
+    }
+}

@@ -1,0 +1,82 @@
+package io.quorate.benchmarks.process;
+
+import io.quorate.linux.JitThreadDetector;
+import io.quorate.server.BadInputException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+
+/**
+ * What the threads of another process have taken of the processors. A JVM without load compiles for
+ * some minutes what its timers run, so its compiler threads are told apart.
+ *
+ * @param otherNs    of all threads but the compiler's, in nanoseconds
+ * @param compilerNs of the JIT compiler's threads
+ */
+public record ProcessCpuTime(long otherNs, long compilerNs) {
+    public static final ProcessCpuTime NONE = new ProcessCpuTime(0, 0);
+
+    /** Reads the processor time that a process's live threads have used since it started. */
+    public static ProcessCpuTime of(final long pid) {
+        return ProcFiles.threads(pid).stream().map(ProcessCpuTime::ofThread)
+                .reduce(NONE, ProcessCpuTime::plus);
+    }
+
+    /**
+     * The processor time that a process has used since its start; 0 if the system does not report
+     * it.
+     */
+    public static long cpuNs(final ProcessHandle process) {
+        return process.info().totalCpuDuration().map(Duration::toNanos).orElse(0L);
+    }
+
+    /**
+     * Returns the processor time of a process's JIT compiler; 0 if it has none or it is unknown.
+     */
+    public static long compilerNsOf(final ProcessHandle process) {
+        try {
+            return of(process.pid()).compilerNs();
+        } catch (final BadInputException notOnLinuxOrEnded) {
+            return 0;
+        }
+    }
+
+    /** Measures for that long, and returns the processor time of the busiest member. */
+    public static ProcessCpuTime ofBusiest(final ProcessCluster cluster, final long forNs) {
+        final List<MemberProcess> members = cluster.members();
+        final List<ProcessCpuTime> before = members.stream().map(each -> of(each.pid())).toList();
+        LockSupport.parkNanos(forNs);
+        return IntStream.range(0, members.size())
+                .mapToObj(i -> of(members.get(i).pid()).minus(before.get(i)))
+                .max(Comparator.comparingLong(ProcessCpuTime::allNs)).orElse(NONE);
+    }
+
+    private static ProcessCpuTime ofThread(final Path thread) {
+        try {
+            // Not by JitThreadDetector.cpuNs: this also runs on the last release, which lacks it.
+            final long ns = Long.parseLong(
+                    Files.readString(thread.resolve("schedstat")).split(" ", 2)[0]);
+            return JitThreadDetector.isCompiler(thread) ? new ProcessCpuTime(0, ns)
+                    : new ProcessCpuTime(ns, 0);
+        } catch (final IOException hasEnded) {
+            return NONE;
+        }
+    }
+
+    private ProcessCpuTime plus(final ProcessCpuTime more) {
+        return new ProcessCpuTime(otherNs + more.otherNs, compilerNs + more.compilerNs);
+    }
+
+    ProcessCpuTime minus(final ProcessCpuTime before) {
+        return new ProcessCpuTime(otherNs - before.otherNs, compilerNs - before.compilerNs);
+    }
+
+    public long allNs() {
+        return otherNs + compilerNs;
+    }
+}

@@ -1,2 +1,0 @@
-/** Many simulated clusters at once, on all cores. */
-package io.quorate.benchmarks.simulate;
