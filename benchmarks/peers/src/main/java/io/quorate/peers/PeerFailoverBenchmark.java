@@ -21,7 +21,7 @@ import org.openjdk.jmh.infra.IterationParams;
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
 public class PeerFailoverBenchmark extends PeerBenchmarkBase {
-    /** Names the timing below in tables and records; see {@link ElectionTimingPreset}. */
+    /** Names the timing below in tables and records; see {@code ElectionTimingPreset}. */
     @Param({"common"})
     public String setting;
 

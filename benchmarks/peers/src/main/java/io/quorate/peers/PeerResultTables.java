@@ -1,18 +1,30 @@
 package io.quorate.peers;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.dataformat.toml.TomlMapper;
+import io.quorate.peers.PeerComparisonPlan.ElectionTimingPreset;
 import io.quorate.results.Links;
 import io.quorate.results.TextTable;
+import io.quorate.results.run.PeerSeries.Figure;
 import io.quorate.results.run.PeerSeries.Statistic;
 import io.quorate.results.run.PeerSeries;
 import io.quorate.results.run.Series;
 import io.quorate.results.stats.FigureFormat;
+import io.quorate.results.stats.Interval;
 import io.quorate.results.stats.PerformanceTarget;
-import io.quorate.results.stats.Quantile;
+import io.quorate.results.stats.Quantiles.Quantile;
 import io.quorate.results.stats.Quantiles;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -143,5 +155,190 @@ record PeerResultTables(PeerComparisonPlan plan, PeerResults results) {
         return busy == 0 ? "" : kind + ": JIT compilers took more than "
                 + FigureFormat.percent(COMPILING) + " of a processor in " + busy + " of "
                 + shares.length + " measurements\n";
+    }
+
+    /**
+     * Shows each variant of deployed Quorate relative to Aeron Cluster's fastest layout, by cell.
+     */
+    private record DeployedRatioTable(PeerComparisonPlan plan, PeerResults results) {
+        private static final String AERON = PeerKind.AERON_CLUSTER_DEPLOYED.label();
+
+        /** Returns the table; it is empty unless both systems were measured. */
+        TextTable table() {
+            final TextTable table = new TextTable().left("relative to Aeron Cluster")
+                    .right("payload").right("window").right("commits/s ratio")
+                    .right("95 % interval").right("p50 ratio")
+                    .right("p50 interval").right("p99 ratio").right("p99 interval").left("note");
+            final PeerSeries series = results.series();
+            for (final PeerKind kind : PeerKind.QUORATE_VARIANTS) {
+                for (final int payload : plan.payloads()) {
+                    for (final int window : plan.windows()) {
+                        series.fastest(kind.label(), payload, window).ifPresent(ours -> series
+                                .fastest(AERON, payload, window)
+                                .ifPresent(theirs -> table.row(row(ours, theirs))));
+                    }
+                }
+            }
+            return table;
+        }
+
+        private List<String> row(final Series ours, final Series theirs) {
+            final Map<String, String> params = ours.params();
+            final List<String> cells = new ArrayList<>(
+                    Stream.of("peer", "payload", "window").map(params::get).toList());
+            for (final Statistic statistic : Statistic.values()) {
+                cells.addAll(FigureCells.ratio(results.series().figure(ours, statistic),
+                        results.series().figure(theirs, statistic)));
+            }
+            if (!results.haveEqualLoad(ours, theirs)) {
+                cells.add("unequal load: "
+                        + Math.round(results.cost(CostProfiler.OUTSTANDING, ours))
+                        + " and " + Math.round(results.cost(CostProfiler.OUTSTANDING, theirs))
+                        + " outstanding");
+            }
+            return cells;
+        }
+    }
+
+    /** Shows the failover times, with a row for each timing and system. */
+    private record FailoverTable(PeerComparisonPlan plan, PeerResults results) {
+        private static final double NANOS_PER_MILLI = 1e6;
+
+        /** Returns the table; it is empty if no failovers were asked for. */
+        TextTable table() {
+            final TextTable table = new TextTable().left("failover").left("setting")
+                    .right("heartbeat ms").right("timeout ms").right("n").right("min ms")
+                    .right("p50 ms").right("p50 interval").right("max ms").right("x quorate")
+                    .right("x interval");
+            if (plan.trials() > 0) {
+                for (final ElectionTimingPreset setting : ElectionTimingPreset.values()) {
+                    plan.kinds().forEach(kind -> table.row(row(kind, setting)));
+                }
+            }
+            return table;
+        }
+
+        private List<Object> row(final PeerKind kind, final ElectionTimingPreset setting) {
+            final ElectionTiming timing = setting.timing(kind);
+            final List<Object> cells = new ArrayList<>(List.of(kind.label(), setting.label(),
+                    timing.heartbeatMs(), timing.electionTimeoutMs()));
+            final PeerSeries series = results.series();
+            final Optional<Figure> median = series.medianFailover(kind.label(), setting.label());
+            series.failovers(kind.label(), setting.label()).map(Series::observations)
+                    .ifPresentOrElse(times -> {
+                        cells.add(times.n());
+                        cells.add(millis(times.quantile(0.5 / times.n())));
+                        cells.addAll(FigureCells.of(median, NANOS_PER_MILLI));
+                        cells.add(millis(times.max()));
+                        cells.addAll(FigureCells.ratio(median,
+                                series.medianFailover(kind.measure().label(), setting.label())));
+                    }, () -> cells.add(results.gap(kind)));
+            return cells;
+        }
+
+        private static String millis(final double ns) {
+            return FigureFormat.ratio(ns / NANOS_PER_MILLI);
+        }
+    }
+
+    /** Shows systems with several Raft groups: a row for each number of groups and system. */
+    private record MultiGroupResultTable(PeerComparisonPlan plan, PeerResults results) {
+        TextTable table() {
+            final TextTable table = new TextTable().right("groups").left("peer");
+            plan.windows().forEach(window -> table.right("commits/s, window " + window));
+            plan.windows().forEach(window -> table.right("CPU s/M, window " + window));
+            table.right("idle CPU/node").right("payload");
+            for (final int payload : plan.payloads()) {
+                for (final String groups : MultiGroupPeer.COUNTS) {
+                    plan.kinds().forEach(kind -> table.row(row(kind, groups, payload)));
+                }
+            }
+            return table;
+        }
+
+        private List<Object> row(final PeerKind kind, final String groups, final int payload) {
+            final List<Series> byWindow = plan.windows().stream()
+                    .flatMap(window -> results.series().layouts(kind.label(), payload, window)
+                            .stream())
+                    .filter(each -> PeerSeries.layout(each).equals(groups)).toList();
+            if (byWindow.isEmpty()) {
+                return List.of(groups, kind, results.gap(kind));
+            }
+            final List<Object> cells = new ArrayList<>(List.of(groups, kind));
+            byWindow.forEach(each -> cells.add(FigureFormat.of(each.figure(0.5).orElseThrow())));
+            byWindow.forEach(each ->
+                    cells.add(FigureFormat.ratio(results.cost(CostProfiler.CPU, each))));
+            cells.add(FigureFormat.percent(results.cost(CostProfiler.IDLE, byWindow.get(0))));
+            cells.add(payload);
+            return cells;
+        }
+    }
+
+    /**
+     * One of the authors' goals for a system relative to others. They are read from
+     * {@code goals.toml}, which describes the keys; a key that a goal leaves out is null here.
+     */
+    record PeerGoal(String name, String of, List<String> to, Statistic statistic, String failover,
+            String durability, List<Integer> payloads, List<Integer> windows,
+            @JsonProperty("at_least") Double atLeast, @JsonProperty("at_most") Double atMost) {
+        static final List<PeerGoal> ALL = read("/io/quorate/peers/goals.toml");
+
+        private static List<PeerGoal> read(final String resource) {
+            try (InputStream in = PeerGoal.class.getResourceAsStream(resource)) {
+                return TomlMapper.builder().enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
+                        .build().readerForListOf(PeerGoal.class).at("/goal").readValue(in);
+            } catch (final IOException e) {
+                throw new UncheckedIOException("cannot read " + resource + ": " + e.getMessage(),
+                        e);
+            }
+        }
+
+        /** Evaluates the goals for which a run has all figures. */
+        static List<PerformanceTarget> held(final PeerComparisonPlan plan,
+                final PeerResults results) {
+            final List<PeerGoal> goals = ALL.stream().filter(goal -> goal.durability == null
+                    || goal.durability.equals(plan.durability().label())).toList();
+            return Stream.concat(
+                    plan.payloads().stream().flatMap(payload -> plan.windows().stream().flatMap(
+                            window -> goals.stream().filter(goal -> goal.covers(payload, window))
+                                    .flatMap(goal -> goal.ofLoad(results, payload, window)))),
+                    goals.stream().filter(goal -> goal.failover != null)
+                            .flatMap(goal -> goal.targets(goal.failover,
+                                    peer -> results.series().medianFailover(peer, goal.failover))))
+                    .toList();
+        }
+
+        private boolean covers(final int payload, final int window) {
+            return statistic != null && (payloads == null || payloads.contains(payload))
+                    && (windows == null || windows.contains(window));
+        }
+
+        /** A latency is held only against systems that had as many commands outstanding. */
+        private Stream<PerformanceTarget> ofLoad(final PeerResults results, final int payload,
+                final int window) {
+            final PeerSeries series = results.series();
+            return series.fastest(of, payload, window).stream().flatMap(ours -> targets(
+                    payload + " B, window " + window, peer -> series.fastest(peer, payload, window)
+                            .filter(theirs -> statistic == Statistic.THROUGHPUT
+                                    || results.haveEqualLoad(ours, theirs))
+                            .flatMap(theirs -> series.figure(theirs, statistic))));
+        }
+
+        private Stream<PerformanceTarget> targets(final String where,
+                final Function<String, Optional<Figure>> figure) {
+            final Comparator<Figure> rising =
+                    Comparator.comparingDouble(each -> each.interval().estimate());
+            final Optional<Figure> best = to.stream().flatMap(peer -> figure.apply(peer).stream())
+                    .max(statistic == Statistic.THROUGHPUT ? rising : rising.reversed());
+            return figure.apply(of).flatMap(ours -> best.map(ours::over)).stream()
+                    .flatMap(ratio -> Stream.concat(target(where, true, atLeast, ratio),
+                            target(where, false, atMost, ratio)));
+        }
+
+        private Stream<PerformanceTarget> target(final String where, final boolean isAtLeast,
+                final Double bound, final Interval ratio) {
+            return Stream.ofNullable(bound).map(each -> new PerformanceTarget(name + ", " + where,
+                    isAtLeast, each, ratio.estimate(), ratio));
+        }
     }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.util.RawValue;
 import io.quorate.benchmarks.cli.BenchmarkCase;
+import io.quorate.peers.PeerResultTables.PeerGoal;
 import io.quorate.port.Durability;
 import io.quorate.results.Links;
 import io.quorate.results.run.JmhJson;

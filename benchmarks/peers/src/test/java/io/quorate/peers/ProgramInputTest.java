@@ -3,6 +3,7 @@ package io.quorate.peers;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.quorate.peers.LineProtocolPeer.ProgramInput;
 import java.io.IOException;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

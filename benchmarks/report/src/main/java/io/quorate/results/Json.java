@@ -10,14 +10,20 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.File;
+import java.io.FileNotFoundException;
+import java.io.FileOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * Reads and writes the JSON files of a run; a file that cannot be read is named in one sentence.
  */
 public final class Json {
+    private static final File FULL_DEVICE = new File("/dev/full");
     private static final ObjectMapper MAPPER = JsonMapper.builder()
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
@@ -82,7 +88,7 @@ public final class Json {
 
     /** Describes an I/O failure for the user, with a remedy if one is known. */
     public static String reason(final IOException e) {
-        if (DiskFullErrors.isCauseOf(e)) {
+        if (isDiskFull(e)) {
             return "no space left on its disk; make room there and run the same again (compare:"
                     + " with --resume)";
         }
@@ -92,5 +98,27 @@ public final class Json {
 
     private static String where(final JsonProcessingException e) {
         return e.getLocation() == null ? "" : "line " + e.getLocation().getLineNr() + ": ";
+    }
+
+    /** Recognizes a full disk in every language: the JDK passes on the C library's text. */
+    private static boolean isDiskFull(final IOException error) {
+        final String text = String.valueOf(error.getMessage());
+        return text.matches(".*(No space left|quota exceeded).*")
+                || diskFullText().filter(text::contains).isPresent();
+    }
+
+    /** Learns the local text for a full disk, by a write to a device that always fails with it. */
+    private static Optional<String> diskFullText() {
+        if (!FULL_DEVICE.exists()) {
+            return Optional.empty();
+        }
+        try (OutputStream device = new FileOutputStream(FULL_DEVICE)) {
+            device.write(0);
+            return Optional.empty();
+        } catch (final FileNotFoundException notOpened) {
+            return Optional.empty();
+        } catch (final IOException e) {
+            return Optional.ofNullable(e.getMessage());
+        }
     }
 }

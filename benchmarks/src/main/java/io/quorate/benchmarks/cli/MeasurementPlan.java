@@ -2,7 +2,10 @@ package io.quorate.benchmarks.cli;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
 
 /**
  * What a command measures, and in which order; {@link PlanRunner} runs it.
@@ -97,5 +100,39 @@ public record MeasurementPlan(List<String> commandLine, List<Side> sides, long s
     public int seconds() {
         return (int) Math.ceil(
                 cases().stream().mapToDouble(each -> each.forks() * each.seconds()).sum());
+    }
+
+    /**
+     * Decides in which order the sides of a comparison run: one fork of each in a round, every
+     * second round in the reverse of the one before (A B, B A), so that a drift of the machine
+     * falls on all alike.
+     */
+    static final class AbbaOrder {
+        private final int sides;
+        private final Random random;
+        private List<Integer> last;
+
+        /** For so many sides; the seed decides which is first. */
+        AbbaOrder(final int sides, final long seed) {
+            this.sides = sides;
+            random = new Random(new SplittableRandom(seed).nextLong());  // mixes small seeds
+        }
+
+        /** Returns the sides, numbered from 0, in the order in which they run in the next round. */
+        List<Integer> next() {
+            final List<Integer> round = new ArrayList<>();
+            if (last == null) {
+                for (int i = 0; i < sides; i++) {
+                    round.add(i);
+                }
+                Collections.shuffle(round, random);
+                last = round;
+                return List.copyOf(round);
+            }
+            round.addAll(last);
+            Collections.reverse(round);
+            last = null;
+            return List.copyOf(round);
+        }
     }
 }

@@ -19,7 +19,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.results.BenchmarkResult;
@@ -296,6 +299,34 @@ public final class PlanRunner implements AutoCloseable {
             if (isNothing) {
                 recorder.folder().discardIfEmpty();
             }
+        }
+    }
+
+    /** The processes that write into a run's folder: its forks, and a JMH that starts them. */
+    record ForkProcesses(Path run) {
+        private List<ProcessHandle> find() {
+            final String flag = "-D" + RunFolder.PROPERTY + "=" + run.toAbsolutePath() + " ";
+            return ProcessHandle.allProcesses()
+                    .filter(process -> process.info().commandLine().orElse("").contains(flag))
+                    .toList();
+        }
+
+        /** Kills those that an interrupted runner has left. They would count as further forks. */
+        void kill() {
+            find().forEach(ProcessHandle::destroyForcibly);
+        }
+
+        /**
+         * Names the processes after {@code delay}, unless the returned future is cancelled before.
+         * They are not ended, because a trial may take as long as the timeouts that were asked for.
+         */
+        CompletableFuture<Void> reportAfter(final Duration delay, final Consumer<String> report) {
+            return CompletableFuture.runAsync(() -> report.accept("this fork has run for "
+                    + delay.toSeconds() + " s, far longer than expected."
+                    + " If it is stuck, end it with:"
+                    + " kill -9" + find().stream().map(process -> " " + process.pid())
+                            .collect(Collectors.joining())),
+                    CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS));
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.benchmarks.cli.SweepPlan.ElectionCount;
 import io.quorate.benchmarks.doctor.HostPauseSampler;
 import io.quorate.results.election.HostPauseLog;
 import io.quorate.results.election.SweepCell;

@@ -3,12 +3,17 @@ package io.quorate.benchmarks.doctor;
 import io.quorate.results.host.Environment;
 import io.quorate.results.host.HostNoiseSnapshot;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
 
@@ -23,6 +28,9 @@ public record HostReport(List<Finding> findings, RecommendedTimeouts prescriptio
     private static final double STEAL_PERCENT_MAX = 1;
     private static final double PRESSURE_PERCENT_MAX = 10;
     private static final double SLOW_SYNC_US = 5000;
+    private static final int PAGE = 4096;
+    private static final int PAGES = 256;
+    private static final long LONGEST_FSYNC_NS = TimeUnit.MINUTES.toNanos(1);
 
     /**
      * Examines this host for about that long.
@@ -48,7 +56,7 @@ public record HostReport(List<Finding> findings, RecommendedTimeouts prescriptio
             loaded = TimerJitterProbe.take(6 * shareNs);
         }
         progress.accept("syncing " + directory + " for " + seconds(shareNs) + " s");
-        final Histogram syncNs = FsyncLatencyProbe.measure(directory, shareNs);
+        final Histogram syncNs = measureFsyncs(directory, shareNs);
         final List<Finding> findings = new ArrayList<>(time(idle, loaded));
         findings.add(new Finding("longest commit under load, us",
                 Long.toString(busy.longestCommitNs() / 1000), ""));
@@ -92,5 +100,112 @@ public record HostReport(List<Finding> findings, RecommendedTimeouts prescriptio
 
     private static long seconds(final long nanos) {
         return Math.max(1, TimeUnit.NANOSECONDS.toSeconds(nanos));
+    }
+
+    /** Overwrites pages of a file and syncs each one, for that many nanoseconds. */
+    private static Histogram measureFsyncs(final Path directory, final long durationNs)
+            throws IOException {
+        final Path file = Files.createTempFile(directory, "quorate-doctor", ".probe");
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            final ByteBuffer page = ByteBuffer.allocateDirect(PAGE);
+            for (int i = 0; i < PAGES; i++) {
+                channel.write(page.clear(), (long) i * PAGE);
+            }
+            channel.force(true);
+            return syncs(channel, page, durationNs);
+        } finally {
+            Files.delete(file);
+        }
+    }
+
+    private static Histogram syncs(final FileChannel channel, final ByteBuffer page,
+            final long durationNs) throws IOException {
+        final Histogram syncNs = new Histogram(LONGEST_FSYNC_NS, 3);
+        final long endNs = System.nanoTime() + durationNs;
+        for (int i = 0; System.nanoTime() - endNs < 0; i++) {
+            page.clear().putInt(0, i);
+            final long beganNs = System.nanoTime();
+            channel.write(page, (long) (i % PAGES) * PAGE);
+            channel.force(false);
+            syncNs.recordValue(Math.min(LONGEST_FSYNC_NS, System.nanoTime() - beganNs));
+        }
+        return syncNs;
+    }
+
+    /**
+     * Recommends the shortest heartbeat and election timeout for a host: a timeout of ten times the
+     * longest pause that was seen under load, as half an hour has longer pauses than a minute, and
+     * ten heartbeats within it. A shorter timeout deposes healthy leaders whose host merely paused.
+     *
+     * @param heartbeatMs  of a leader; 1 or more
+     * @param timeoutMsMin the shortest election timeout; at least ten heartbeats
+     * @param timeoutMsMax the longest: twice the shortest
+     */
+    record RecommendedTimeouts(long heartbeatMs, long timeoutMsMin, long timeoutMsMax) {
+        private static final int STANDSTILLS = 10;
+        private static final int HEARTBEATS = 10;
+
+        /** Derives the recommendation from the host's longest pause, in nanoseconds. */
+        public static RecommendedTimeouts of(final long standstillNs) {
+            final long shortestNs = STANDSTILLS * standstillNs;
+            final long heartbeatMs = Math.max(1,
+                    ceil(shortestNs, HEARTBEATS * TimeUnit.MILLISECONDS.toNanos(1)));
+            final long timeoutMs = HEARTBEATS * heartbeatMs;
+            return new RecommendedTimeouts(heartbeatMs, timeoutMs, 2 * timeoutMs);
+        }
+
+        private static long ceil(final long value, final long unit) {
+            return (value + unit - 1) / unit;
+        }
+
+        @Override
+        public String toString() {
+            return "heartbeat=" + heartbeatMs + "ms election-timeout=" + timeoutMsMin + "ms.."
+                    + timeoutMsMax + "ms";
+        }
+    }
+
+    /**
+     * The timer jitter of this host: by how much a thread oversleeps that waits for a millisecond.
+     * The heartbeats and timeouts of an idle node are late by as much.
+     *
+     * @param stepNs      the smallest step of the clock, in nanoseconds
+     * @param overshootNs by how much each wait was overslept, in nanoseconds
+     */
+    record TimerJitterProbe(long stepNs, Histogram overshootNs) {
+        private static final long WAIT_NS = TimeUnit.MILLISECONDS.toNanos(1);
+        private static final long LONGEST_NS = TimeUnit.MINUTES.toNanos(1);
+        private static final int STEPS = 100_000;
+
+        /** Measures the jitter for that many nanoseconds. */
+        public static TimerJitterProbe take(final long durationNs) {
+            final Histogram overshootNs = new Histogram(LONGEST_NS, 3);
+            final long endNs = System.nanoTime() + durationNs;
+            while (System.nanoTime() - endNs < 0) {
+                final long beganNs = System.nanoTime();
+                LockSupport.parkNanos(WAIT_NS);
+                final long lateNs = System.nanoTime() - beganNs - WAIT_NS;
+                overshootNs.recordValue(Math.min(LONGEST_NS, Math.max(0, lateNs)));
+            }
+            return new TimerJitterProbe(step(), overshootNs);
+        }
+
+        private static long step() {
+            long smallest = Long.MAX_VALUE;
+            long before = System.nanoTime();
+            for (int i = 0; i < STEPS; i++) {
+                final long now = System.nanoTime();
+                if (now > before) {
+                    smallest = Math.min(smallest, now - before);
+                }
+                before = now;
+            }
+            return smallest;
+        }
+
+        /** Returns the longest oversleep of a wait, in nanoseconds. */
+        public long hiccupNs() {
+            return overshootNs.getMaxValue();
+        }
     }
 }

@@ -3,9 +3,11 @@ package io.quorate.benchmarks.floor;
 import io.aeron.Aeron;
 import io.aeron.CommonContext;
 import io.aeron.ExclusivePublication;
+import io.aeron.ImageFragmentAssembler;
 import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
+import io.aeron.logbuffer.FragmentHandler;
 import io.quorate.benchmarks.load.LoadTarget;
 import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.node.FreePorts;
@@ -14,9 +16,11 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentInvoker;
 import org.agrona.concurrent.NoOpLock;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 /**
@@ -223,5 +227,160 @@ public final class FloorRig implements LoadTarget {
     @Override
     public String toString() {
         return "floor of " + logs[0].position() + " bytes";
+    }
+
+    /** Copies received commands into its log and acknowledges its position. */
+    private static final class FloorFollower {
+        private static final int FRAGMENT_LIMIT = 256;
+
+        private final FloorLog log;
+        private final Subscription entries;
+        private final ExclusivePublication acknowledgements;
+        private final UnsafeBuffer acknowledgement = new UnsafeBuffer(new byte[Long.BYTES]);
+        private final FragmentHandler copy;
+        private long acknowledged;
+
+        FloorFollower(final FloorLog log, final Subscription entries,
+                final ExclusivePublication acknowledgements) {
+            this.log = log;
+            this.entries = entries;
+            this.acknowledgements = acknowledgements;
+            this.copy = (buffer, offset, length, header) -> log.append(buffer, offset, length);
+        }
+
+        boolean isConnected() {
+            return entries.isConnected() && acknowledgements.isConnected();
+        }
+
+        void turn() {
+            entries.poll(copy, FRAGMENT_LIMIT);
+            if (log.position() > acknowledged) {
+                acknowledgement.putLong(0, log.position());
+                if (acknowledgements.offer(acknowledgement, 0, Long.BYTES) > 0) {
+                    acknowledged = log.position();
+                }
+            }
+        }
+    }
+
+    /**
+     * The leader's end of a client's connection: receives commands and sends back the commit count.
+     */
+    private static final class FloorClientEndpoint {
+        private static final int FRAGMENT_LIMIT = 256;
+
+        private final FloorLeader leader;
+        private final Subscription requests;
+        private final ExclusivePublication counts;
+        private final UnsafeBuffer count = new UnsafeBuffer(new byte[Long.BYTES]);
+        private final FragmentHandler take = new ImageFragmentAssembler(
+                (buffer, offset, length, header) -> take(buffer, offset, length));
+        private final int requestLength;
+        private long told;
+
+        FloorClientEndpoint(final FloorLeader leader, final Subscription requests,
+                final ExclusivePublication counts, final int payload) {
+            requestLength = FloorClient.requestLength(counts, payload);
+            this.leader = leader;
+            this.requests = requests;
+            this.counts = counts;
+        }
+
+        boolean isConnected() {
+            return requests.isConnected() && counts.isConnected();
+        }
+
+        void receive() {
+            int fragments = 0;
+            while (fragments < FRAGMENT_LIMIT && leader.hasRoom(requestLength)
+                    && requests.poll(take, 1) > 0) {
+                fragments++;
+            }
+        }
+
+        private void take(final DirectBuffer buffer, final int offset, final int length) {
+            int at = offset;
+            while (at < offset + length) {
+                final int command = buffer.getInt(at);
+                leader.take(buffer, at + Integer.BYTES, command);
+                at += FloorClient.frameLength(command);
+            }
+        }
+
+        void sendCount() {
+            count.putLong(0, leader.committed());
+            if (leader.committed() > told && counts.offer(count, 0, Long.BYTES) > 0) {
+                told = leader.committed();
+            }
+        }
+    }
+
+    /**
+     * Sends the commands of one cycle to the leader in full datagrams; receives the commit count.
+     */
+    private static final class FloorClient {
+        private static final int FRAGMENT_LIMIT = 256;
+
+        private final ExclusivePublication requests;
+        private final Subscription counts;
+        private final UnsafeBuffer gathered;
+        private final FragmentHandler receive =
+                (buffer, offset, length, header) -> completed(buffer.getLong(offset));
+        private int length;
+        private long completed;
+
+        FloorClient(final ExclusivePublication requests, final Subscription counts,
+                final int payload) {
+            this.requests = requests;
+            this.counts = counts;
+            gathered = new UnsafeBuffer(new byte[requestLength(requests, payload)]);
+        }
+
+        /** The length of the longest request: a datagram, or one command if that is longer. */
+        static int requestLength(final ExclusivePublication publication, final int payload) {
+            return Math.max(publication.maxPayloadLength(), frameLength(payload));
+        }
+
+        boolean isConnected() {
+            return requests.isConnected() && counts.isConnected();
+        }
+
+        /** Adds a command to the datagram; sends the datagram first if it is full. */
+        boolean take(final DirectBuffer command, final int offset, final int commandLength) {
+            final int frame = frameLength(commandLength);
+            if (length + frame > gathered.capacity() && !send()) {
+                return false;
+            }
+            gathered.putInt(length, commandLength);
+            gathered.putBytes(length + Integer.BYTES, command, offset, commandLength);
+            length += frame;
+            return true;
+        }
+
+        /** The bytes that a command takes in a datagram. */
+        static int frameLength(final int commandLength) {
+            return BitUtil.align(Integer.BYTES + commandLength, Long.BYTES);
+        }
+
+        /** Sends the datagram; false if there is no room yet. */
+        boolean send() {
+            if (length > 0 && requests.offer(gathered, 0, length) > 0) {
+                length = 0;
+            }
+            return length == 0;
+        }
+
+        void receive() {
+            counts.poll(receive, FRAGMENT_LIMIT);
+        }
+
+        private void completed(final long count) {
+            completed = count;
+        }
+
+        /** How many commands the leader has reported as committed. */
+        long completed() {
+            return completed;
+        }
     }
 }

@@ -4,10 +4,18 @@ import io.quorate.Idle;
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.cluster.FaultStrength;
+import io.quorate.client.Channel;
 import io.quorate.client.ClientBuilder;
+import io.quorate.client.LocalLeaderNotices;
+import io.quorate.client.LocalReply;
 import io.quorate.client.QuorateClient;
+import io.quorate.node.Answer;
+import io.quorate.node.AnswerHandler;
 import io.quorate.node.Health;
 import io.quorate.node.HealthLimits;
+import io.quorate.node.Outcome;
+import io.quorate.node.Submitter;
+import io.quorate.wire.ClientRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -15,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SystemNanoClock;
@@ -323,6 +332,73 @@ public final class ClusterRig extends RigMembersView implements ClusterUnderTest
         try (parts) {
             members.forEach(Member::crash);
             members.forEach(Member::releaseResources);
+        }
+    }
+
+    /**
+     * Connects a client to members of this JVM as if it ran elsewhere: a crashed member is silent,
+     * and requests to it are never answered.
+     */
+    private static final class InProcessChannel implements Channel {
+        private static final int WINDOW = 1 << 11;
+
+        private final ClusterRig rig;
+        private final Submitter[] submitters;
+        private final LocalLeaderNotices notices = new LocalLeaderNotices();
+        private final LocalReply reply = new LocalReply();
+        private final AnswerHandler onAnswer = this::onAnswer;
+        private ReplyHandler handler;
+
+        InProcessChannel(final ClusterRig rig) {
+            this.rig = rig;
+            submitters = new Submitter[rig.members().size()];
+        }
+
+        @Override
+        public boolean send(final int member, final ClientRequest request, final DirectBuffer body,
+                final int offset, final int length) {
+            final Member to = rig.members().get(member - 1);
+            if (!to.isAlive()) {
+                return true;                                 // taken, and lost
+            }
+            if (submitters[member - 1] == null) {
+                submitters[member - 1] = to.node().submitter(WINDOW);
+            }
+            return submitters[member - 1].submit(request, body, offset, length)
+                    != Outcome.BACK_PRESSURED;
+        }
+
+        @Override
+        public int poll(final ReplyHandler to) {
+            handler = to;
+            int answers = 0;
+            for (int place = 0; place < submitters.length; place++) {
+                final Member member = rig.members().get(place);
+                if (member.isAlive()) {
+                    answers += submitters[place] == null ? 0
+                            : submitters[place].poll(onAnswer, WINDOW);
+                    notices.poll(place + 1, member.counters(), to);
+                }
+            }
+            return answers;
+        }
+
+        private void onAnswer(final Answer answer) {
+            reply.keep(answer).tell(handler);
+        }
+
+        /** Drops the connection to a crashed member and all its answers. */
+        void forget(final int member) {
+            submitters[member - 1] = null;
+        }
+
+        @Override
+        public void close() {
+            for (final Submitter submitter : submitters) {
+                if (submitter != null) {
+                    submitter.close();
+                }
+            }
         }
     }
 }

@@ -2,7 +2,7 @@ package io.quorate.benchmarks.scenario;
 
 import io.quorate.results.TextTable;
 import io.quorate.results.run.Measure;
-import io.quorate.results.stats.Quantile;
+import io.quorate.results.stats.Quantiles.Quantile;
 import io.quorate.results.stats.Quantiles;
 import java.util.List;
 import java.util.Locale;

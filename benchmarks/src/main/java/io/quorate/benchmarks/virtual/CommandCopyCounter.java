@@ -12,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * command holds a mark, and each copy from one of Agrona's buffers to another is searched for
  * marks. The network here copies a message once, when it is sent.
  *
- * <p>It works only where {@link CopyCountingClassLoader} has loaded it, which is why it is public.
+ * <p>It works only where {@code CopyCountingClassLoader} has loaded it, which is why it is public.
  */
 public final class CommandCopyCounter implements IntFunction<Map<String, Long>> {
     private static final long MARK = 0x5EED_C0DE_FACE_B00CL;

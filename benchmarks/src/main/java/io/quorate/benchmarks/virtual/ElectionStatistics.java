@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.virtual;
 
+import io.quorate.benchmarks.virtual.VirtualElectionRunner.VirtualElectionResult;
 import io.quorate.results.stats.Quantiles;
 import java.util.List;
 import java.util.function.ToLongFunction;

@@ -3,6 +3,7 @@ package io.quorate.benchmarks.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.quorate.benchmarks.cli.MeasurementPlan.AbbaOrder;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

@@ -3,6 +3,7 @@ package io.quorate.benchmarks.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.benchmarks.OneJmhAtATime;
+import io.quorate.benchmarks.cli.JmhFork.BenchmarkFailureCounter;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;

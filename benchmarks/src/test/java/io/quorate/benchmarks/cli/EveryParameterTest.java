@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.benchmarks.ForkSeed;
+import io.quorate.benchmarks.cli.ParameterEffects.IdleParameters;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.detector.DetectorKind;
 import io.quorate.server.NearbyCluster;

@@ -51,7 +51,7 @@ class PublishCommandTest {
 
         assertEquals(List.of("| [32 B, fsync: commits/s, 1,024 outstanding] | 5400 (4200 to 7100)"
                 + " | 1000 (1000 to 1000) | 5.4 (4.2 to 7.1) | loopback-64k |"),
-                ReadmeTables.of(List.of(new RunSummary(run.path()))).lines()
+                PublishCommand.readmeTable(List.of(new RunSummary(run.path()))).lines()
                         .filter(line -> line.startsWith("| ["))
                         .map(line -> line.replaceFirst("\\(results.*?\\)", "")).toList());
     }

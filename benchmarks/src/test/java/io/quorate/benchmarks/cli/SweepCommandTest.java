@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.OneJmhAtATime;
+import io.quorate.benchmarks.cli.SweepPlan.ElectionCount;
 import io.quorate.results.TextTable;
 import io.quorate.results.election.HostPauseLog;
 import io.quorate.results.page.Sweep;

@@ -3,6 +3,7 @@ package io.quorate.benchmarks.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.quorate.benchmarks.cli.SweepPlan.ElectionCount;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;

@@ -3,6 +3,7 @@ package io.quorate.benchmarks.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.benchmarks.cli.GateCommand.SyscallAndDiskGate;
 import io.quorate.results.Links;
 import java.io.PrintWriter;
 import java.io.StringWriter;

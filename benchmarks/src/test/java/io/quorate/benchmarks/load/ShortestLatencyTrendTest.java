@@ -2,6 +2,7 @@ package io.quorate.benchmarks.load;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.quorate.benchmarks.load.RecordedOpenLoop.ShortestLatencyTrend;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.quorate.benchmarks.rig.RigResources.DelayedLink;
 import io.quorate.node.AdmissionLimits;
 import io.quorate.port.ForwardingTransport;
 import io.quorate.port.Transport;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.rig.Rigs;
+import io.quorate.benchmarks.virtual.VirtualElectionRunner.VirtualElectionResult;
 import io.quorate.results.election.ElectionModel;
 import java.util.List;
 import java.util.Map;

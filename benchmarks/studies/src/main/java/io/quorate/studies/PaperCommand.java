@@ -8,6 +8,7 @@ import io.quorate.results.stats.FigureFormat;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
+import io.quorate.studies.PaperReproductions.PublishedClaim;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

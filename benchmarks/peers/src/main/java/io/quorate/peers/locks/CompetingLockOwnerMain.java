@@ -1,5 +1,6 @@
 package io.quorate.peers.locks;
 
+import io.quorate.peers.locks.LockService.LockClient;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

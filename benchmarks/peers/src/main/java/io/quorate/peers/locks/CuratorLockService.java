@@ -3,6 +3,7 @@ package io.quorate.peers.locks;
 import io.quorate.benchmarks.process.ChildProcess;
 import io.quorate.node.FreePorts;
 import io.quorate.peers.ConditionWaiter;
+import io.quorate.peers.locks.LockService.LockClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -14,6 +14,7 @@ import io.grpc.stub.StreamObserver;
 import io.quorate.peers.PeerConfig;
 import io.quorate.peers.etcd.EtcdMessages;
 import io.quorate.peers.etcd.EtcdPeer;
+import io.quorate.peers.locks.LockService.LockClient;
 import io.quorate.port.Durability;
 import java.nio.file.Path;
 import java.util.List;

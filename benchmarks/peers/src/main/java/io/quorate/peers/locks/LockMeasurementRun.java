@@ -4,6 +4,7 @@ import io.quorate.benchmarks.process.ChildProcess;
 import io.quorate.benchmarks.process.ProcessCpuTime;
 import io.quorate.peers.ConditionWaiter;
 import io.quorate.peers.locks.CompetingLockOwnerMain.Turn;
+import io.quorate.peers.locks.LockService.LockClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -19,4 +19,19 @@ interface LockService extends AutoCloseable {
 
     @Override
     void close();
+
+    /**
+     * One client with a session, and the one lock that all compete for. For one thread at a time.
+     */
+    interface LockClient extends AutoCloseable {
+        void lock() throws Exception;
+
+        void unlock() throws Exception;
+
+        /** Writes a few bytes and waits for the answer: one commit. */
+        void commit() throws Exception;
+
+        @Override
+        void close();
+    }
 }

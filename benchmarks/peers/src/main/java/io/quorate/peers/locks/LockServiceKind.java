@@ -1,5 +1,6 @@
 package io.quorate.peers.locks;
 
+import io.quorate.peers.locks.LockService.LockClient;
 import java.nio.file.Path;
 import java.util.Locale;
 

@@ -4,6 +4,7 @@ import io.quorate.benchmarks.cli.JmhLauncher;
 import io.quorate.benchmarks.deployed.RunningMembers;
 import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.peers.etcd.EtcdPeer;
+import io.quorate.peers.locks.LockService.LockClient;
 import io.quorate.server.BadInputException;
 import io.quorate.server.Columns;
 import io.quorate.server.ExitCode;

@@ -8,6 +8,7 @@ import io.quorate.kv.KeyValue;
 import io.quorate.locks.Lock;
 import io.quorate.locks.Session;
 import io.quorate.node.ClusterConfig;
+import io.quorate.peers.locks.LockService.LockClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

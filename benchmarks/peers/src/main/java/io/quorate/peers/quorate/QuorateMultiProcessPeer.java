@@ -1,14 +1,17 @@
 package io.quorate.peers.quorate;
 
+import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.benchmarks.rig.SafetyViolation;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
+import io.quorate.node.NodeCounter;
 import io.quorate.node.Outcome;
 import io.quorate.peers.MultiProcessPeer;
 import io.quorate.peers.PeerConfig;
+import io.quorate.peers.PeerNodeProcess;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -21,7 +24,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * examples, and a client that runs its own media driver. A command is the value that is put for one
  * key; a put that the store refuses is an error.
  */
-public final class QuorateMultiProcessPeer extends MultiProcessPeer<DeployedNode> {
+public final class QuorateMultiProcessPeer
+        extends
+            MultiProcessPeer<QuorateMultiProcessPeer.DeployedNode> {
     private static final Duration LOAD_TIMEOUT = Duration.ofSeconds(5);
 
     private final ProcessCluster cluster;
@@ -91,5 +96,28 @@ public final class QuorateMultiProcessPeer extends MultiProcessPeer<DeployedNode
         commands.reportTo(number -> {});
         client.close();
         cluster.close();
+    }
+
+    /** A member of a cluster of processes, as the counters that it publishes show it. */
+    record DeployedNode(MemberProcess process) implements PeerNodeProcess {
+        @Override
+        public boolean isLeader() {
+            return isAlive() && process.leads();
+        }
+
+        @Override
+        public long term() {
+            return process.counter(NodeCounter.TERM);
+        }
+
+        @Override
+        public long position() {
+            return process.counter(NodeCounter.APPLIED_INDEX);
+        }
+
+        @Override
+        public long applied() {
+            return process.counter(NodeCounter.EXECUTED);
+        }
     }
 }

@@ -6,7 +6,7 @@ import io.quorate.results.stats.ForkEstimate;
 import io.quorate.results.stats.ForkGroups;
 import io.quorate.results.stats.Interval;
 import io.quorate.results.stats.Observations;
-import io.quorate.results.stats.Quantile;
+import io.quorate.results.stats.Quantiles.Quantile;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -174,5 +174,33 @@ public record ComparisonRow(
      */
     public String statistic() {
         return metric.isAverage() ? "median" : Quantile.label(q);
+    }
+
+    /** What a comparison concludes: different, equivalent or inconclusive. */
+    public enum ComparisonVerdict {
+        /** The interval of the ratio excludes 1. */
+        DIFFERENT,
+        /** The whole interval lies within the smallest effect of interest. */
+        EQUIVALENT,
+        /** Neither: the data allow both, and more forks would settle it. */
+        INCONCLUSIVE;
+
+        /**
+         * Returns the verdict for the confidence interval of a ratio.
+         *
+         * @param ratio  B to A, with its confidence interval.
+         * @param effect smallest effect of interest: 0.05 is 5 % in either direction.
+         * @param forks  the smaller number of forks of the two sides; one fork has no spread.
+         */
+        static ComparisonVerdict of(final Interval ratio, final double effect, final int forks) {
+            if (forks < 2) {
+                return INCONCLUSIVE;
+            }
+            if (ratio.isWithin(1 / (1 + effect), 1 + effect)) {
+                // even where 1 is excluded: too small a difference to care for
+                return EQUIVALENT;
+            }
+            return ratio.excludes(1) ? DIFFERENT : INCONCLUSIVE;
+        }
     }
 }

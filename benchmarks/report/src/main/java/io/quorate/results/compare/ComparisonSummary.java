@@ -1,6 +1,7 @@
 package io.quorate.results.compare;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.quorate.results.compare.ComparisonRow.ComparisonVerdict;
 import io.quorate.results.run.Series;
 import io.quorate.results.stats.FigureFormat;
 import io.quorate.results.stats.Interval;

@@ -10,12 +10,19 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What the machine and its kernel are, as far as they affect a measurement. */
 final class HostFacts {
     private static final List<String> SOCKET_LIMITS =
             List.of("rmem_max", "rmem_default", "wmem_max", "wmem_default");
+    private static final Pattern VIRTUAL_PRODUCT = Pattern.compile("QEMU|KVM|VMware|Virtual|Xen"
+            + "|Parallels|OpenStack|Cloud Hypervisor|Google Compute Engine|Amazon EC2"
+            + "|Alibaba Cloud|Hetzner vServer|DigitalOcean|BHYVE");
+    private static final Pattern RENTED_METAL = Pattern.compile("\\.metal");
 
     private final ProcFileReader files;
 
@@ -27,7 +34,7 @@ final class HostFacts {
         final Map<String, String> host = new TreeMap<>();
         host.put("name", hostName());
         put(host, "boot_id", files.line("proc/sys/kernel/random/boot_id"));
-        host.put("hypervisor", HypervisorDetector.isSeen(files) ? "yes" : "none seen");
+        host.put("hypervisor", hasHypervisor(files) ? "yes" : "none seen");
         put(host, "product", files.line("sys/class/dmi/id/product_name"));
         put(host, "architecture", Optional.of(System.getProperty("os.arch")));
         return host;
@@ -112,7 +119,7 @@ final class HostFacts {
     }
 
     private String notExposed() {
-        return HypervisorDetector.isSeen(files) ? "not exposed (VM)" : "not exposed";
+        return hasHypervisor(files) ? "not exposed (VM)" : "not exposed";
     }
 
     private long logicalCount() {
@@ -159,5 +166,100 @@ final class HostFacts {
     private static void put(
             final Map<String, String> facts, final String key, final Optional<String> value) {
         facts.put(key, value.orElse(Environment.UNKNOWN));
+    }
+
+    /**
+     * Looks for signs of a virtual machine. An x86 processor has a flag for it. On arm64 only the
+     * firmware shows it: by the names in its DMI tables, or by its device tree.
+     */
+    private static boolean hasHypervisor(final ProcFileReader files) {
+        return files.exists("sys/hypervisor/type") || files.field("proc/cpuinfo", "flags")
+                .map(flags -> (" " + flags + " ").contains(" hypervisor "))
+                .orElseGet(() -> isVirtualInDmi(files) || isVirtualInDeviceTree(files));
+    }
+
+    private static boolean isVirtualInDmi(final ProcFileReader files) {
+        final String product = files.line("sys/class/dmi/id/sys_vendor").orElse("") + " "
+                + files.line("sys/class/dmi/id/product_name").orElse("");
+        return VIRTUAL_PRODUCT.matcher(product).find() && !RENTED_METAL.matcher(product).find();
+    }
+
+    /**
+     * Whether the device tree names a virtual board, as those of QEMU, Firecracker and crosvm do.
+     */
+    private static boolean isVirtualInDeviceTree(final ProcFileReader files) {
+        return files.exists("sys/firmware/devicetree/base/hypervisor")
+                || files.line("sys/firmware/devicetree/base/compatible").orElse("")
+                        .contains("dummy-virt");
+    }
+
+    /**
+     * How much processor a container may use: the tightest quota from our own group up to the root.
+     */
+    static final class CgroupCpuQuota {
+        private static final String V2 = "sys/fs/cgroup";
+        private static final String V1 = "sys/fs/cgroup/cpu";
+
+        private final ProcFileReader files;
+
+        CgroupCpuQuota(final ProcFileReader files) {
+            this.files = files;
+        }
+
+        /** The quota in processors, such as 1.5; empty if there is no limit. */
+        OptionalDouble cpuQuota() {
+            return Stream.concat(
+                    groups("").map(group -> V2 + group).map(this::quotaV2),
+                    groups("cpu").map(group -> V1 + group).map(this::quotaV1))
+                    .flatMap(Optional::stream)
+                    .mapToDouble(Double::doubleValue)
+                    .min();
+        }
+
+        /**
+         * Returns this process's cgroup and its ancestors, such as {@code /a/b}, {@code /a} and the
+         * root as an empty string.
+         */
+        private Stream<String> groups(final String controller) {
+            return files.lines("proc/self/cgroup").stream()
+                    .map(line -> line.split(":", 3))
+                    .filter(parts -> parts.length == 3 && isOf(controller, parts[1]))
+                    .map(parts -> parts[2].replaceFirst("/$", ""))
+                    .flatMap(group -> Stream.iterate(group, at -> at != null,
+                            CgroupCpuQuota::parent));
+        }
+
+        private static boolean isOf(final String controller, final String controllers) {
+            return Stream.of(controllers.split(",", -1)).anyMatch(controller::equals);
+        }
+
+        private static String parent(final String group) {
+            return group.isEmpty() ? null : group.substring(0, Math.max(0, group.lastIndexOf('/')));
+        }
+
+        /**
+         * Reads a cgroup v2 quota from {@code cpu.max}, which holds {@code quota period}, or
+         * {@code max period} for no limit.
+         */
+        private Optional<Double> quotaV2(final String group) {
+            final String[] parts = files.line(group + "/cpu.max").orElse("").split(" ", -1);
+            return parts.length == 2
+                    ? share(ProcFileReader.wholeNumber(parts[0]),
+                            ProcFileReader.wholeNumber(parts[1]))
+                    : Optional.empty();
+        }
+
+        private Optional<Double> quotaV1(final String group) {
+            return share(
+                    files.number(group + "/cpu.cfs_quota_us"),
+                    files.number(group + "/cpu.cfs_period_us"));
+        }
+
+        private static Optional<Double> share(final Optional<Long> quota,
+                final Optional<Long> period) {
+            return quota.isPresent() && period.isPresent() && quota.get() > 0 && period.get() > 0
+                    ? Optional.of((double) quota.get() / period.get())
+                    : Optional.empty();
+        }
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.results.page;
 
+import io.quorate.results.page.Plot.PlotAxis;
 import io.quorate.results.stats.Interval;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.quorate.results.page;
 import io.quorate.results.run.BenchmarkMetric;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.Series;
-import io.quorate.results.stats.Quantile;
+import io.quorate.results.stats.Quantiles.Quantile;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HexFormat;

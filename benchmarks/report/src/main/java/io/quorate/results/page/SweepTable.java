@@ -5,7 +5,7 @@ import io.quorate.results.election.ElectionTimes;
 import io.quorate.results.election.LeaderChecks;
 import io.quorate.results.election.SweepCell;
 import io.quorate.results.stats.FigureFormat;
-import io.quorate.results.stats.Quantile;
+import io.quorate.results.stats.Quantiles.Quantile;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -4,7 +4,7 @@ import io.quorate.results.stats.ForkEstimate;
 import io.quorate.results.stats.ForkGroups;
 import io.quorate.results.stats.Interval;
 import io.quorate.results.stats.Observations;
-import io.quorate.results.stats.Quantile;
+import io.quorate.results.stats.Quantiles.Quantile;
 import io.quorate.results.stats.SingleValueObservations;
 import java.util.Arrays;
 import java.util.Collections;

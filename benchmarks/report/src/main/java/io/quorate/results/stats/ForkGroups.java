@@ -1,5 +1,6 @@
 package io.quorate.results.stats;
 
+import io.quorate.results.stats.Quantiles.Quantile;
 import java.util.stream.IntStream;
 
 /**

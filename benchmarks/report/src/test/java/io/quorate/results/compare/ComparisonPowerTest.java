@@ -2,6 +2,7 @@ package io.quorate.results.compare;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.results.compare.ComparisonRow.ComparisonVerdict;
 import io.quorate.results.run.BenchmarkMetric;
 import io.quorate.results.run.Series;
 import io.quorate.results.stats.SingleValueObservations;

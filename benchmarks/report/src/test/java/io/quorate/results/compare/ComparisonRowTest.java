@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.results.compare.ComparisonRow.ComparisonVerdict;
 import io.quorate.results.run.BenchmarkMetric;
 import io.quorate.results.stats.Interval;
 import java.util.List;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.results.ResultsException;
+import io.quorate.results.compare.ComparisonRow.ComparisonVerdict;
 import io.quorate.results.run.RunFolder;
 import io.quorate.results.run.RunPart;
 import io.quorate.results.run.Runs;

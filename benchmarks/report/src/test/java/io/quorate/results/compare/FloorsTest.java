@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.results.compare.Comparison.FloorRelativeComparison;
 import io.quorate.results.run.BenchmarkMetric;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.Runs;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.results.host.HostFacts.CgroupCpuQuota;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -157,10 +158,10 @@ class EnvironmentTest {
     @Test
     void collectorsAreCalledByTheNameEverybodyUses() {
         assertEquals("G1",
-                JvmFacts.collector(List.of("G1 Young Generation", "G1 Old Generation")));
-        assertEquals("Parallel", JvmFacts.collector(List.of("PS MarkSweep", "PS Scavenge")));
-        assertEquals("Serial", JvmFacts.collector(List.of("Copy", "MarkSweepCompact")));
-        assertEquals("ZGC", JvmFacts.collector(List.of("ZGC Cycles", "ZGC Pauses")));
-        assertEquals("Odd, One", JvmFacts.collector(List.of("Odd", "One")));
+                Environment.collector(List.of("G1 Young Generation", "G1 Old Generation")));
+        assertEquals("Parallel", Environment.collector(List.of("PS MarkSweep", "PS Scavenge")));
+        assertEquals("Serial", Environment.collector(List.of("Copy", "MarkSweepCompact")));
+        assertEquals("ZGC", Environment.collector(List.of("ZGC Cycles", "ZGC Pauses")));
+        assertEquals("Odd, One", Environment.collector(List.of("Odd", "One")));
     }
 }

@@ -3,6 +3,7 @@ package io.quorate.results.page;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.results.page.Plot.PlotAxis;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RunFolder;
 import io.quorate.results.run.RunPart;

@@ -11,6 +11,7 @@ import io.quorate.results.TextTable;
 import io.quorate.results.election.ElectionTimes;
 import io.quorate.results.election.LeaderChecks;
 import io.quorate.results.election.SweepCell;
+import io.quorate.results.page.Sweep.SweepCharts;
 import io.quorate.results.stats.Interval;
 import java.io.IOException;
 import java.nio.file.Files;

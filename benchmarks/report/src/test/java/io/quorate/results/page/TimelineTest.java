@@ -73,7 +73,7 @@ class TimelineTest {
 
     @Test
     void eachMemberHasALaneOfWhatItWasAndTheClientItsRequests() {
-        final Map<String, Object> lanes = TimelineChart.of(Timeline.of(
+        final Map<String, Object> lanes = TrialCharts.timelineData(Timeline.of(
                 Trial.of("b", Map.of(), 0, 42), MOMENTS), 70);
 
         assertEquals(List.of("member 1", "member 2", "member 3"), lanes.get("members"));

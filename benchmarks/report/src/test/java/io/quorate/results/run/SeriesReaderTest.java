@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-class LatencyLogReaderTest {
+class SeriesReaderTest {
     @TempDir
     private Path results;
 
@@ -34,7 +34,7 @@ class LatencyLogReaderTest {
 
         assertEquals(Map.of(Map.of("dir", padding, "window", "1"), 100.0,
                 Map.of("dir", padding, "window", "2"), 200.0),
-                LatencyLogReader.read(run.path(), null).stream().collect(
+                SeriesReader.readLatencyLogs(run.path(), null).stream().collect(
                         Collectors.toMap(Series::params, series -> series.observations().max())));
     }
 }

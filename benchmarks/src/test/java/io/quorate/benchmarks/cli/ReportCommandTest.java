@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.io.IOException;
 import org.junit.jupiter.api.Test;
 
-class ChartImageExporterTest {
+class ReportCommandTest {
     private static final String PAGE = """
             <section id="a"><svg>A</svg></section>
             <section id="b"><svg width="9">B&nbsp;ms</svg></section>
@@ -17,7 +17,7 @@ class ChartImageExporterTest {
         assertEquals("""
                 <?xml version="1.0" encoding="UTF-8"?>
                 <svg width="9">B&#160;ms</svg>
-                """, ChartImageExporter.svg(PAGE, "b"));
-        assertThrows(IOException.class, () -> ChartImageExporter.svg(PAGE, "c"));
+                """, ReportCommand.svg(PAGE, "b"));
+        assertThrows(IOException.class, () -> ReportCommand.svg(PAGE, "c"));
     }
 }
