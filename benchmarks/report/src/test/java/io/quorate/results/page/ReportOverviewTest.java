@@ -16,6 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ReportOverviewTest {
+    private static final Path RECORDED = Path.of("../../results/recorded");
+
     @TempDir
     private Path results;
 
@@ -68,7 +70,7 @@ class ReportOverviewTest {
         assertEquals("ElectionLatency.elect election: detector=election-timeout heartbeatMs=5 takes"
                 + " 0.130 (0.105 to 0.160) times as long as"
                 + " detector=election-timeout heartbeatMs=40.",
-                overview(Path.of("recorded", "20261228T132118Z_experiment_8ee5112_vm")).answer()
+                overview(RECORDED.resolve("20261228T132118Z_experiment_8ee5112_vm")).answer()
                         .get(0));
     }
 
@@ -86,7 +88,7 @@ class ReportOverviewTest {
 
     @Test
     void theReadmesRunOfPeersOpensWithTheRatioThatItPrinted() throws IOException {
-        final Path run = Path.of("recorded", "20261226T095847Z_peers_447a2d3_vm");
+        final Path run = RECORDED.resolve("20261226T095847Z_peers_447a2d3_vm");
 
         assertTrue(Files.readString(run.resolve("peers.txt")).contains("4.48 .. 6.62"));
         assertEquals("PeerCommits.commit throughput payload=32 window=1024: quorate-deployed is"

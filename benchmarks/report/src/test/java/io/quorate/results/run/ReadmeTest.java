@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ReadmeTest {
-    private final String readme = read(Path.of("README.md"));
+    private final String readme = read(Path.of("../../results/README.md"));
 
     @TempDir
     private Path results;
