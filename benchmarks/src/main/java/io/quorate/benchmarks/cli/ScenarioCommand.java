@@ -250,15 +250,10 @@ final class ScenarioCommand extends Verb {
                 say(scenario.name() + ", time " + (time + 1) + " of " + times + ": as expected, "
                         + failoverOf(outcome));
             }
-        }
-        if (times > 1 && all.stream().anyMatch(ScenarioOutcome::isUntimed)) {
-            say("no failover times are summarized or recorded, because the runs that were not"
-                    + " timed may be the slowest; put more time after the first step");
-            all.replaceAll(ScenarioOutcome::withoutTimes);
-        }
-        for (int time = 0; part != null && time < times; time++) {
-            part.record(all.get(time).addTo(
-                    Trial.of("scenario." + scenario.name(), params(scenario), time, seed)));
+            if (part != null) {
+                part.record(outcome.addTo(
+                        Trial.of("scenario." + scenario.name(), params(scenario), time, seed)));
+            }
         }
         if (times > 1 && all.stream().anyMatch(outcome -> !outcome.times().isEmpty())) {
             say(FailoverTimesReport.table(all));
@@ -270,7 +265,7 @@ final class ScenarioCommand extends Verb {
         if (outcome.failoverNs() >= 0) {
             return String.format(Locale.ROOT, "failover %.1f ms", outcome.failoverNs() / 1e6);
         }
-        return !outcome.isUntimed() ? "no failover"
+        return outcome.elections() == 0 ? "no failover"
                 : "failover not timed: that needs one step before the election, and a write after";
     }
 

@@ -82,7 +82,7 @@ final class ClientImpact {
 
     /** The summary as lines of text. */
     List<String> lines() {
-        final long usualNs = Math.max(0, p99Ns(i -> loop.dueNs(i) < faultNs));
+        final long usualNs = Math.max(0, p99Ns(i -> loop.answeredNs(i, endNs) < faultNs));
         final double lostSeconds = loop.requests().filter(i -> loop.dueNs(i) >= faultNs - usualNs)
                 .mapToDouble(i -> Math.max(0, waitNs(i) - usualNs) / 1e9).sum();
         final Map<Outcome, Long> errors = new TreeMap<>();

@@ -45,6 +45,12 @@ public final class FailoverTimesReport {
 
     /** A table with quantiles of the failover time and of each phase. */
     public static String table(final List<ScenarioOutcome> outcomes) {
+        final long untimed = outcomes.stream().filter(each -> each.times().isEmpty()).count();
+        if (untimed > 0) {
+            return "no summary: " + untimed + " of " + outcomes.size() + " runs have no failover"
+                    + " time, and may be the slowest. Each must meet its expectations, and have"
+                    + " time for the election before the next step and the end";
+        }
         final TextTable table = new TextTable().left("").right("p50").right("p90").right("p99")
                 .right("max").right("n");
         for (final Line line : LINES) {

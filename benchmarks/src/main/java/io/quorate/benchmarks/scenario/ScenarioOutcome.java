@@ -31,15 +31,6 @@ public record ScenarioOutcome(boolean isGood, List<String> lines, long failoverN
         return isGood ? trial.with(times) : trial.flagged(Trial.FAILED);
     }
 
-    /** Whether a leader was elected, but the failover has no time. */
-    public boolean isUntimed() {
-        return elections > 0 && failoverNs < 0;
-    }
-
-    public ScenarioOutcome withoutTimes() {
-        return new ScenarioOutcome(isGood, lines, -1, elections, Map.of());
-    }
-
     static ScenarioOutcome of(final Scenario scenario, final ClusterUnderTest cluster,
             final Observations seen) {
         final boolean hasShards = scenario.shards() > 1;

@@ -215,6 +215,14 @@ class VirtualScenarioTest {
     }
 
     @Test
+    void aRunWithoutAFailoverTimeWithholdsTheSummaryOfAll() {
+        assertTrue(FailoverTimesReport.table(List.of(
+                new ScenarioOutcome(true, List.of(), 5, 1, Map.of(Measure.FAILOVER_NS, 5L)),
+                new ScenarioOutcome(true, List.of(), -1, 0, Map.of())))
+                .startsWith("no summary: 1 of 2 runs"));
+    }
+
+    @Test
     void aLeaderThatWasOnlyPausedIsNotElected() {
         final ScenarioOutcome outcome = run(ScenarioFileParser.parse("blip", "blip", """
                 version = 1
@@ -238,7 +246,6 @@ class VirtualScenarioTest {
                 """.formatted(shards, second)), 1);
 
         assertEquals(isTimed, outcome.failoverNs() > 0);
-        assertEquals(!isTimed, outcome.isUntimed());
         assertEquals(isTimed, !outcome.lines().toString().contains("not timed"));
     }
 
