@@ -693,7 +693,7 @@
                 </goals>
                 <configuration>
                   <skip>${maven.deploy.skip}</skip>
-                  <excludePackageNames>io.quorate.checkpoint:io.quorate.linux:io.quorate.locks.*:io.quorate.node.*:io.quorate.sim.*:io.quorate.storage</excludePackageNames>
+                  <excludePackageNames>io.quorate.checkpoint:io.quorate.linux:io.quorate.locks.*:io.quorate.node.*:io.quorate.sealing:io.quorate.sim.*:io.quorate.storage:io.quorate.transport.aeron.*:io.quorate.waits:io.quorate.warmup</excludePackageNames>
                   <doclint>none</doclint>
                   <detectJavaApiLink>false</detectJavaApiLink>
                   <notimestamp>true</notimestamp>

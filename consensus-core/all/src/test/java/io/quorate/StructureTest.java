@@ -1,0 +1,91 @@
+package io.quorate;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.io.IOException;
+import java.io.StringReader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Holds the sources of all modules against {@code .ci/structure.properties}. */
+class StructureTest {
+    private static final Path ROOT = Path.of("../..");
+    private static final Pattern TYPE = Pattern.compile("io\\.quorate(\\.[a-z]+)*\\.[A-Z]\\w*");
+    private static final Properties RECORDED = new Properties();
+
+    @BeforeAll
+    static void readTheRecord() throws IOException {
+        RECORDED.load(new StringReader(Files.readString(ROOT.resolve(".ci/structure.properties"))));
+    }
+
+    static List<String> modules() throws IOException {
+        try (Stream<Path> folders = Files.find(ROOT, 2,
+                (path, attributes) -> Files.isDirectory(path.resolve("src/main/java/io")))) {
+            return folders.map(folder -> ROOT.relativize(folder).toString()).sorted().toList();
+        }
+    }
+
+    @ParameterizedTest
+    @MethodSource("modules")
+    void aModuleHasItsRecordedNumberOfPublicTypes(final String module) throws IOException {
+        final long count =
+                sourcesOf(module).values().stream().filter(s -> s.contains("\npublic ")).count();
+
+        assertEquals(RECORDED.getProperty(module), Long.toString(count), module
+                + ": make the new type package-private, or change .ci/structure.properties");
+    }
+
+    /** Maven itself allows no cycle between modules. */
+    @ParameterizedTest
+    @MethodSource("modules")
+    void thePackagesOfAModuleFormOnlyTheRecordedCycles(final String module) throws IOException {
+        final Map<String, String> sources = sourcesOf(module);
+        final Map<String, Set<String>> uses = new TreeMap<>();
+        sources.forEach((type, source) -> {
+            final String from = packageOf(type);
+            final List<String> excused = List.of(RECORDED.getProperty(from, "").split(" +"));
+            TYPE.matcher(source).results().map(MatchResult::group).filter(sources::containsKey)
+                    .map(StructureTest::packageOf)
+                    .filter(to -> !to.equals(from) && !excused.contains(to))
+                    .forEach(uses.computeIfAbsent(from, none -> new TreeSet<>())::add);
+        });
+
+        // Only a cycle is left once all packages are gone that use nothing or are used by nothing.
+        for (int round = uses.size(); round > 0; round--) {
+            uses.values().forEach(used -> used.retainAll(uses.keySet()));
+            uses.values().removeIf(Set::isEmpty);
+            uses.keySet().retainAll(uses.values().stream().flatMap(Set::stream).toList());
+        }
+
+        assertEquals(Map.of(), uses, "packages in a cycle, with those that they use");
+    }
+
+    private static String packageOf(final String type) {
+        return type.substring(0, type.lastIndexOf('.'));
+    }
+
+    /** Returns the main sources by the names of their types, without the lines of comments. */
+    private static Map<String, String> sourcesOf(final String module) throws IOException {
+        final Path java = ROOT.resolve(module).resolve("src/main/java");
+        final Map<String, String> sources = new TreeMap<>();
+        try (Stream<Path> files = Files.walk(java)) {
+            for (final Path file : files.filter(Files::isRegularFile).toList()) {
+                sources.put(java.relativize(file).toString().replace(".java", "").replace('/', '.'),
+                        Files.readString(file).replaceAll("(?m)^ */?\\*.*", ""));
+            }
+        }
+        return sources;
+    }
+}
