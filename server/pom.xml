@@ -86,6 +86,45 @@
       </resource>
     </resources>
     <plugins>
+      <!-- Within one build Maven still lists the core's layers, which consensus-core contains. -->
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>build-classpath</goal>
+            </goals>
+            <configuration>
+              <includeScope>runtime</includeScope>
+              <excludeArtifactIds>core-raft,core-log,core-node,core-services,core-sim</excludeArtifactIds>
+              <prefix>.</prefix>
+              <fileSeparator>/</fileSeparator>
+              <pathSeparator>:</pathSeparator>
+              <outputProperty>server.jars</outputProperty>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <!-- A manifest separates them by spaces, which Maven trims from a separator. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <phase>prepare-package</phase>
+            <goals>
+              <goal>regex-property</goal>
+            </goals>
+            <configuration>
+              <name>server.classpath</name>
+              <value>${server.jars}</value>
+              <regex>\./([^:]+):?()</regex>
+              <replacement>$1 $2</replacement>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
@@ -95,9 +134,9 @@
           <archive>
             <manifest>
               <mainClass>io.quorate.server.Main</mainClass>
-              <addClasspath>true</addClasspath>
             </manifest>
             <manifestEntries>
+              <Class-Path>${server.classpath}</Class-Path>
               <Automatic-Module-Name>io.quorate.server</Automatic-Module-Name>
             </manifestEntries>
           </archive>
