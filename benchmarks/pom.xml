@@ -174,7 +174,7 @@
                 </transformer>
                 <transformer
                     implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
-                  <mainClass>io.quorate.benchmarks.Main</mainClass>
+                  <mainClass>io.quorate.benchmarks.cli.Main</mainClass>
                   <manifestEntries>
                     <Add-Opens>${manifest.opens}</Add-Opens>
                     <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>

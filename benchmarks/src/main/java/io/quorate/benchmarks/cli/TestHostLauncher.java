@@ -1,6 +1,5 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.benchmarks.Main;
 import io.quorate.benchmarks.process.ChildProcess;
 import io.quorate.benchmarks.process.OrphanGuard;
 import io.quorate.benchmarks.process.TestHosts;

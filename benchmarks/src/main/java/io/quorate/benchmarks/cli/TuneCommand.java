@@ -1,6 +1,5 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.benchmarks.Main;
 import io.quorate.benchmarks.cli.SweepPlan.ElectionCount;
 import io.quorate.benchmarks.doctor.HostPauseSampler;
 import io.quorate.benchmarks.process.ChildProcess;

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.benchmarks.Main;
 import io.quorate.benchmarks.process.ChildProcess;
 import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.results.Links;

@@ -1,6 +1,5 @@
-package io.quorate.benchmarks;
+package io.quorate.benchmarks.cli;
 
-import io.quorate.benchmarks.cli.Quorate;
 import io.quorate.server.StandardOutput;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
