@@ -51,6 +51,8 @@ public final class DirectoryTree {
     private static List<Path> paths(final Path top) throws IOException {
         try (Stream<Path> tree = Files.walk(top)) {
             return tree.toList();
+        } catch (final UncheckedIOException e) {         // as when another thread removes them too
+            throw e.getCause();
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.results.compare;
 
+import io.quorate.results.run.Measure;
 import io.quorate.results.run.PeerSeries;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RunJournal;
@@ -27,9 +28,20 @@ public final class RunNotes {
                     + ", so those latencies are of a queue that grew");
         }
         run.trials().stream().flatMap(trial -> formerMethod(trial).stream()).forEach(notes::add);
+        untimed(run).ifPresent(notes::add);
         return notes.stream().distinct().toList();
     }
 
+    /** Returns a warning if only some repeats of a scenario have a failover time. */
+    public static Optional<String> untimed(final RecordedRun run) {
+        final List<Trial> repeats = run.trials().stream()
+                .filter(trial -> trial.benchmark().startsWith("scenario.")).toList();
+        final long untimed =
+                repeats.stream().filter(trial -> trial.get(Measure.FAILOVER_NS).isEmpty()).count();
+        return untimed == 0 || untimed == repeats.size() ? Optional.empty()
+                : Optional.of(untimed + " of " + repeats.size() + " repeats have no failover time;"
+                        + " they may be the slowest, so the figures are probably too low");
+    }
     private static String load(final Series series, final RecordedRun run) {
         final Set<String> names = Series.varying(series.benchmark(), run.series());
         names.add("rate");

@@ -9,8 +9,8 @@ import io.quorate.results.compare.ComparisonTable;
 import io.quorate.results.compare.DisplayUnit;
 import io.quorate.results.compare.NetworkSetup;
 import io.quorate.results.compare.NoiseTable;
+import io.quorate.results.compare.RunNotes;
 import io.quorate.results.compare.SummaryTable;
-import io.quorate.results.run.Measure;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.Series;
 import io.quorate.results.run.Trial;
@@ -215,12 +215,7 @@ public final class HtmlReport {
             run.trials().stream().filter(trial -> trial.flags().contains(Trial.FAILED)).findFirst()
                     .ifPresent(trial -> caveats.add(name + " has failed trials; they have no time"
                             + " and are in no figure."));
-            if (run.trials().stream().filter(trial -> trial.benchmark().startsWith("scenario."))
-                    .map(trial -> trial.get(Measure.FAILOVER_NS).isPresent()).distinct()
-                    .count() > 1) {
-                caveats.add(name + " has runs without a failover time. They may be the slowest, so"
-                        + " its figures are probably too low.");
-            }
+            RunNotes.untimed(run).ifPresent(note -> caveats.add(name + ": " + note + "."));
         }
         return caveats;
     }

@@ -7,10 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.results.compare.Comparison;
 import io.quorate.results.compare.ComparisonSummary;
 import io.quorate.results.compare.ComparisonTable;
+import io.quorate.results.run.Measure;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RunFolder;
 import io.quorate.results.run.RunJournal;
+import io.quorate.results.run.RunPart;
 import io.quorate.results.run.Runs;
+import io.quorate.results.run.Trial;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -96,5 +99,20 @@ class ComparisonCaveatsTest {
 
         assertEquals(1, caveats.size());
         assertTrue(caveats.get(0).startsWith("in A, an earlier version"), caveats.toString());
+    }
+
+    @Test
+    void repeatsOfAScenarioWithoutATimeAreCounted() {
+        final BiConsumer<Runs, RunFolder> content = (runs, run) -> {
+            try (RunPart part = RunPart.in(run.path(), 0, 100)) {
+                for (int i = 0; i < 8; i++) {
+                    final Trial trial = Trial.of("scenario.cut", Runs.params(10), i, 1);
+                    part.record(i < 2 ? trial : trial.with(Measure.FAILOVER_NS, 1000 + i));
+                }
+            }
+        };
+
+        assertTrue(compare(run(content), run(content)).caveats().toString()
+                .contains("2 of 8 repeats have no failover time"));
     }
 }
