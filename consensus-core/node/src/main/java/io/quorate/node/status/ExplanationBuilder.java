@@ -36,11 +36,11 @@ import java.util.function.Predicate;
  * Explains in sentences why there is no leader, or why commits, reads or changes of members wait.
  */
 public final class ExplanationBuilder {
-    /** For how long an explanation mentions an overload, or damage that was received. */
     /** The likely cause when heartbeats pass and entries do not. */
     static final String LONG_DATAGRAMS = "The path probably drops long datagrams: see that"
             + " every link and switch port carries transport.aeron.mtu and 28 bytes more, or lower"
             + " that setting";
+    /** For how long an explanation mentions an overload, or damage that was received. */
     public static final long RECENT_NS = TimeUnit.SECONDS.toNanos(10);
     private final Standing standing;
     private final Waiting waiting;
