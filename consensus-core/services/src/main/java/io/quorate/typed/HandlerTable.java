@@ -110,7 +110,7 @@ final class HandlerTable {
             return ResponseFormat.error(new CodecException(request.name()
                     + (result instanceof RefusedException ? " was refused, but the reason"
                             : " was executed, but its reply")
-                    + " cannot be encoded", e).getMessage());
+                    + ResponseFormat.NOT_ENCODABLE, e).getMessage());
         }
     }
 }

@@ -23,6 +23,9 @@ final class ResponseFormat {
     static final String NOT_TYPED = "these bytes are no typed call, and were not executed;"
             + " send calls by a TypedClient";
 
+    /** Marks the error about a result. The format has no field for the kind of an error. */
+    static final String NOT_ENCODABLE = " cannot be encoded";
+
     private static final byte VALUE = (byte) 0xC1;
     private static final byte REFUSAL = (byte) 0xC2;
     private static final byte ERROR = (byte) 0xC3;

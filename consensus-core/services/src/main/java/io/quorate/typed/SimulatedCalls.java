@@ -8,6 +8,8 @@ import org.agrona.DirectBuffer;
 public final class SimulatedCalls {
     /** The error with which a typed state machine answers other bytes. */
     public static final String NOT_TYPED = ResponseFormat.NOT_TYPED;
+    /** What the error contains if a handler's result cannot be encoded. */
+    public static final String NOT_ENCODABLE = ResponseFormat.NOT_ENCODABLE;
 
     private SimulatedCalls() {
     }

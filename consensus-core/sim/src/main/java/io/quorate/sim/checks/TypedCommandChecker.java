@@ -61,7 +61,7 @@ public final class TypedCommandChecker {
             hasHandled = true;
         } else if (error.equals(SimulatedCalls.NOT_TYPED)) {
             hasUntyped = true;
-        } else if (error.contains("cannot be encoded")) {
+        } else if (error.contains(SimulatedCalls.NOT_ENCODABLE)) {
             throw new RuleViolation("typed commands: {}", error);
         }
     }
