@@ -50,6 +50,11 @@ public record Scenario(String name, String title, int nodes, int observers,
 
     /** The configuration of a member, with a placeholder directory and addresses. */
     NodeConfig config() {
+        return configWithout("");
+    }
+
+    /** The same, with one setting at its default. */
+    NodeConfig configWithout(final String omitted) {
         final NodeConfigBuilder builder = NodeConfig.builder().cluster(CLUSTER_ID).self(1)
                 .directory(Path.of("unused")).bootstrap(true);
         for (int member = 1; member <= members(); member++) {
@@ -60,7 +65,8 @@ public record Scenario(String name, String title, int nodes, int observers,
                 builder.observer(member, address);
             }
         }
-        settings.forEach(builder::set);
+        settings.keySet().stream().filter(key -> !key.equals(omitted))
+                .forEach(key -> builder.set(key, settings.get(key)));
         return builder.build();
     }
 }

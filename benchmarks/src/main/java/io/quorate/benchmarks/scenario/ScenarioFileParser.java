@@ -101,7 +101,7 @@ public final class ScenarioFileParser {
             try {
                 NodeConfig.builder().set(key, value);
             } catch (final ConfigException e) {
-                throw cluster.wrong(key, after(e.getMessage(), key)
+                throw cluster.wrongAt(key, e.getMessage()
                         + "; [cluster] also has nodes, observers, touched-heap and jvm");
             }
         });
@@ -109,13 +109,18 @@ public final class ScenarioFileParser {
             scenario.config();
         } catch (final ConfigException e) {
             final String key = settings.keySet().stream()
-                    .filter(each -> e.getMessage().startsWith(each)).findFirst().orElse("");
-            throw cluster.wrong(key, key.isEmpty() ? e.getMessage() : after(e.getMessage(), key));
+                    .filter(each -> isSoundWithout(scenario, each)).findFirst().orElse("");
+            throw cluster.wrongAt(key, e.getMessage());
         }
     }
 
-    private static String after(final String sentence, final String key) {
-        return sentence.startsWith(key) ? sentence.substring(key.length()).strip() : sentence;
+    private static boolean isSoundWithout(final Scenario scenario, final String key) {
+        try {
+            scenario.configWithout(key);
+            return true;
+        } catch (final ConfigException e) {
+            return false;
+        }
     }
 
     private static long positive(final TomlTable table, final String key, final long otherwise) {

@@ -153,7 +153,11 @@ final class TomlTable {
 
     /** An error for a key of this table, in one sentence. */
     BadInputException wrong(final String key, final String what) {
-        return new BadInputException(file + ", line " + lines.of(path, key) + ": "
-                + (key.isEmpty() ? path : key) + " " + what);
+        return wrongAt(key, (key.isEmpty() ? path : key) + " " + what);
+    }
+
+    /** Creates an error with a whole sentence, at the line of that key or else of the table. */
+    BadInputException wrongAt(final String key, final String sentence) {
+        return new BadInputException(file + ", line " + lines.of(path, key) + ": " + sentence);
     }
 }
