@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import io.quorate.client.AdminClient;
 import io.quorate.client.ClientException;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.MemberStatus;
@@ -14,7 +15,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -124,32 +124,26 @@ final class ClusterAccess {
      * @throws IllegalStateException if the call has failed
      */
     <T> T ask(final Function<QuorateClient, CompletableFuture<T>> question) {
-        return ask(connectThrough(cluster.members()), question);
+        return ask(connect(), question);
     }
 
-    /**
-     * Makes a call that only the leader accepts, even if the cluster file does not list the leader.
-     * {@code question} receives the membership from the leader's log.
-     */
-    <T> T askLeader(
-            final BiFunction<QuorateClient, MembershipView, CompletableFuture<T>> question) {
-        try (LeaderSearch search = search()) {
-            final MembershipView view = search.leadersView();
-            return ask(connectThrough(search.answering()), client -> question.apply(client, view));
-        }
+    /** Makes a call that only the leader accepts, even if the file does not list the leader. */
+    <T> T askLeader(final Function<QuorateClient, CompletableFuture<T>> question) {
+        return ask(client -> {
+            new AdminClient(client).findLeader();
+            return question.apply(client);
+        });
     }
 
-    /**
-     * Returns the membership from the leader's log, or from another member's if there is no leader.
-     */
+    /** Runs an operator's request through a client that is closed afterwards. */
+    <T> T administer(final Function<AdminClient, T> request) {
+        return ask(client ->
+                CompletableFuture.completedFuture(request.apply(new AdminClient(client))));
+    }
+
+    /** Returns the members in the leader's log, or in another member's if there is no leader. */
     MembershipView membership() {
-        try (LeaderSearch search = search()) {
-            return search.newestView();
-        }
-    }
-
-    private LeaderSearch search() {
-        return new LeaderSearch(cluster.members(), member -> connect(List.of(member)), timeout);
+        return administer(AdminClient::newestMembers);
     }
 
     /** Makes a call to {@code member} only, and returns its result. */
@@ -168,6 +162,8 @@ final class ClusterAccess {
             final Function<QuorateClient, CompletableFuture<T>> question) {
         try (client) {
             return question.apply(client).join();
+        } catch (final ClientException e) {
+            throw CommandFailedException.of(e);
         } catch (final CompletionException e) {
             throw inWords(e);
         }
@@ -196,9 +192,7 @@ final class ClusterAccess {
      * connections.
      */
     ShardedClient connectToAllShards() {
-        try (LeaderSearch search = search()) {
-            return cluster.connectToAll(search.addresses(search.newestView()), timeout);
-        }
+        return administer(admin -> cluster.connectToAll(admin.addresses(), timeout));
     }
 
     /** How long a call is tried. */
@@ -223,12 +217,7 @@ final class ClusterAccess {
      * Connects a client of this shard, which follows changes of the members and their addresses.
      */
     QuorateClient connect() {
-        return connectThrough(cluster.members());
-    }
-
-    /** A client that starts with those members, and learns of the others. */
-    private QuorateClient connectThrough(final List<Peer> members) {
-        return RemoteCluster.connect(cluster.client(shard).callTimeout(timeout), members);
+        return RemoteCluster.connect(cluster.client(shard).callTimeout(timeout), cluster.members());
     }
 
     /** A client that asks those members and no others. */

@@ -8,23 +8,40 @@ final class CommandFailedException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
     private final CommandFailureCode failure;
+    private final ClientException call;          // not the cause, which would be printed again
 
     CommandFailedException(final CommandFailureCode failure, final String sentence) {
+        this(failure, sentence, null);
+    }
+
+    private CommandFailedException(final CommandFailureCode failure, final String sentence,
+            final ClientException call) {
         super(sentence);
+        this.call = call;
         this.failure = failure;
     }
 
     /** Creates the exception for a client call that failed with {@code refusal}. */
     static CommandFailedException of(final ClientException refusal) {
+        return of(refusal, refusal.getMessage());
+    }
+
+    /** Creates that exception with another message. */
+    static CommandFailedException of(final ClientException refusal, final String sentence) {
         return new CommandFailedException(switch (refusal.outcome()) {
             case NOT_LEADER -> CommandFailureCode.NO_LEADER;
             case INDETERMINATE -> CommandFailureCode.IN_DOUBT;
             default -> refusal instanceof MissingRightException ? CommandFailureCode.MISSING_RIGHT
                     : CommandFailureCode.FAILED;
-        }, refusal.getMessage());
+        }, sentence, refusal);
     }
 
     CommandFailureCode failure() {
         return failure;
+    }
+
+    /** Returns the exception of the call that failed; null if there was another reason. */
+    ClientException call() {
+        return call;
     }
 }

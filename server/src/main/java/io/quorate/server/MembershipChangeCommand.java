@@ -4,7 +4,6 @@ import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -59,12 +58,13 @@ abstract class MembershipChangeCommand extends ClientVerb {
      * Makes the membership change in one group, with retries; returns whether a change was sent.
      */
     private boolean order(final ClusterAccess group) {
-        final boolean isSent = new MembershipChangeRetries(this::wanted)
-                .run(next -> group.askLeader((leader, view) -> {
-                    final MembershipChange change = next.apply(view);
-                    return change == null ? CompletableFuture.completedFuture(null)
-                            : leader.change(change);
-                }), group.timeout());
+        final boolean isSent = group.administer(admin -> admin.change(members -> {
+            try {
+                return wanted(members);
+            } catch (final IllegalArgumentException e) {
+                throw new BadInputException(e.getMessage(), e);
+            }
+        }));
         isChanged |= isSent;
         return isSent;
     }

@@ -15,15 +15,15 @@ import java.util.function.Predicate;
 final class ShardLeadershipTransfers {
     private final int shards;
     private final IntFunction<String> transfer;
-    private final Predicate<String> isHopeless;
+    private final Predicate<CommandFailedException> isHopeless;
 
     /**
      * @param transfer   transfers one shard and says what was done; throws
-     *                   {@link IllegalStateException} if it was refused
+     *                   {@link CommandFailedException} if it was refused
      * @param isHopeless whether a refusal would come from all other shards too, and slowly
      */
     ShardLeadershipTransfers(final int shards, final IntFunction<String> transfer,
-            final Predicate<String> isHopeless) {
+            final Predicate<CommandFailedException> isHopeless) {
         this.shards = shards;
         this.transfer = transfer;
         this.isHopeless = isHopeless;
@@ -32,7 +32,7 @@ final class ShardLeadershipTransfers {
     /**
      * Transfers the leadership of each shard in turn, and prints a line as each is done.
      *
-     * @throws IllegalStateException at the end, if some were not done, with a line for each reason
+     * @throws CommandFailedException at the end, if some were not done, with a line for each reason
      */
     void run(final CommandOutput out) {
         final Map<String, List<Integer>> refused = new LinkedHashMap<>();
@@ -43,11 +43,11 @@ final class ShardLeadershipTransfers {
             final int shard = next++;
             try {
                 out.print("shard " + shard + ": " + transfer.apply(shard));
-            } catch (final IllegalStateException e) {
+            } catch (final CommandFailedException e) {
                 out.print("shard " + shard + ": not handed over");
                 refused.computeIfAbsent(e.getMessage(), reason -> new ArrayList<>()).add(shard);
-                failure = CommandFailureCode.of(e);
-                goesOn = !isHopeless.test(e.getMessage());
+                failure = e.failure();
+                goesOn = !isHopeless.test(e);
             }
         }
         if (!refused.isEmpty()) {

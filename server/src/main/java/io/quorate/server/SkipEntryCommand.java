@@ -33,7 +33,7 @@ final class SkipEntryCommand extends ClientVerb {
     @Override
     void run(final ClusterAccess cluster, final CommandOutput out) {
         cluster.requireShard(shard);
-        final Reply reply = cluster.shard(shard).askLeader((client, members) ->
+        final Reply reply = cluster.shard(shard).askLeader(client ->
                 withTimers ? client.skipWithTimers(entry) : client.skip(entry));
         out.print("entry " + entry + " is skipped by every member; " + reply.text());
         out.set("entry", entry);

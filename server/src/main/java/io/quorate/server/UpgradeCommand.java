@@ -34,7 +34,7 @@ final class UpgradeCommand extends ClientVerb {
         final QuorateClient keepsDriver = cluster.connect(cluster.members(0));
         try (keepsDriver) {
             cluster.eachShard(out, shard -> {
-                shard.askLeader((leader, members) -> leader.upgrade());
+                shard.askLeader(QuorateClient::upgrade);
                 return cluster.shards() == 1 ? "the cluster is upgraded" : "upgraded";
             });
         }

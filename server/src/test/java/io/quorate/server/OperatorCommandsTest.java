@@ -107,8 +107,8 @@ class OperatorCommandsTest {
         final Path file = file(1, 2);
         Eventually.until("an answer of the empty member", () -> {
             final String said = client(file, "members add 2 " + address(2) + " --timeout 1s");
-            assertSays("1 ", "member 1 at " + address(1) + " does not answer", said);
-            return said.contains("member 2 at " + address(2) + " has no log of a cluster");
+            assertSays("1 ", "member 1 at " + address(1) + ", which does not answer", said);
+            return said.contains("member 2 at " + address(2) + ", which has no log of a cluster");
         });
         launch(1, 1);
 

@@ -19,10 +19,10 @@ class ShardLeadershipTransfersTest {
         final ShardLeadershipTransfers transfers = new ShardLeadershipTransfers(answers.length,
                 shard -> {
                     if (!answers[shard].equals(DONE)) {
-                        throw new IllegalStateException(answers[shard]);
+                        throw new CommandFailedException(CommandFailureCode.FAILED, answers[shard]);
                     }
                     return DONE;
-                }, DOWN::equals);
+                }, failure -> DOWN.equals(failure.getMessage()));
         final CommandOutput text = new CommandOutput(new PrintWriter(out), new PrintWriter(out),
                 false);
         return assertThrows(IllegalStateException.class, () -> transfers.run(text))

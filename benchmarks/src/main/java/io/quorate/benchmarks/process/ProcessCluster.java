@@ -1,12 +1,13 @@
 package io.quorate.benchmarks.process;
 
-import io.quorate.benchmarks.cluster.AdminClient;
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.cluster.FaultStrength;
 import io.quorate.benchmarks.cluster.RaftGroupView;
 import io.quorate.benchmarks.cluster.ShardRoutingClient;
+import io.quorate.benchmarks.cluster.TransferInjector;
 import io.quorate.benchmarks.relay.Relay;
+import io.quorate.client.AdminClient;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.ClientException;
 import io.quorate.client.QuorateClient;
@@ -24,7 +25,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -49,7 +49,7 @@ public final class ProcessCluster implements ClusterUnderTest {
     private final List<MemberProcess> members = new ArrayList<>();
     private RemoteCluster remote;
     private Relay relay;                                 // null where members meet directly
-    private AdminClient operator;                        // null unless transfers are planned
+    private TransferInjector operator;                        // null unless transfers are planned
     private boolean isClosed;
 
     /**
@@ -87,7 +87,8 @@ public final class ProcessCluster implements ClusterUnderTest {
         }
         members.forEach(MemberProcess::start);
         if (plan.isPlanned.test(Fault.TRANSFER)) {
-            operator = new AdminClient(connect(client().callTimeout(AdminClient.TIMEOUT).inline()));
+            operator = new TransferInjector(
+                    connect(client().callTimeout(TransferInjector.TIMEOUT).inline()));
         }
     }
 
@@ -250,12 +251,31 @@ public final class ProcessCluster implements ClusterUnderTest {
 
     /** Removes and re-adds a voter that has lost its disk, as docs/OPERATIONS.md describes. */
     private void addAgain(final int id) {
-        final MembershipChanger changes = new MembershipChanger(this);
-        changes.make("member " + id + " is removed", change -> change.remove(id));
+        changeMembers("member " + id + " is removed", change -> change.remove(id));
         member(id).configure(plan.memberFile(id, "join", this::addressForMembers));
         member(id).start();
-        changes.make("member " + id + " is added again",
+        changeMembers("member " + id + " is added again",
                 change -> change.add(id, MemberRole.VOTER, addressForMembers(id)));
+    }
+
+    /** Also outlasts refusals that another fault causes, such as a voter that is still starting. */
+    private void changeMembers(final String what, final UnaryOperator<MembershipChange> wanted) {
+        final long beganNs = System.nanoTime();
+        try (QuorateClient client = connect(client().callTimeout(plan.timeout))) {
+            while (true) {
+                try {
+                    new AdminClient(client).change(wanted);
+                    return;
+                } catch (final ClientException e) {
+                    verify();
+                    if (System.nanoTime() - beganNs > plan.timeout.toNanos()) {
+                        throw new IllegalStateException("not within " + plan.timeout.toSeconds()
+                                + " s: " + what + "; " + members + "; " + e.getMessage(), e);
+                    }
+                    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
+                }
+            }
+        }
     }
 
     @Override
@@ -309,53 +329,5 @@ public final class ProcessCluster implements ClusterUnderTest {
         members.forEach(MemberProcess::kill);
         members.forEach(MemberProcess::awaitEnd);
         CloseHelper.closeAll(relay, operator, temporary);
-    }
-
-    /**
-     * Changes the members of a cluster, and tries again after a refusal as docs/OPERATIONS.md says.
-     */
-    private static final class MembershipChanger {
-        private static final long AGAIN_NS = TimeUnit.MILLISECONDS.toNanos(200);
-        private static final Duration TIMEOUT = Duration.ofSeconds(30);
-
-        private final ProcessCluster cluster;
-        private String refusal;
-
-        MembershipChanger(final ProcessCluster cluster) {
-            this.cluster = cluster;
-        }
-
-        /** Retries a membership change until it is made; throws after the cluster's timeout. */
-        void make(final String what, final UnaryOperator<MembershipChange> wanted) {
-            refusal = "";
-            try (QuorateClient operator = cluster.connect(cluster.client().callTimeout(TIMEOUT))) {
-                cluster.await(what, () -> attempt(operator, wanted));
-            } catch (final IllegalStateException e) {
-                throw new IllegalStateException(e.getMessage() + "; the newest refusal: " + refusal,
-                        e);
-            }
-        }
-
-        private boolean attempt(final QuorateClient operator,
-                final UnaryOperator<MembershipChange> wanted) {
-            try {
-                operator.change(wanted.apply(operator.members().join().change())).join();
-                return true;
-            } catch (final CompletionException e) {
-                if (!(e.getCause() instanceof ClientException)) {
-                    throw e;
-                }
-                refusal = e.getCause().getMessage();
-            } catch (final IllegalArgumentException e) {
-                // The members are so already: an earlier attempt was carried out, or the member
-                // that was asked is behind. The leader's answer decides.
-                if (refusal.startsWith("INDETERMINATE")) {
-                    return true;
-                }
-                refusal = e.getMessage();
-            }
-            LockSupport.parkNanos(AGAIN_NS);
-            return false;
-        }
     }
 }

@@ -1,23 +1,20 @@
 package io.quorate.benchmarks.remote;
 
 import io.quorate.benchmarks.load.ClientTarget;
+import io.quorate.client.AdminClient;
+import io.quorate.client.ClientException;
 import io.quorate.kv.KeyValue;
-import io.quorate.node.MemberStatus;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.server.RemoteCluster;
 import java.security.SecureRandom;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
 /** Reads a key that does not exist, whatever the command is. */
 final class GetLoadTarget extends ClientTarget {
-    private static final long PATIENCE_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final String KEY = "bench-" + Long.toHexString(new SecureRandom().nextLong());
     private static final byte[] QUERY = KeyValue.get(KEY);
 
@@ -34,21 +31,15 @@ final class GetLoadTarget extends ClientTarget {
         findLeader();
     }
 
-    /** A write takes the client to the leader, once their connection is open. */
     private void findLeader() {
-        final long startNs = System.nanoTime();
-        while (isForLeader) {
-            await(client, client.submit(KeyValue.delete(KEY)));
-            final MemberStatus asked = await(client, client.status());
-            if (asked.id() == asked.leaderId()) {
-                return;
-            }
-            if (System.nanoTime() - startNs > PATIENCE_NS) {
-                throw new IllegalStateException("member=0 asks for the leader, member "
-                        + asked.leaderId() + ", but only member " + asked.id() + " was reached;"
-                        + " list all members in the cluster's file, and run it again");
-            }
-            LockSupport.parkNanos(PAUSE_NS);
+        if (!isForLeader) {
+            return;
+        }
+        try {
+            new AdminClient(client, () -> client.idle(client.doWork())).findLeader();
+        } catch (final ClientException e) {
+            throw new IllegalStateException("member=0 asks for the leader, so the cluster's file"
+                    + " must list it: " + e.getMessage(), e);
         }
     }
 

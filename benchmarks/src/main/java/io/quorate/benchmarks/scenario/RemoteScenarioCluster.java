@@ -1,9 +1,9 @@
 package io.quorate.benchmarks.scenario;
 
-import io.quorate.benchmarks.cluster.AdminClient;
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.cluster.FaultStrength;
+import io.quorate.benchmarks.cluster.TransferInjector;
 import io.quorate.benchmarks.remote.ExternalFaultInjector;
 import io.quorate.benchmarks.remote.RemoteStatusPoller;
 import io.quorate.client.ClientBuilder;
@@ -35,7 +35,7 @@ final class RemoteScenarioCluster implements ClusterUnderTest {
     private final ExternalFaultInjector injector;             // null where nothing is struck by one
     private final List<RemoteStatusPoller> members = new ArrayList<>();
     private final BitSet down = new BitSet();            // those that were ended, or stand still
-    private final AdminClient operator;
+    private final TransferInjector operator;
     private long eagerUntilNs = System.nanoTime();
 
     /** Takes ownership of the injector. */
@@ -46,8 +46,8 @@ final class RemoteScenarioCluster implements ClusterUnderTest {
             for (final Peer member : cluster.members()) {
                 members.add(new RemoteStatusPoller(cluster, member));
             }
-            operator = new AdminClient(RemoteCluster.connect(
-                    cluster.client().callTimeout(AdminClient.TIMEOUT).inline(),
+            operator = new TransferInjector(RemoteCluster.connect(
+                    cluster.client().callTimeout(TransferInjector.TIMEOUT).inline(),
                     cluster.members()));
         } catch (final RuntimeException e) {
             CloseHelper.closeAll(members);

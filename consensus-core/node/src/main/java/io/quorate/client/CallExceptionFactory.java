@@ -2,7 +2,9 @@ package io.quorate.client;
 
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
+import io.quorate.raft.RefusalReason;
 import io.quorate.security.Right;
+import java.util.stream.Stream;
 
 /**
  * Chooses the exception for a reply that is no success, and its words.
@@ -46,17 +48,30 @@ record CallExceptionFactory(CallKind kind, Reply reply, LastAnswerByMember asked
     }
 
     /**
-     * Creates the exception for a refused call. If the caller lacked an access right, the reply's
-     * index field names that right.
+     * Creates the exception for a refused call. The reply's index field names the right that the
+     * caller lacked, or another reason.
      */
     private ClientException refused() {
         final Right missing = Right.ofCode(reply.index());
         if (missing != null) {
-            return new MissingRightException(missing, reply.text() + where());
+            return new MissingRightException(missing, reply.text(), where());
         }
         return kind == CallKind.READ || kind == CallKind.CHECK
                 ? new QueryFailedException(Outcome.REFUSED, reply.text() + where())
-                : new NotAllowedException(reply.text() + where());
+                : new NotAllowedException(reason(), reply.leaderId(), reply.text(), where());
+    }
+
+    private RefusalReason reason() {
+        return reply.index() == 0 && (kind == CallKind.CHANGE || kind == CallKind.TRANSFER)
+                ? reasonOfReleasedMember(reply.text()) : RefusalReason.ofCode(reply.index());
+    }
+
+    /** Members up to b527f619 send no number, but begin their text with the reason's name. */
+    private static RefusalReason reasonOfReleasedMember(final String text) {
+        final String name =
+                text.replace("leadership was not transferred: ", "").split("[:,]", 2)[0];
+        return Stream.of(RefusalReason.values()).filter(reason -> reason.name().equals(name))
+                .findAny().orElse(RefusalReason.OTHER);
     }
 
     private ClientException unsupported() {

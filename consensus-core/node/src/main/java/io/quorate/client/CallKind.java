@@ -9,6 +9,8 @@ enum CallKind {
     CHECK(ClientRequest.READ, "check before a typed command", null),
     STATUS(ClientRequest.STATUS, "request for the status", null),
     MEMBERS(ClientRequest.MEMBERS, "request for the members", null),
+    /** Like {@link #MEMBERS}, but the client goes on asking until the leader itself answers. */
+    LEADER(ClientRequest.MEMBERS, "request", null),
     SNAPSHOT(ClientRequest.SNAPSHOT, "request for a snapshot", null),
     BACKUP(ClientRequest.BACKUP, "request for a back-up", null),
     COMMAND(ClientRequest.COMMAND, "command", "read the state before you submit it again"),

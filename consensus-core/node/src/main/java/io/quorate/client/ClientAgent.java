@@ -36,9 +36,9 @@ final class ClientAgent implements Agent {
     private final ClusterConnection connection;
     private final Consumer<Call> take;
     private final String name;
-    private final long callNs;
+    final long callNs;
     private final long pauseNs;                  // between two cycles: replies may have been lost
-    private final NanoClock clock;
+    final NanoClock clock;
     private final WaitingIdleStrategy idle;
     final Executor callbacks;
     final ClientThread thread;

@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import io.quorate.Internal;
 import io.quorate.node.Outcome;
 
 /**
@@ -13,14 +14,26 @@ public sealed class ClientException extends RuntimeException permits NoLeaderExc
     private static final long serialVersionUID = 1L;
 
     private final Outcome outcome;
+    private final String summary;
 
     ClientException(final Outcome outcome, final String explanation) {
-        super(outcome + ": " + explanation);
+        this(outcome, explanation, "");
+    }
+
+    ClientException(final Outcome outcome, final String explanation, final String where) {
+        super(outcome + ": " + explanation + where);
         this.outcome = outcome;
+        summary = outcome + ": " + explanation;
     }
 
     /** How the call ended; never {@link Outcome#COMMITTED}. */
     public Outcome outcome() {
         return outcome;
+    }
+
+    /** Returns the message, for a refusal without who was asked, so that it can be grouped. */
+    @Internal
+    public String summary() {
+        return summary;
     }
 }

@@ -177,11 +177,17 @@ final class ClusterConnection {
     }
 
     private void onSessionless(final Outcome outcome, final ClientReply reply) {
-        if (sessionless.awaits(reply.correlation())) {
+        final CallKind kind = sessionless.awaiting(reply.correlation());
+        if (kind != null) {
             members.answered(target);
             isAtFollower = outcome == Outcome.ANSWERED && reply.leaderId() != target;
         }
-        if (!sessionless.onReply(outcome, reply, nowNs)) {
+        if (kind == CallKind.LEADER && (isAtFollower || outcome == Outcome.NOT_LEADER)) {
+            final int follower = target;
+            sessionless.onReply(Outcome.NOT_LEADER, reply, nowNs);
+            retryAfter(Outcome.NOT_LEADER, reply);
+            asked.follows(follower, reply.leaderId(), reply.index() > 0);
+        } else if (!sessionless.onReply(outcome, reply, nowNs)) {
             retryAfter(outcome, reply);
             if (outcome == Outcome.BACK_PRESSURED && isOtherMember(reply.leaderId())) {
                 followLeader(reply.leaderId());  // a follower that is stuck never has room again

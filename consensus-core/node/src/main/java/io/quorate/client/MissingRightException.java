@@ -15,7 +15,11 @@ public final class MissingRightException extends ClientException {
 
     @Internal
     public MissingRightException(final Right right, final String explanation) {
-        super(Outcome.REFUSED, explanation);
+        this(right, explanation, "");
+    }
+
+    MissingRightException(final Right right, final String explanation, final String where) {
+        super(Outcome.REFUSED, explanation, where);
         this.right = right;
     }
 

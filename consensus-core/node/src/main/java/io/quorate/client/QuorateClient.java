@@ -18,6 +18,7 @@ import io.quorate.node.Reply;
 import io.quorate.node.status.ExtendedStatusCodec;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MembershipChange;
+import io.quorate.raft.RefusalReason;
 import io.quorate.security.SecurityStatus;
 import io.quorate.waits.GuardedFuture;
 import java.time.Duration;
@@ -54,7 +55,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class QuorateClient implements AutoCloseable {
     private static final byte[] NOTHING = {};
 
-    private final ClientAgent agent;
+    final ClientAgent agent;
     private final Duration responseTimeout;
 
     QuorateClient(final ClientAgent agent, final Duration responseTimeout) {
@@ -223,9 +224,13 @@ public final class QuorateClient implements AutoCloseable {
 
     /** Requests the cluster's configuration from the member that this client talks to. */
     public CompletableFuture<MembershipView> members() {
-        return agent.future(CallKind.MEMBERS, 0, NOTHING).thenApply(reply -> new MembershipView(
+        return agent.future(CallKind.MEMBERS, 0, NOTHING).thenApply(QuorateClient::membersIn);
+    }
+
+    static MembershipView membersIn(final Reply reply) {
+        return new MembershipView(
                 Configuration.decode(new UnsafeBuffer(reply.bytes()), 0, reply.bytes().length),
-                reply.index()));
+                reply.index());
     }
 
     /**
@@ -266,9 +271,10 @@ public final class QuorateClient implements AutoCloseable {
         // An old build would not answer, or take an earlier upgrade for this one.
         return afterStatus(status -> !status.formats().isOldBuild()
                 ? agent.future(CallKind.UPGRADE, 0, NOTHING)
-                : CompletableFuture.failedFuture(new NotAllowedException("the cluster was not"
-                        + " upgraded: member " + status.id() + " runs an old build; start every"
-                        + " member with the new build, or remove it, and ask again")));
+                : CompletableFuture.failedFuture(new NotAllowedException(RefusalReason.OTHER,
+                        status.leaderId(), "the cluster was not upgraded: member " + status.id()
+                                + " runs an old build; start every member with the new build, or"
+                                + " remove it, and ask again", "")));
     }
 
     private CompletableFuture<Reply> afterStatus(

@@ -51,9 +51,10 @@ final class SessionlessCalls {
         (call.kind == CallKind.READ ? dueReads : due).add(call);
     }
 
-    /** Whether a call still waits for the reply with that correlation id. */
-    boolean awaits(final long correlation) {
-        return unanswered.containsKey(correlation);
+    /** Returns the kind of the call that waits for that reply; null if none does any more. */
+    CallKind awaiting(final long correlation) {
+        final Call call = unanswered.get(correlation);
+        return call == null ? null : call.kind;
     }
 
     /** Calls without an answer, sent or not. */

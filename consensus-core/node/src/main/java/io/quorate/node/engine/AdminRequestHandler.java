@@ -30,6 +30,7 @@ import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.Raft;
+import io.quorate.raft.RefusalReason;
 import io.quorate.raft.Role;
 import io.quorate.raft.TransferOutcome;
 import io.quorate.wire.ClientRequest;
@@ -279,24 +280,32 @@ final class AdminRequestHandler {
         }
         return told.isDone()
                 ? OutgoingReply.of(Outcome.ANSWERED, told.code(), told.toString())
-                : OutgoingReply.refused(told.toString());
+                : refusal(switch (told.state()) {
+                    case ABORTED -> RefusalReason.ABORTED;
+                    case LOST -> RefusalReason.LOST;
+                    default -> RefusalReason.ofCode(told.code());
+                }, told.toString());
     }
 
     private CompletableFuture<OutgoingReply> onTransfer(final IncomingRequest request) {
         if (request.length != Integer.BYTES) {
             return now(Outcome.UNSUPPORTED);
         }
-        return raft.role() != Role.LEADER ? now(Outcome.NOT_LEADER)
-                : transfer(request.buffer.getInt(request.offset, LITTLE_ENDIAN))
-                        .thenApply(this::transferred);
+        if (raft.role() != Role.LEADER) {
+            return now(Outcome.NOT_LEADER);
+        }
+        final LeadershipTransferTask task = new LeadershipTransferTask(raft,
+                request.buffer.getInt(request.offset, LITTLE_ENDIAN));
+        return mailbox.post(task).handle((outcome, failure) -> failure == null
+                ? transferred(outcome) : refusal(task.refusal, failure.getMessage()));
     }
 
     private OutgoingReply transferred(final TransferOutcome outcome) {
         return switch (outcome) {
             case DONE -> OutgoingReply.of(Outcome.ANSWERED, 0, outcome.name());
-            case LOST -> OutgoingReply.refused(outcome + ": member " + raft.leaderId()
+            case LOST -> refusal(RefusalReason.LOST, outcome + ": member " + raft.leaderId()
                     + " leads in term " + raft.term() + " (0 is none)");
-            default -> OutgoingReply.refused(outcome.name());
+            default -> refusal(RefusalReason.ABORTED, outcome.name());
         };
     }
 
@@ -309,9 +318,14 @@ final class AdminRequestHandler {
     }
 
     private static OutgoingReply refusal(final Throwable failure) {
-        return OutgoingReply.refused(
+        return refusal(RefusalReason.OTHER,
                 (failure instanceof CompletionException ? failure.getCause() : failure)
                         .getMessage());
+    }
+
+    /** Released command lines search the text for the reason's name, so keep that in its place. */
+    private static OutgoingReply refusal(final RefusalReason reason, final String text) {
+        return OutgoingReply.of(Outcome.REFUSED, reason.code(), text);
     }
 
     private static CompletableFuture<OutgoingReply> now(final Outcome outcome) {

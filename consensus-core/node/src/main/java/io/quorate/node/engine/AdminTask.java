@@ -15,6 +15,7 @@ import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Refusal;
+import io.quorate.raft.RefusalReason;
 import io.quorate.raft.Role;
 import io.quorate.raft.TransferOutcome;
 import io.quorate.wire.EntryFrame;
@@ -150,6 +151,7 @@ abstract class AdminTask<T> {
     static final class LeadershipTransferTask extends AdminTask<TransferOutcome> {
         private final Raft raft;
         private final int toId;
+        RefusalReason refusal = RefusalReason.OTHER;     // if the task has failed
         private boolean isBegun;
 
         /** Creates a transfer to that member; 0 for the best one. */
@@ -178,6 +180,7 @@ abstract class AdminTask<T> {
         }
 
         private void refuse(final long code) {
+            refusal = RefusalReason.ofCode(code);
             fail("leadership was not transferred: " + Refusal.name(code));
         }
 

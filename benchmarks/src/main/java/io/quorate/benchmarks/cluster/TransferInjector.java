@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.cluster;
 
+import io.quorate.client.AdminClient;
 import io.quorate.client.ClientException;
 import io.quorate.client.MissingRightException;
 import io.quorate.client.QuorateClient;
@@ -9,10 +10,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 /**
- * Sends administrative requests to a cluster of processes, as {@code quorate client} does, over a
- * connection that is open before the first request. One thread, which also runs the client.
+ * Injects the fault "transfer" into a cluster of processes, over a connection that is open before
+ * the first request. One thread, which also runs the client.
  */
-public final class AdminClient implements AutoCloseable {
+public final class TransferInjector implements AutoCloseable {
     /** How long a request may take to reach a leader. */
     public static final Duration TIMEOUT = Duration.ofSeconds(10);
 
@@ -20,16 +21,13 @@ public final class AdminClient implements AutoCloseable {
     private CompletableFuture<?> ordered = CompletableFuture.completedFuture(null);
 
     /** Takes an inline client whose calls time out after {@link #TIMEOUT}. */
-    public AdminClient(final QuorateClient client) {
+    public TransferInjector(final QuorateClient client) {
         this.client = client;
     }
 
-    /**
-     * Asks the leader to transfer its leadership to the best candidate. A status request finds the
-     * leader first, because a transfer request is never retried.
-     */
+    /** Asks the leader once to transfer its leadership to the best candidate. */
     public void transfer() {
-        ordered = client.status().thenCompose(status -> client.transfer(0));
+        ordered = new AdminClient(client).requestTransfer(0);
     }
 
     /**

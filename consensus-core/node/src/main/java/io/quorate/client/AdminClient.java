@@ -1,0 +1,192 @@
+package io.quorate.client;
+
+import io.quorate.Internal;
+import io.quorate.node.MembershipView;
+import io.quorate.node.Outcome;
+import io.quorate.node.Reply;
+import io.quorate.port.TransportFactory.Peer;
+import io.quorate.raft.MembershipChange;
+import io.quorate.raft.RefusalReason;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
+
+/**
+ * Sees an operator's requests through, for the command line and the suite. {@link QuorateClient}
+ * sends such a request only once. This class finds the leader first, and decides by the
+ * {@link RefusalReason} whether to ask again. No attempt begins after the client's call timeout.
+ *
+ * <p>A method that waits throws the {@link ClientException} of its last attempt.
+ */
+@Internal
+public final class AdminClient {
+    private static final byte[] NOTHING = {};
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
+    /** How long a leader is looked for if another member's answer will do. */
+    private static final long BRIEF_NS = TimeUnit.SECONDS.toNanos(3);
+
+    private final QuorateClient client;
+    private final ClientAgent agent;
+    private final Runnable idle;
+
+    /** Uses a client that another thread runs, and that its owner closes. */
+    public AdminClient(final QuorateClient client) {
+        this(client, () -> LockSupport.parkNanos(POLL_NS));
+    }
+
+    /** Calls {@code idle} while it waits, which must run the client if no other thread does. */
+    public AdminClient(final QuorateClient client, final Runnable idle) {
+        this.client = client;
+        this.idle = idle;
+        agent = client.agent;
+    }
+
+    /** Takes the client to the leader, and returns the members in the leader's log. */
+    public MembershipView findLeader() {
+        return QuorateClient.membersIn(await(askLeader()));
+    }
+
+    private CompletableFuture<Reply> askLeader() {
+        return agent.future(CallKind.LEADER, 0, NOTHING);
+    }
+
+    /** Returns the members in the leader's log or, if none is found soon, in the newest log. */
+    public MembershipView newestMembers() {
+        final CompletableFuture<Reply> leader = askLeader();
+        waitFor(leader::isDone, Math.min(BRIEF_NS, agent.callNs / 2));
+        while (!leader.isDone()) {
+            final Optional<Reply> newest = await(agent.broadcast(CallKind.MEMBERS, 0, NOTHING))
+                    .values().stream()
+                    .filter(reply -> reply.outcome() == Outcome.ANSWERED && reply.index() > 0)
+                    .max(Comparator.comparingLong(Reply::index));
+            if (newest.isPresent()) {
+                return QuorateClient.membersIn(newest.get());
+            }
+            waitFor(leader::isDone, PAUSE_NS);
+        }
+        return QuorateClient.membersIn(await(leader));
+    }
+
+    /** Returns {@link #newestMembers}, each at the address that this client uses for it. */
+    public List<Peer> addresses() {
+        return newestMembers().configuration().members().stream().map(member -> new Peer(
+                member.id(), agent.asked.members().getOrDefault(member.id(), member.address())))
+                .toList();
+    }
+
+    /** Finds the leader and asks it once to transfer its leadership, without waiting. */
+    public CompletableFuture<Reply> requestTransfer(final int toId) {
+        return askLeader().thenCompose(leader -> client.transfer(toId));
+    }
+
+    /**
+     * Transfers leadership. It asks again if an election, another transfer or a change of members
+     * got in the way, but not after an aborted transfer, because each keeps commands waiting.
+     *
+     * @param toId the voter that shall lead; 0 to let the leader choose
+     * @return false if that member was the leader already
+     */
+    public boolean transfer(final int toId) {
+        final long beganNs = agent.clock.nanoTime();
+        boolean wasLost = false;
+        while (true) {
+            try {
+                await(requestTransfer(toId));
+                return true;
+            } catch (final NotAllowedException e) {
+                final boolean isLost = e.reason() == RefusalReason.LOST;
+                wasLost |= isLost;
+                if ((isLost || e.reason() == RefusalReason.NO_SUCCESSOR) && toId != 0
+                        && e.leaderId() == toId) {
+                    return wasLost;
+                }
+                switch (e.reason()) {
+                    case LOST, TRANSFER_IN_FLIGHT, CHANGE_IN_FLIGHT -> pauseOrThrow(beganNs, e);
+                    default -> throw e;
+                }
+            }
+        }
+    }
+
+    /**
+     * Changes the members, also if an election comes between. The next leader may have finished the
+     * change, be finishing it, or know nothing of it; its log shows which.
+     *
+     * @param difference makes the wanted members from the present ones
+     * @return false if no change was needed
+     * @throws IllegalStateException if the change has not ended in time
+     */
+    public boolean change(final UnaryOperator<MembershipChange> difference) {
+        final long beganNs = agent.clock.nanoTime();
+        MembershipChange sent = null;
+        boolean isInDoubt = false;               // whether what was sent may have taken effect
+        while (true) {
+            final MembershipView view = findLeader();
+            final MembershipChange present = view.change();
+            final boolean isTakenOver =
+                    isInDoubt && Set.copyOf(present.members()).equals(Set.copyOf(sent.members()));
+            final MembershipChange wanted = isTakenOver ? present : difference.apply(present);
+            if (!wanted.equals(present)) {
+                sent = wanted;
+                try {
+                    await(client.change(wanted));
+                    return true;
+                } catch (final ClientException e) {
+                    isInDoubt |= isInterruptedChange(e);
+                    pauseOrThrow(beganNs, e);
+                }
+            } else if (view.configuration().isJoint()) {
+                pauseOrThrow(beganNs, new IllegalStateException("the change has not ended in time,"
+                        + " and goes on; see \"members\""));
+            } else {
+                return sent != null;
+            }
+        }
+    }
+
+    /** Returns whether a failed change may take effect. Throws unless asking again can help. */
+    private static boolean isInterruptedChange(final ClientException failure) {
+        if (failure instanceof InDoubtException) {
+            return true;
+        }
+        if (!(failure instanceof NotAllowedException refusal)) {
+            throw failure;
+        }
+        return switch (refusal.reason()) {
+            case LOST -> true;
+            case STALE_CONFIGURATION, CHANGE_IN_FLIGHT -> false;
+            default -> throw failure;
+        };
+    }
+
+    private void pauseOrThrow(final long beganNs, final RuntimeException failure) {
+        if (agent.clock.nanoTime() - beganNs >= agent.callNs) {
+            throw failure;
+        }
+        waitFor(() -> false, PAUSE_NS);
+    }
+
+    private <T> T await(final CompletableFuture<T> call) {
+        waitFor(call::isDone, Long.MAX_VALUE);   // each call ends at its own timeout
+        try {
+            return call.join();
+        } catch (final CompletionException e) {
+            throw e.getCause() instanceof ClientException failure ? failure : e;
+        }
+    }
+
+    private void waitFor(final BooleanSupplier isOver, final long limitNs) {
+        final long beganNs = agent.clock.nanoTime();
+        while (!isOver.getAsBoolean() && agent.clock.nanoTime() - beganNs < limitNs) {
+            idle.run();
+        }
+    }
+}

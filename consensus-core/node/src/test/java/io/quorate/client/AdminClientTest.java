@@ -1,0 +1,217 @@
+package io.quorate.client;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.node.LocalCluster;
+import io.quorate.node.Outcome;
+import io.quorate.node.Reply;
+import io.quorate.raft.Configuration;
+import io.quorate.raft.MemberRole;
+import io.quorate.raft.MembershipChange;
+import io.quorate.raft.RefusalReason;
+import io.quorate.wire.ClientReply;
+import io.quorate.wire.ClientRequest;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** An operator's requests, in virtual time, at three members that follow a script. */
+class AdminClientTest {
+    private static final Configuration BEFORE = Configuration.ofVoters(List.of(1, 2));
+    private static final Configuration JOINT = Configuration.of(List.of(BEFORE.member(1),
+            new Configuration.Member(2, 0, MemberRole.VOTER, MemberRole.NONE, 1, "")));
+    private static final Configuration AFTER = Configuration.ofVoters(List.of(1));
+    private static final Reply DONE = Reply.of(Outcome.ANSWERED, 0, 3, new byte[0]);
+
+    private final ScriptedChannel channel = new ScriptedChannel();
+    private final Deque<Reply> answers = new ArrayDeque<>();             // the last one repeats
+    private final Deque<Configuration> logs = new ArrayDeque<>(List.of(BEFORE));     // likewise
+    private final List<Integer> ordered = new ArrayList<>();     // who got a change or transfer
+    private int leader = 3;
+    private long nowNs;
+    private final QuorateClient client = QuorateClient.builder(7).member(1, "a:1").member(2, "b:1")
+            .member(3, "c:1").callTimeout(Duration.ofSeconds(10)).connect(channel, () -> nowNs);
+    private final AdminClient admin = new AdminClient(client, this::turn);
+
+    private void turn() {
+        nowNs += 5_000_000;
+        assertTrue(nowNs < Duration.ofSeconds(11).toNanos(), "it does not end");
+        client.doWork();
+        while (!channel.said.isEmpty()) {
+            final Reply answer = answerTo(channel.said.remove(0));
+            final int body = ClientReply.bodyOffset();
+            final UnsafeBuffer frame = new UnsafeBuffer(new byte[body + answer.bytes().length]);
+            frame.putBytes(0, ClientReply.allocated().index(answer.index())
+                    .outcome(answer.outcome().code(), answer.leaderId())
+                    .correlation(channel.correlations.remove(0))
+                    .body(new UnsafeBuffer(answer.bytes()), 0, answer.bytes().length).buffer(),
+                    0, body);
+            frame.putBytes(body, answer.bytes());
+            channel.replies.add(frame);
+        }
+    }
+
+    private Reply answerTo(final String request) {
+        final int member = request.charAt(0) - '0';
+        if (request.endsWith("kind " + ClientRequest.MEMBERS)) {
+            return Reply.of(Outcome.ANSWERED, member == 2 ? 20 : member, leader,
+                    (member == leader ? next(logs) : BEFORE).encode().byteArray());
+        }
+        ordered.add(member);
+        leader = answers.element().leaderId();
+        return next(answers);
+    }
+
+    private static <T> T next(final Deque<T> script) {
+        return script.size() > 1 ? script.remove() : script.element();
+    }
+
+    /** Its text names another reason, as only the number may count. */
+    private static Reply refusal(final RefusalReason reason, final int leaderId) {
+        return Reply.of(Outcome.REFUSED, reason.code(), leaderId,
+                "TOO_MANY_MEMBERS".getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static RefusalReason reasonOf(final Executable request) {
+        return assertThrows(NotAllowedException.class, request).reason();
+    }
+
+    private boolean removeMemberTwo() {
+        return admin.change(members -> members.remove(2));
+    }
+
+    @Test
+    void theLeadersLogCountsEvenIfAFollowersIsLonger() {
+        assertEquals(3, admin.newestMembers().index());
+    }
+
+    @Test
+    void withoutALeaderTheNewestLogCountsAfterThreeSeconds() {
+        leader = 0;
+        assertEquals(20, admin.newestMembers().index());
+        assertEquals(3, Duration.ofNanos(nowNs).toSeconds());
+    }
+
+    @Test
+    void aFailedSearchReportsWhatEachMemberSaid() {
+        channel.unconnected.add(3);
+        final String said = assertThrows(NoLeaderException.class, admin::findLeader).getMessage();
+        assertTrue(said.contains("member 1 at a:1, which follows member 3"), said);
+        assertTrue(said.contains("member 3 at c:1, which does not answer"), said);
+    }
+
+    @Test
+    void theMemberThatWasElectedMeanwhileIsAskedToHandOver() {
+        answers.addAll(List.of(refusal(RefusalReason.LOST, 1), DONE));
+        assertTrue(admin.transfer(2));
+        assertEquals(List.of(3, 1), ordered);
+    }
+
+    @Test
+    void aMemberThatLeadsAfterAllIsNotAskedToHandOver() {
+        answers.add(refusal(RefusalReason.LOST, 2));
+        assertTrue(admin.transfer(2));
+        assertEquals(List.of(3), ordered);
+    }
+
+    @Test
+    void aMemberThatLeadsAlreadyIsNoRefusal() {
+        answers.add(refusal(RefusalReason.NO_SUCCESSOR, 3));
+        assertFalse(admin.transfer(3));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"ABORTED", "NO_SUCCESSOR", "QUORUM_LOST", "OTHER"})
+    void aLastingRefusalEndsTheRequestAtOnce(final RefusalReason reason) {
+        answers.add(refusal(reason, 3));
+        assertEquals(reason, reasonOf(() -> admin.transfer(2)));
+        assertEquals(reason, reasonOf(this::removeMemberTwo));
+        assertEquals(List.of(3, 3), ordered);
+    }
+
+    @Test
+    void aTransferWaitsForAnotherOneAndForAChangeOfMembers() {
+        answers.addAll(List.of(refusal(RefusalReason.TRANSFER_IN_FLIGHT, 3),
+                refusal(RefusalReason.CHANGE_IN_FLIGHT, 3), DONE));
+        assertTrue(admin.transfer(0));
+    }
+
+    @Test
+    void theLastRefusalIsThrownWhenTheTimeIsUp() {
+        answers.add(refusal(RefusalReason.LOST, 3));
+        assertEquals(RefusalReason.LOST, reasonOf(() -> admin.transfer(2)));
+        assertEquals(10, Duration.ofNanos(nowNs).toSeconds());
+    }
+
+    @Test
+    void aChangeThatTheNextLeaderFinishesIsWaitedForAndNotSentAgain() {
+        answers.add(refusal(RefusalReason.LOST, 1));
+        logs.addAll(List.of(JOINT, JOINT, AFTER));
+        assertTrue(removeMemberTwo());
+        assertEquals(List.of(3), ordered);
+        assertEquals(1, logs.size());
+    }
+
+    @Test
+    void aChangeThatWasLostOrStaleIsSentAgain() {
+        answers.addAll(List.of(Reply.of(Outcome.INDETERMINATE, 0, 1, new byte[0]),
+                refusal(RefusalReason.STALE_CONFIGURATION, 1), DONE));
+        assertTrue(removeMemberTwo());
+        assertEquals(List.of(3, 1, 1), ordered);
+    }
+
+    @Test
+    void aChangeThatIsNeedlessOrImpossibleIsNotSent() {
+        assertFalse(admin.change(members -> members));
+        assertThrows(IllegalArgumentException.class, () -> admin.change(all -> all.remove(9)));
+        assertEquals(List.of(), ordered);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            ABORTED                                       | ABORTED
+            LOST: member 3 leads in term 3 (0 is none)    | LOST
+            leadership was not transferred: NO_SUCCESSOR  | NO_SUCCESSOR
+            QUORUM_LOST, leader 3: too few of the voters  | QUORUM_LOST
+            member.4 = LOST must be host:port             | OTHER
+            """)
+    void aReleasedMembersReasonIsReadFromItsText(final String text, final RefusalReason reason) {
+        answers.add(Reply.of(Outcome.REFUSED, 0, 3, text.getBytes(StandardCharsets.UTF_8)));
+        assertEquals(reason, reasonOf(() -> admin.transfer(2)));
+    }
+
+    @Test
+    void aRealMemberSendsTheReasonAsANumberBesideTheTextThatReleasedClientsSearch() {
+        try (LocalCluster cluster = LocalCluster.launch(1, id -> (at, in, from, length, out) -> 0);
+                QuorateClient real = QuorateClient.of(cluster)) {
+            real.submit(new byte[1]).join();
+            final MembershipChange stale = new MembershipChange(99,
+                    new AdminClient(real).findLeader().change().priority(1, 2).members());
+
+            assertRefused(real, CallKind.TRANSFER, new byte[Integer.BYTES], -8,
+                    "leadership was not transferred: NO_SUCCESSOR");
+            assertRefused(real, CallKind.CHANGE, stale.encode(), -4, "STALE_CONFIGURATION, ");
+        }
+    }
+
+    private static void assertRefused(final QuorateClient real, final CallKind kind,
+            final byte[] body, final long code, final String text) {
+        final CompletableFuture<Reply> reply = new CompletableFuture<>();
+        real.agent.begin(kind, 0, body, reply::complete);
+        assertEquals(code, reply.join().index());
+        assertTrue(reply.join().text().startsWith(text), reply.join()::text);
+    }
+}
