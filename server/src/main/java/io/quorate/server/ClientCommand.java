@@ -1,5 +1,26 @@
 package io.quorate.server;
 
+import io.quorate.Internal;
+import io.quorate.server.admin.BackupSaveCommand;
+import io.quorate.server.admin.FoundClusterCommand;
+import io.quorate.server.admin.MembersCommand;
+import io.quorate.server.admin.SkipEntryCommand;
+import io.quorate.server.admin.SnapshotCommand;
+import io.quorate.server.admin.TransferCommand;
+import io.quorate.server.admin.UpgradeCommand;
+import io.quorate.server.client.ClusterAccess;
+import io.quorate.server.locks.HoldersCommand;
+import io.quorate.server.locks.LockCommand;
+import io.quorate.server.locks.LockRecoveryCommand;
+import io.quorate.server.locks.RunWhileLeaderCommand;
+import io.quorate.server.locks.SessionsCommand;
+import io.quorate.server.status.BugReportCommand;
+import io.quorate.server.status.CountersCommand;
+import io.quorate.server.status.ExplainCommand;
+import io.quorate.server.status.StatusCommand;
+import io.quorate.server.store.ListKeysCommand;
+import io.quorate.server.store.SingleKeyCommand;
+import io.quorate.server.store.WatchCommand;
 import java.nio.file.Path;
 import java.time.Duration;
 import picocli.CommandLine.Command;
@@ -70,22 +91,26 @@ public final class ClientCommand extends Verb {
      * Opens access to the cluster that FILE describes. Calls time out after {@code --timeout}, or
      * after {@code unlessGiven} without that option.
      */
-    ClusterAccess cluster(final Duration unlessGiven) {
+    @Internal
+    public ClusterAccess cluster(final Duration unlessGiven) {
         if (timeout != null) {
             return new ClusterAccess(file, Durations.parse(timeout));
         }
         return new ClusterAccess(file, unlessGiven).withTimeForHandshakes();
     }
 
-    Path file() {
+    @Internal
+    public Path file() {
         return file;
     }
 
-    boolean isJson() {
+    @Internal
+    public boolean isJson() {
         return isJson;
     }
 
-    boolean hasDetailedExitCodes() {
+    @Internal
+    public boolean hasDetailedExitCodes() {
         return isJson || hasExitCodes;
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import io.quorate.server.cli.Printable;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.List;

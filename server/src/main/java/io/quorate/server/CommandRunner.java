@@ -1,5 +1,8 @@
 package io.quorate.server;
 
+import io.quorate.server.cli.BinaryArgument;
+import io.quorate.server.cli.Printable;
+import io.quorate.server.cli.RawArguments;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;

@@ -1,5 +1,7 @@
 package io.quorate.server;
 
+import io.quorate.server.cli.StandardOutput;
+import io.quorate.server.cli.Version;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -12,6 +12,7 @@ import io.quorate.node.config.Settings;
 import io.quorate.node.status.ProcessReportCollector;
 import io.quorate.port.StorageException;
 import io.quorate.port.TransportException;
+import io.quorate.server.cli.RedactedSettings;
 import io.quorate.server.monitoring.MonitoringServer;
 import io.quorate.warmup.ElectionWarmup;
 import java.io.IOException;

@@ -4,8 +4,12 @@ import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.Recovery;
 import io.quorate.port.StorageException;
+import io.quorate.port.StorageInspection;
+import io.quorate.server.status.LogEnd;
+import io.quorate.server.status.SurvivorComparison;
 import io.quorate.shard.ShardConfig;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -109,7 +113,7 @@ public final class RecoverCommand extends Verb {
     }
 
     private void preview(final NodeConfig config, final int shard) {
-        RecoveryPreview.of(Recovery.inspect(ShardConfig.of(config, shard)), members)
+        previewLines(Recovery.inspect(ShardConfig.of(config, shard)), members)
                 .forEach(line -> out().println(prefix(config, shard) + line));
         out().flush();
     }
@@ -170,5 +174,41 @@ public final class RecoverCommand extends Verb {
         }
         return shards.isEmpty() ? IntStream.range(0, config.shards()).boxed().toList()
                 : List.copyOf(shards);
+    }
+
+    /** What a shard would keep and lose; {@code survivors} is empty if the members stay. */
+    private static List<String> previewLines(final StorageInspection found,
+            final Set<Integer> survivors) {
+        final List<String> lines = new ArrayList<>();
+        if (found.snapshotIndex() > 0) {
+            lines.add("would keep the snapshot of "
+                    + new LogEnd(found.snapshotTerm(), found.snapshotIndex()));
+        }
+        lines.add(found.firstIndex() > found.lastIndex() ? "would keep no entries of the log"
+                : "would keep entries " + found.firstIndex() + " to " + found.lastIndex()
+                        + " of the log");
+        final LogEnd end = LogEnd.of(found);
+        lines.add("the log would end with " + end + (end.index() == found.lastIndex() ? ""
+                : ", not counting the entry of an earlier recover"));
+        addLosses(found, lines);
+        if (!survivors.isEmpty()) {
+            lines.add("would make members " + survivors + " the only voters, and lose all entries"
+                    + " that only other members hold; all sessions would end");
+        }
+        lines.add(found.refusal() == null ? "the member accepts its directory as it is"
+                : "the member refuses its directory as it is: " + found.refusal());
+        return lines;
+    }
+
+    private static void addLosses(final StorageInspection found, final List<String> lines) {
+        found.losses().forEach(loss -> lines.add("would lose bytes: " + loss.description()));
+        if (found.reachedIndex() > found.lastIndex()) {
+            lines.add("would lose entries " + (found.lastIndex() + 1) + " to "
+                    + found.reachedIndex() + " at least, which this member has held");
+        } else if (found.refusal() != null) {
+            lines.add("entries after " + found.lastIndex() + " may be lost without a trace");
+        } else if (found.losses().isEmpty()) {
+            lines.add("would lose nothing that this directory holds");
+        }
     }
 }

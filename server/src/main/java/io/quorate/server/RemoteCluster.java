@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import io.quorate.Internal;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.ClusterConfig;
@@ -56,7 +57,8 @@ public final class RemoteCluster {
     }
 
     /** Whether the file turns security on. */
-    boolean hasKeys() {
+    @Internal
+    public boolean hasKeys() {
         return config.keyring().isOn();
     }
 
@@ -79,7 +81,8 @@ public final class RemoteCluster {
      * Returns a client builder for {@code shard}, counted from 0, without any members yet. In a
      * sharded cluster it has no liveness links, as each shard's client would need its own.
      */
-    ClientBuilder client(final int shard) {
+    @Internal
+    public ClientBuilder client(final int shard) {
         return ShardConfig.client(config, shard)
                 .link(shards() == 1 ? config.wire().link() : NodeConfig.Wire.NO_LINK);
     }
@@ -89,7 +92,8 @@ public final class RemoteCluster {
      *
      * @throws TransportException if the member's address cannot be used
      */
-    ShardedClient connectTo(final Peer member, final Duration timeout) {
+    @Internal
+    public ShardedClient connectTo(final Peer member, final Duration timeout) {
         try {
             return ShardedClient.connect(config, List.of(member),
                     client -> client.callTimeout(timeout).onlyListedMembers());
@@ -103,7 +107,8 @@ public final class RemoteCluster {
      *
      * @throws BadInputException if the settings or an address cannot be used
      */
-    ShardedClient connectToAll(final List<Peer> members, final Duration timeout) {
+    @Internal
+    public ShardedClient connectToAll(final List<Peer> members, final Duration timeout) {
         try {
             return ShardedClient.connect(config, members, client -> client.callTimeout(timeout));
         } catch (final ConfigException | TransportException e) {

@@ -5,6 +5,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.RaftNode;
 import io.quorate.raft.Role;
+import io.quorate.server.status.SnapshotProgressText;
 import io.quorate.shard.ShardedNode;
 import java.util.List;
 

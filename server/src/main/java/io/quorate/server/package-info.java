@@ -1,2 +1,6 @@
-/** The commands that run a member of a cluster, talk to a cluster, and recover one. */
+/**
+ * The commands of {@code quorate}, and the process of a member. The actions of
+ * {@code quorate client} are in {@code store}, {@code locks}, {@code status} and {@code admin},
+ * which build on {@code client} and {@code cli}.
+ */
 package io.quorate.server;

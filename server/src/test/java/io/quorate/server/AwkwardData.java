@@ -3,6 +3,7 @@ package io.quorate.server;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.server.cli.RawArguments;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
@@ -11,7 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Generates data that a parser or a terminal might act on. A char stands for one byte. */
-final class AwkwardData {
+public final class AwkwardData {
     /** Tests run in a directory that has a pom.xml. */
     static final List<String> STARTS = List.of("", "@", "@@", "@pom.xml", "-", "--", "-h", "-V",
             "-hV", "-1", "--help", "--json", "--timeout", "--timeout=1s", "--other", "\"quoted\"",
@@ -23,11 +24,11 @@ final class AwkwardData {
 
     private final SplittableRandom random;
 
-    AwkwardData(final long seed) {
+    public AwkwardData(final long seed) {
         random = new SplittableRandom(seed);
     }
 
-    String next() {
+    public String next() {
         final StringBuilder data = new StringBuilder(STARTS.get(random.nextInt(STARTS.size())));
         for (int left = random.nextInt(6); left > 0; left--) {
             data.append(random.nextInt(4) == 0 ? Character.toString(random.nextInt(1, 256))
@@ -45,12 +46,12 @@ final class AwkwardData {
         return RawArguments.decode(data.getBytes(ISO_8859_1), UTF_8);
     }
 
-    static boolean hasControlCode(final String text) {
+    public static boolean hasControlCode(final String text) {
         return !text.matches("[^\\p{Cc}\\p{Zl}\\p{Zp}]*");
     }
 
     /** Reads printed text back, by the rules in the manual. */
-    static String unquote(final String printed) {
+    public static String unquote(final String printed) {
         return !printed.startsWith("$'") ? printed
                 : ESCAPE.matcher(printed.substring(2, printed.length() - 1))
                         .replaceAll(escape -> Matcher.quoteReplacement(unescape(escape.group(1))));

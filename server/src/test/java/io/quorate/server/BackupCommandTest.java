@@ -9,6 +9,8 @@ import io.quorate.kv.KeyValueStore;
 import io.quorate.node.ClusterConfig;
 import io.quorate.node.FreePorts;
 import io.quorate.node.RaftNode;
+import io.quorate.server.admin.BackupInfoPrinter;
+import io.quorate.server.cli.CommandOutput;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

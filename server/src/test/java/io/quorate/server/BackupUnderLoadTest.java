@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.ReadLevel;
+import io.quorate.server.client.ClusterAccess;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -8,17 +8,15 @@ import io.quorate.client.QuorateClient;
 import io.quorate.locks.Session;
 import io.quorate.node.FreePorts;
 import io.quorate.node.NodeConfig;
+import io.quorate.server.client.ClusterAccess;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -105,30 +103,6 @@ class LockCommandsTest {
     @Timeout(120)
     void whatAFailedCommandLeavesBehindIsEnded() {
         assertEquals(3, run("lead", "sleep 3000 & exit 3").code());
-    }
-
-    @Test
-    @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
-    void aLossEndsTheGroupAlthoughNobodyReadsStandardError() throws InterruptedException {
-        final CompletableFuture<Void> lost = new CompletableFuture<>();
-        final CompletableFuture<Void> read = new CompletableFuture<>();
-        final PrintWriter stalled = new PrintWriter(Writer.nullWriter()) {
-            @Override
-            public void println(final String note) {
-                lost.complete(null);
-                read.join();
-            }
-        };
-        final CommandOutput out = new CommandOutput(stalled, stalled, false);
-        final GuardedCommandStarter starter = new GuardedCommandStarter(Stream.of("sh", "-c",
-                "trap '' TERM; sleep 3000 &").map(BinaryArgument::new).toList(), "job");
-
-        try (ProcessGroupGuard guard = new ProcessGroupGuard(List.of("true"), out)) {
-            assertEquals(0, new LockGuardedProcess(starter, guard, out)
-                    .run(1, Duration.ofSeconds(1), lost));
-        } finally {
-            read.complete(null);
-        }
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.node.ClusterHealth;
 import io.quorate.node.FreePorts;
 import io.quorate.node.MemberStatus;
+import io.quorate.server.client.MemberShardStatuses;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

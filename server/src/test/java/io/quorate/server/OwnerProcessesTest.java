@@ -15,6 +15,7 @@ import io.quorate.locks.Session;
 import io.quorate.locks.SessionLostException;
 import io.quorate.locks.Store;
 import io.quorate.node.FreePorts;
+import io.quorate.server.client.ClusterAccess;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -9,6 +9,7 @@ import io.quorate.Quorate;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.status.ProcessReportCollector;
+import io.quorate.server.cli.RedactedSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.kv.KeyValueMachine;
 import io.quorate.node.FreePorts;
 import io.quorate.node.NodeConfig;
+import io.quorate.server.client.MemberShardStatuses;
 import io.quorate.shard.ShardedNode;
 import java.io.IOException;
 import java.net.UnknownHostException;

@@ -1,7 +1,7 @@
 package io.quorate.peers;
 
 import io.quorate.benchmarks.cli.Quorate;
-import io.quorate.server.StandardOutput;
+import io.quorate.server.cli.StandardOutput;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 

@@ -1,0 +1,67 @@
+package io.quorate.server.admin;
+
+import io.quorate.node.MembershipView;
+import io.quorate.raft.Configuration;
+import io.quorate.raft.MemberRole;
+import io.quorate.server.Columns;
+import io.quorate.server.cli.CommandOutput;
+import io.quorate.server.cli.Json;
+import io.quorate.server.client.ClientVerb;
+import io.quorate.server.client.ClusterAccess;
+import java.time.Duration;
+import java.util.Locale;
+import picocli.CommandLine.Command;
+
+/** {@code quorate client FILE members}: prints the configuration. */
+@Command(name = "members", subcommands = {MembershipChangeCommand.Add.class,
+    MembershipChangeCommand.Remove.class,
+    MembershipChangeCommand.Move.class, MembershipChangeCommand.Promote.class,
+    MembershipChangeCommand.Demote.class}, header = "Prints who the members are, or changes it.",
+        customSynopsis = "quorate client FILE members [add|remove|move|promote|demote ...]",
+        commandListHeading = "%nChanges:%n",
+        description = """
+
+            As the log has it, whatever the files say. A member that is added must run already, with
+            join = true and an empty directory; it is a learner until it has caught up. A change
+            goes on after the timeout. The same command, given again, waits for it or finishes it.
+
+            A change that is not made says why:
+              ABORTED                   the new voter fell behind, and stays a learner: ask again
+              QUORUM_LOST               too few of the remaining voters run: bring them back first
+              CHANGE_IN_FLIGHT          another change has not ended in time: ask again
+              TRANSFER_IN_FLIGHT        leadership is being transferred: ask again
+              NO_VOTER_WITH_PRIORITY    all remaining voters would have priority 0
+              STILL_AT_OLD_ADDRESS      the member answers where it was: stop that process first
+              TOO_MANY_MEMBERS          more than 64 members join and leave
+            """)
+public final class MembersCommand extends ClientVerb {
+    static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    @Override
+    protected Duration usualTimeout() {
+        return TIMEOUT;
+    }
+
+    @Override
+    protected void run(final ClusterAccess cluster, final CommandOutput out) {
+        print(cluster.membership(), out);
+    }
+
+    static void print(final MembershipView view, final CommandOutput out) {
+        final Columns table = new Columns("member", "role", "priority", "address");
+        for (final Configuration.Member member : view.configuration().members()) {
+            final boolean isChanging = member.before() != member.after();
+            table.row(member.id(), words(member.before())
+                    + (isChanging ? ", becomes " + words(member.after()) : ""), member.priority(),
+                    member.address());
+            out.add("members", new Json().with("id", member.id()).with("role", member.before())
+                    .with("becomes", isChanging ? member.after() : null)
+                    .with("priority", member.priority()).with("address", member.address()));
+        }
+        out.print(table);
+    }
+
+    private static String words(final MemberRole role) {
+        return role.name().toLowerCase(Locale.ROOT);
+    }
+}

@@ -1,0 +1,146 @@
+package io.quorate.server.admin;
+
+import io.quorate.raft.MemberRole;
+import io.quorate.raft.MembershipChange;
+import io.quorate.server.BadInputException;
+import io.quorate.server.cli.CommandOutput;
+import io.quorate.server.client.ClientVerb;
+import io.quorate.server.client.ClusterAccess;
+import java.time.Duration;
+import java.util.Optional;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/**
+ * The actions of {@code quorate client FILE members} that change one member, in each shard. Each
+ * succeeds if the members are as wanted already, so a command that was cut off can be given again.
+ */
+abstract class MembershipChangeCommand extends ClientVerb {
+    @Parameters(index = "0", paramLabel = "ID", description = "The number of the member.")
+    int id;
+
+    private boolean isChanged;
+
+    /** Returns the wanted membership; {@code members} itself if no change is needed. */
+    abstract MembershipChange wanted(MembershipChange members);
+
+    /** Finds the member that this command changes in {@code members}. */
+    final Optional<MembershipChange.Wanted> in(final MembershipChange members) {
+        return members.members().stream().filter(member -> member.id() == id).findFirst();
+    }
+
+    /** Returns {@code members} with this command's member in {@code role}. */
+    final MembershipChange inRole(final MembershipChange members, final MemberRole role) {
+        return in(members).filter(member -> member.role() == role).isPresent() ? members
+                : members.role(id, role);
+    }
+
+    @Override
+    protected final Duration usualTimeout() {
+        return MembersCommand.TIMEOUT;
+    }
+
+    @Override
+    protected final void run(final ClusterAccess cluster, final CommandOutput out) {
+        if (cluster.shards() > 1) {
+            cluster.eachShard(out, shard -> order(shard) ? "done" : "as wanted before");
+        } else {
+            order(cluster);
+        }
+        out.set("changed", isChanged);
+        MembersCommand.print(cluster.membership(), out);
+        if (!isChanged) {
+            out.note("nothing was changed: " + whyUnchanged());
+        }
+    }
+
+    String whyUnchanged() {
+        return "the members were as wanted before";
+    }
+
+    /**
+     * Makes the membership change in one group, with retries; returns whether a change was sent.
+     */
+    private boolean order(final ClusterAccess group) {
+        final boolean isSent = group.administer(admin -> admin.change(members -> {
+            try {
+                return wanted(members);
+            } catch (final IllegalArgumentException e) {
+                throw new BadInputException(e.getMessage(), e);
+            }
+        }));
+        isChanged |= isSent;
+        return isSent;
+    }
+
+    /** {@code members add}. */
+    @Command(name = "add", header = "Adds a member that runs.")
+    static final class Add extends MembershipChangeCommand {
+        @Parameters(index = "1", paramLabel = "HOST:PORT", description = "Where it is reached.")
+        private String address;
+
+        @Parameters(index = "2", paramLabel = "observer", arity = "0..1",
+                description = "If it is never to vote.")
+        private String observer;
+
+        @Override
+        MembershipChange wanted(final MembershipChange members) {
+            if (observer != null && !observer.equals("observer")) {
+                throw new BadInputException("'" + observer + "' is no role; say observer, or"
+                        + " nothing for a member that votes");
+            }
+            final MemberRole role = observer == null ? MemberRole.VOTER : MemberRole.OBSERVER;
+            return in(members)
+                    .filter(member -> member.role() == role && member.address().equals(address))
+                    .isPresent() ? members : members.add(id, role, address);
+        }
+
+        @Override
+        String whyUnchanged() {
+            return "member " + id + " was there before; if it has a new, empty directory, remove"
+                    + " it first, then add it";
+        }
+    }
+
+    /** {@code members remove}. */
+    @Command(name = "remove", header = "Lets a member leave; then stop it.")
+    static final class Remove extends MembershipChangeCommand {
+        @Override
+        MembershipChange wanted(final MembershipChange members) {
+            return in(members).isEmpty() ? members : members.remove(id);
+        }
+    }
+
+    /** {@code members move}. */
+    @Command(name = "move", header = "Tells where a member is reached from now on.",
+            description = "For a member that was brought to another host with its directory."
+            + " Refused while it still answers at its old address.")
+    static final class Move extends MembershipChangeCommand {
+        @Parameters(index = "1", paramLabel = "HOST:PORT", description = "Where it is reached now.")
+        private String address;
+
+        @Override
+        MembershipChange wanted(final MembershipChange members) {
+            return in(members).filter(member -> member.address().equals(address)).isPresent()
+                    ? members : members.move(id, address);
+        }
+    }
+
+    /** {@code members promote}. */
+    @Command(name = "promote", header = "Has an observer or a learner vote.")
+    static final class Promote extends MembershipChangeCommand {
+        @Override
+        MembershipChange wanted(final MembershipChange members) {
+            return inRole(members, MemberRole.VOTER);
+        }
+    }
+
+    /** {@code members demote}. */
+    @Command(name = "demote", header = "Has a voter observe.")
+    static final class Demote extends MembershipChangeCommand {
+        @Override
+        MembershipChange wanted(final MembershipChange members) {
+            return inRole(members, MemberRole.OBSERVER);
+        }
+    }
+}

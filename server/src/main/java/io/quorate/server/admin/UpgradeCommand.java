@@ -1,0 +1,39 @@
+package io.quorate.server.admin;
+
+import io.quorate.client.QuorateClient;
+import io.quorate.server.cli.CommandOutput;
+import io.quorate.server.client.ClientVerb;
+import io.quorate.server.client.ClusterAccess;
+import java.time.Duration;
+import picocli.CommandLine.Command;
+
+/** {@code quorate client FILE upgrade}: lets the cluster write the formats of this build. */
+@Command(name = "upgrade",
+        header = "Lets the cluster write the new formats, once all members run the new build.",
+        description = """
+
+        A cluster keeps its formats when its members get a new build, so that each can go back
+        to the old one. After this command none can. Give it after each change of the build. It
+        is refused, and changes nothing, while any member runs an old build or is down. It does
+        nothing if the cluster has the formats of this build already.
+        """)
+public final class UpgradeCommand extends ClientVerb {
+    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+
+    @Override
+    protected Duration usualTimeout() {
+        return TIMEOUT;
+    }
+
+    @Override
+    protected void run(final ClusterAccess cluster, final CommandOutput out) {
+        // The clients of all shards use one media driver, which ends with the last of them.
+        final QuorateClient keepsDriver = cluster.connect(cluster.members(0));
+        try (keepsDriver) {
+            cluster.eachShard(out, shard -> {
+                shard.askLeader(QuorateClient::upgrade);
+                return cluster.shards() == 1 ? "the cluster is upgraded" : "upgraded";
+            });
+        }
+    }
+}

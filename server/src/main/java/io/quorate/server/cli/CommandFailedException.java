@@ -1,0 +1,47 @@
+package io.quorate.server.cli;
+
+import io.quorate.client.ClientException;
+import io.quorate.client.MissingRightException;
+
+/** A client verb was not done. The message is one sentence: why, and what to do. */
+public final class CommandFailedException extends IllegalStateException {
+    private static final long serialVersionUID = 1L;
+
+    private final CommandFailureCode failure;
+    private final ClientException call;          // not the cause, which would be printed again
+
+    public CommandFailedException(final CommandFailureCode failure, final String sentence) {
+        this(failure, sentence, null);
+    }
+
+    private CommandFailedException(final CommandFailureCode failure, final String sentence,
+            final ClientException call) {
+        super(sentence);
+        this.call = call;
+        this.failure = failure;
+    }
+
+    /** Creates the exception for a client call that failed with {@code refusal}. */
+    public static CommandFailedException of(final ClientException refusal) {
+        return of(refusal, refusal.getMessage());
+    }
+
+    /** Creates that exception with another message. */
+    public static CommandFailedException of(final ClientException refusal, final String sentence) {
+        return new CommandFailedException(switch (refusal.outcome()) {
+            case NOT_LEADER -> CommandFailureCode.NO_LEADER;
+            case INDETERMINATE -> CommandFailureCode.IN_DOUBT;
+            default -> refusal instanceof MissingRightException ? CommandFailureCode.MISSING_RIGHT
+                    : CommandFailureCode.FAILED;
+        }, sentence, refusal);
+    }
+
+    public CommandFailureCode failure() {
+        return failure;
+    }
+
+    /** Returns the exception of the call that failed; null if there was another reason. */
+    public ClientException call() {
+        return call;
+    }
+}

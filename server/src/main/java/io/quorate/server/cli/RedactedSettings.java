@@ -1,0 +1,22 @@
+package io.quorate.server.cli;
+
+import io.quorate.node.config.ConfigFileReader;
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+
+/** The settings of a file as others may see them: without keys and other secrets. */
+public final class RedactedSettings {
+    private static final Pattern SECRET = Pattern.compile("(?i)key|secret|password|token");
+
+    private RedactedSettings() {
+    }
+
+    /** Returns a line for each setting of an already validated file, with secrets hidden. */
+    public static String of(final Path file) {
+        final StringBuilder lines = new StringBuilder();
+        ConfigFileReader.lines(file).forEach(line -> lines.append(line.key()).append(" = ")
+                .append(SECRET.matcher(line.key()).find() ? "(left out)" : line.text())
+                .append('\n'));
+        return lines.toString();
+    }
+}

@@ -1,0 +1,86 @@
+package io.quorate.server.client;
+
+import io.quorate.server.BadInputException;
+import io.quorate.server.ClientCommand;
+import io.quorate.server.CommandRunner;
+import io.quorate.server.ExitCode;
+import io.quorate.server.cli.CommandFailedException;
+import io.quorate.server.cli.CommandFailureCode;
+import io.quorate.server.cli.CommandOutput;
+import io.quorate.server.cli.DataArguments;
+import io.quorate.server.cli.StandardOutput;
+import io.quorate.server.cli.Version;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.function.UnaryOperator;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Spec;
+import picocli.CommandLine;
+
+/**
+ * An action of {@code quorate client FILE}. A subclass declares its words with picocli, and is
+ * listed in {@link ClientCommand}. It gets {@code --help}, {@code --timeout}, {@code --json} and
+ * the exit codes from here.
+ */
+@Command(mixinStandardHelpOptions = true, versionProvider = Version.class,
+        synopsisHeading = "%nUsage: ", preprocessor = DataArguments.Preprocessor.class)
+public abstract class ClientVerb implements Callable<Integer> {
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+
+    @Spec
+    private CommandSpec spec;
+
+    /**
+     * Performs the action, and gives its result to {@code out} as text and as JSON.
+     *
+     * @throws CommandFailedException  if the action has failed, or its answer is negative
+     * @throws BadInputException if the arguments do not fit the cluster
+     */
+    protected abstract void run(ClusterAccess cluster, CommandOutput out);
+
+    /** Returns the timeout that applies if {@code --timeout} is not given. */
+    protected Duration usualTimeout() {
+        return TIMEOUT;
+    }
+
+    /** Whether the verb fails if its output is lost. A change that was made must not fail. */
+    protected boolean isOutputTheResult() {
+        return false;
+    }
+
+    /** The exit code after {@link #run} has returned. */
+    protected int exitCodeWhenDone() {
+        return ExitCode.OK;
+    }
+
+    @Override
+    public final Integer call() {
+        final ClientCommand client = client();
+        final CommandLine line = spec.commandLine();
+        final CommandOutput out = new CommandOutput(line.getOut(), line.getErr(), client.isJson());
+        try {
+            run(client.cluster(usualTimeout()), out);
+            out.endAsDone();
+            if (line.getOut() instanceof StandardOutput standard && standard.isTruncated()) {
+                out.note("quorate: the answer is not whole on standard output; is its disk full, or"
+                        + " is it a pipe that does not block?");
+                return isOutputTheResult() ? ExitCode.FAILED : exitCodeWhenDone();
+            }
+            return exitCodeWhenDone();
+        } catch (final RuntimeException e) {
+            out.endAsFailed(CommandFailureCode.of(e), e.getMessage());
+            new CommandRunner(line.getOut(), line.getErr(), UnaryOperator.identity()).report(e);
+            return CommandFailureCode.of(e).exitCode(client.hasDetailedExitCodes());
+        }
+    }
+
+    /** Returns the parent command, which holds the cluster file and the common options. */
+    protected final ClientCommand client() {
+        CommandSpec parent = spec.parent();
+        while (!(parent.userObject() instanceof ClientCommand)) {
+            parent = parent.parent();
+        }
+        return (ClientCommand) parent.userObject();
+    }
+}

@@ -1,0 +1,250 @@
+package io.quorate.server.client;
+
+import io.quorate.client.AdminClient;
+import io.quorate.client.ClientException;
+import io.quorate.client.QuorateClient;
+import io.quorate.node.MemberStatus;
+import io.quorate.node.MembershipView;
+import io.quorate.port.TransportFactory.Peer;
+import io.quorate.server.BadInputException;
+import io.quorate.server.RemoteCluster;
+import io.quorate.server.cli.CommandFailedException;
+import io.quorate.server.cli.CommandFailureCode;
+import io.quorate.server.cli.CommandOutput;
+import io.quorate.shard.ShardMap;
+import io.quorate.shard.ShardedClient;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/**
+ * Calls of an operator or client to the cluster that a file names: to its leader, or to one member.
+ * In a cluster with shards they go to one shard, the first unless {@link #shard} chose another.
+ */
+public final class ClusterAccess {
+    private static final long PAUSE_NS = 20_000_000;
+    /** A JVM that has just started loads the ciphers for its first handshake. */
+    private static final Duration HANDSHAKES = Duration.ofSeconds(3);
+
+    private final RemoteCluster cluster;
+    private final Duration timeout;
+    private final int shard;
+
+    /** @throws BadInputException if the file names no cluster; the message says why */
+    public ClusterAccess(final Path file, final Duration timeout) {
+        this(RemoteCluster.of(file), timeout, 0);
+    }
+
+    private ClusterAccess(final RemoteCluster cluster, final Duration timeout, final int shard) {
+        this.cluster = cluster;
+        this.timeout = timeout;
+        this.shard = shard;
+    }
+
+    /**
+     * Returns this access, with extra time for handshakes if the cluster file turns security on.
+     */
+    public ClusterAccess withTimeForHandshakes() {
+        return hasKeys() ? new ClusterAccess(cluster, timeout.plus(HANDSHAKES), shard) : this;
+    }
+
+    /** Whether the file turns security on. */
+    public boolean hasKeys() {
+        return cluster.hasKeys();
+    }
+
+    /** Returns the number of shards; 1 for an unsharded cluster. */
+    public int shards() {
+        return cluster.shards();
+    }
+
+    /** The shard that the calls go to, from 0. */
+    public int shardNumber() {
+        return shard;
+    }
+
+    /** Refuses a {@code --shard} that the cluster does not have. */
+    public void requireShard(final int number) {
+        if (number < 0 || number >= shards()) {
+            throw new BadInputException("--shard " + number + " is not there; the file says"
+                    + " shards = " + shards() + ", and they are numbered from 0");
+        }
+    }
+
+    /** Access to another shard, counted from 0. */
+    public ClusterAccess shard(final int other) {
+        return new ClusterAccess(cluster, timeout, other);
+    }
+
+    /** Access to the shard that has this key. */
+    public ClusterAccess ofKey(final String key) {
+        return ofKey(key.getBytes(StandardCharsets.UTF_8));
+    }
+
+    public ClusterAccess ofKey(final byte[] key) {
+        return shard(ShardMap.shardOf(key, shards()));
+    }
+
+    /**
+     * Runs {@code action} on each shard in order, and prints each result.
+     *
+     * @param action returns what was done
+     * @throws IllegalStateException if a shard refuses; the message names it and those done before
+     */
+    public void eachShard(final CommandOutput out, final Function<ClusterAccess, String> action) {
+        for (int next = 0; next < shards(); next++) {
+            try {
+                final String done = action.apply(shard(next));
+                out.print(shards() == 1 ? done : "shard " + next + ": " + done);
+            } catch (final IllegalStateException e) {
+                throw shards() == 1 ? e : new CommandFailedException(CommandFailureCode.of(e),
+                        "shard " + next
+                                + " of " + shards() + ": " + e.getMessage()
+                                + "; the shards before it are"
+                                + " done, run the command again for the others");
+            }
+        }
+    }
+
+    /** Returns member {@code id} from the cluster file, or all its members if {@code id} is 0. */
+    public List<Peer> members(final int id) {
+        final List<Peer> found = cluster.members().stream()
+                .filter(member -> id == 0 || member.id() == id).toList();
+        if (found.isEmpty()) {
+            throw new BadInputException("member " + id + " is not one of those that the file"
+                    + " names; choose from " + cluster.members().stream().map(Peer::id).toList());
+        }
+        return found;
+    }
+
+    /**
+     * Makes one or several calls through a client that is closed afterwards.
+     *
+     * @throws IllegalStateException if the call has failed
+     */
+    public <T> T ask(final Function<QuorateClient, CompletableFuture<T>> question) {
+        return ask(connect(), question);
+    }
+
+    /** Makes a call that only the leader accepts, even if the file does not list the leader. */
+    public <T> T askLeader(final Function<QuorateClient, CompletableFuture<T>> question) {
+        return ask(client -> {
+            new AdminClient(client).findLeader();
+            return question.apply(client);
+        });
+    }
+
+    /** Runs an operator's request through a client that is closed afterwards. */
+    public <T> T administer(final Function<AdminClient, T> request) {
+        return ask(client ->
+                CompletableFuture.completedFuture(request.apply(new AdminClient(client))));
+    }
+
+    /** Returns the members in the leader's log, or in another member's if there is no leader. */
+    public MembershipView membership() {
+        return administer(AdminClient::newestMembers);
+    }
+
+    /** Makes a call to {@code member} only, and returns its result. */
+    public <T> T askMember(final Peer member,
+            final Function<QuorateClient, CompletableFuture<T>> question) {
+        try {
+            return ask(connect(List.of(member)), question);
+        } catch (final CommandFailedException e) {
+            throw e.failure() == CommandFailureCode.NO_LEADER
+                    ? new CommandFailedException(CommandFailureCode.MEMBER_DOWN, e.getMessage())
+                    : e;
+        }
+    }
+
+    private static <T> T ask(final QuorateClient client,
+            final Function<QuorateClient, CompletableFuture<T>> question) {
+        try (client) {
+            return question.apply(client).join();
+        } catch (final ClientException e) {
+            throw CommandFailedException.of(e);
+        } catch (final CompletionException e) {
+            throw inWords(e);
+        }
+    }
+
+    /**
+     * Waits for a call.
+     *
+     * @throws IllegalStateException if the call has failed
+     */
+    public static <T> T join(final CompletableFuture<T> call) {
+        try {
+            return call.join();
+        } catch (final CompletionException e) {
+            throw inWords(e);
+        }
+    }
+
+    private static RuntimeException inWords(final CompletionException failure) {
+        return failure.getCause() instanceof ClientException refusal
+                ? CommandFailedException.of(refusal) : failure;
+    }
+
+    /**
+     * Connects a client of all shards to the members listed in the log. The shards share
+     * connections.
+     */
+    public ShardedClient connectToAllShards() {
+        return administer(admin -> cluster.connectToAll(admin.addresses(), timeout));
+    }
+
+    /** How long a call is tried. */
+    public Duration timeout() {
+        return timeout;
+    }
+
+    /**
+     * Asks each member in the cluster file for the status of all shards; waits up to
+     * {@code silence}.
+     */
+    public List<MemberShardStatuses> answers(final Duration silence) {
+        return MemberShardStatuses.ofAll(cluster, silence);
+    }
+
+    /** A client of all shards that asks that member alone. */
+    ShardedClient connectToAllShardsOf(final Peer member) {
+        return cluster.connectTo(member, timeout);
+    }
+
+    /**
+     * Connects a client of this shard, which follows changes of the members and their addresses.
+     */
+    public QuorateClient connect() {
+        return RemoteCluster.connect(cluster.client(shard).callTimeout(timeout), cluster.members());
+    }
+
+    /** A client that asks those members and no others. */
+    public QuorateClient connect(final List<Peer> members) {
+        return RemoteCluster.connect(cluster.client(shard).callTimeout(timeout).onlyListedMembers(),
+                members);
+    }
+
+    /** Polls a member's status until {@code isSo} holds; throws after the timeout. */
+    public MemberStatus awaitMember(final Peer member, final Predicate<MemberStatus> isSo) {
+        final long deadlineNs = System.nanoTime() + timeout.toNanos();
+        return askMember(member, client -> {
+            MemberStatus status = client.status().join();
+            while (!isSo.test(status)) {
+                if (System.nanoTime() - deadlineNs > 0) {
+                    throw new IllegalStateException("member " + member.id() + " has not come that"
+                            + " far in time: " + status + "; try again with a longer --timeout");
+                }
+                LockSupport.parkNanos(PAUSE_NS);
+                status = client.status().join();
+            }
+            return CompletableFuture.completedFuture(status);
+        });
+    }
+}

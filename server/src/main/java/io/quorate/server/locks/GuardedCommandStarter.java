@@ -1,0 +1,102 @@
+package io.quorate.server.locks;
+
+import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BinaryArgument;
+import io.quorate.server.cli.CommandFailedException;
+import io.quorate.server.cli.CommandFailureCode;
+import io.quorate.server.cli.RawArguments;
+import java.io.File;
+import java.io.IOException;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Starts a user's command in a process group of its own, with this process's standard streams.
+ * The command waits at a gate, which is a file, until the guard knows its group. So no kill of
+ * this process leaves it running unguarded.
+ */
+final class GuardedCommandStarter {
+    private static final String GATE = """
+            while [ -e "$1" ]; do
+                kill -s 0 "$2" || exec rm -f "$1"
+                command -p sleep 0.005
+            done 2> /dev/null
+            shift 2
+            """;
+
+    private final List<String> words;
+    private final String lock;
+
+    GuardedCommandStarter(final List<BinaryArgument> words, final String lock) {
+        this.words = words.stream().map(BinaryArgument::escaped).toList();
+        this.lock = lock;
+    }
+
+    Process start(final long token, final ProcessGroupGuard guard) {
+        if (RawArguments.isText(words.get(0)) && DetachedShell.find(words.get(0)).isEmpty()) {
+            throw new BadInputException("cannot run '" + words.get(0) + "': there is no such"
+                    + " program, or it is not executable; check the command behind --");
+        }
+        final File gate = newGate();
+        final ProcessBuilder command = DetachedShell.of(GATE + execScript()).inheritIO();
+        command.command().addAll(List.of("quorate", gate.getPath(),
+                Long.toString(ProcessHandle.current().pid())));
+        words.forEach(word -> command.command().add(RawArguments.isText(word) ? word : ""));
+        restoreLocale(command.environment());
+        command.environment().put("QUORATE_LOCK", lock);
+        command.environment().put("QUORATE_TOKEN", Long.toString(token));
+        try {
+            final Process process = command.start();
+            guard.setGroup(process.pid());
+            return process;
+        } catch (final IOException e) {
+            throw new BadInputException(e.getMessage() + "; check the command behind --", e);
+        } finally {
+            gate.delete();
+        }
+    }
+
+    /** Java can pass only text, so the script spells out the other words. */
+    private String execScript() {
+        if (words.stream().allMatch(RawArguments::isText)) {
+            return "exec \"$@\"";
+        }
+        final StringBuilder spelled = new StringBuilder();
+        final StringBuilder exec = new StringBuilder("exec");
+        for (int i = 1; i <= words.size(); i++) {
+            if (RawArguments.isText(words.get(i - 1))) {
+                exec.append(" \"${" + i + "}\"");
+                continue;
+            }
+            spelled.append("quorate_" + i + "=$(printf '");
+            for (final byte next : RawArguments.bytes(words.get(i - 1))) {
+                spelled.append('\\').append(Integer.toOctalString(next & 0xFF));
+            }
+            spelled.append("x')\n");                     // the x protects line breaks at the end
+            exec.append(" \"${quorate_" + i + "%x}\"");
+        }
+        return spelled.append(exec).toString();
+    }
+
+    /** Undoes what the launcher has set for the JVM. */
+    private static void restoreLocale(final Map<String, String> environment) {
+        final String callers = environment.remove("QUORATE_CALLERS_LC_ALL");
+        if (callers != null) {
+            environment.compute("LC_ALL", (name, own) -> callers.isEmpty() ? null : callers);
+        }
+    }
+
+    /** A container with a read-only root may have only /dev/shm. */
+    private static File newGate() {
+        final List<String> directories = List.of(System.getProperty("java.io.tmpdir"), "/dev/shm");
+        for (final String directory : directories) {
+            try {
+                return File.createTempFile("quorate-gate-", "", new File(directory));
+            } catch (final IOException e) {
+                // try the next
+            }
+        }
+        throw new CommandFailedException(CommandFailureCode.FAILED, "the command was not run, as"
+                + " no file can be made in " + directories + "; make one of them writable");
+    }
+}

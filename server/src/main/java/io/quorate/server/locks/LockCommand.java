@@ -1,0 +1,57 @@
+package io.quorate.server.locks;
+
+import io.quorate.client.QuorateClient;
+import io.quorate.locks.Lock;
+import io.quorate.locks.Session;
+import io.quorate.server.Durations;
+import io.quorate.server.cli.CommandFailedException;
+import io.quorate.server.cli.CommandFailureCode;
+import io.quorate.server.cli.CommandOutput;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code quorate client FILE lock}: runs a command once, under a lock. */
+@Command(name = "lock", header = "Runs a command under a lock.",
+        customSynopsis = "quorate client FILE lock NAME [OPTION...] -- COMMAND...",
+        description = """
+
+        Waits for the lock, first come, first served, and exits with the command's code. The command
+        runs in a process group of its own, and the lock is kept until that group is empty. TERM and
+        INT go to the group, HUP and USR1 to the command alone. If the lock is lost, the group gets
+        TERM and soon KILL. If this process is killed, the group is killed before the lock moves on.
+        """)
+public final class LockCommand extends LockHoldingVerb {
+    @Option(names = "--wait", paramLabel = "TIME",
+            description = "Gives up after that time; 0s takes only a free lock.")
+    private String wait;
+
+    @Override
+    int hold(final QuorateClient client, final Session session, final LockGuardedProcess child,
+            final CommandOutput out) throws InterruptedException {
+        final CompletableFuture<String> lost = new CompletableFuture<>();
+        session.onLost(lost::complete);
+        try (Lock lock = acquire(session, out)) {
+            out.set("token", lock.token());
+            return child.run(lock.token(), session.timeout(), lost);
+        }
+    }
+
+    private Lock acquire(final Session session, final CommandOutput out)
+            throws InterruptedException {
+        final Duration limit = wait == null ? null : Durations.parse(wait);
+        final Optional<Lock> free = session.tryLock(name);
+        if (free.isPresent()) {
+            return free.get();
+        }
+        if (limit == null) {
+            out.note("waiting for the lock " + quotedName());
+            return session.lock(name);
+        }
+        return session.tryLock(name, limit).orElseThrow(() -> new CommandFailedException(
+                CommandFailureCode.NOT_LOCKED, "the lock " + quotedName() + " was not free within "
+                        + wait + ", and the command was not run"));
+    }
+}

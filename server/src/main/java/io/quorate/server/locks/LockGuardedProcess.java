@@ -1,0 +1,170 @@
+package io.quorate.server.locks;
+
+import io.quorate.Uninterrupted;
+import io.quorate.server.cli.CommandOutput;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+
+/**
+ * A user's command that must not outlive its lock. Its work is its whole process group, so a run
+ * lasts until that is empty. Nothing is killed while the lock is held.
+ */
+final class LockGuardedProcess {
+    /** From TERM to KILL: half of the tenth by which the owner gives up before the cluster. */
+    private static final int GRACES_PER_TIMEOUT = 20;
+    /** What the rest of the group gets to end by itself, as the reader of a pipe does. */
+    private static final long LINGER_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final long POLL_NS_MIN = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long POLL_NS_MAX = TimeUnit.MILLISECONDS.toNanos(250);
+
+    private final GuardedCommandStarter starter;
+    private final ProcessGroupGuard guard;
+    private final CommandOutput out;
+    private Process process;                             // null unless its group runs
+    private boolean hasGotTerm;
+    private boolean isAskedToStop;
+
+    LockGuardedProcess(final GuardedCommandStarter starter, final ProcessGroupGuard guard,
+            final CommandOutput out) {
+        this.starter = starter;
+        this.guard = guard;
+        this.out = out;
+    }
+
+    /**
+     * Runs the command until its group is empty, and returns its exit code. Ends the group if
+     * {@code lost} completes or the thread is interrupted.
+     *
+     * @throws InterruptedException unless the user had asked the command to stop anyway
+     */
+    int run(final long token, final Duration sessionTimeout, final CompletableFuture<?> lost)
+            throws InterruptedException {
+        final Duration grace = sessionTimeout.dividedBy(GRACES_PER_TIMEOUT);
+        final Process started = start(token);
+        boolean isEmpty = false;
+        try {
+            latchOf(CompletableFuture.anyOf(started.onExit(), lost)).await();
+            isEmpty = awaitRest(lost);
+        } catch (final InterruptedException e) {
+            endGroup(started, grace);
+            isEmpty = true;
+            if (!isAskedToStop()) {
+                throw e;
+            }
+        } finally {
+            if (!isEmpty) {
+                endGroup(started, grace);
+            }
+            forgetGroup();
+        }
+        return started.exitValue();
+    }
+
+    private synchronized Process start(final long token) throws InterruptedException {
+        if (Thread.interrupted() || isAskedToStop) {
+            throw new InterruptedException();
+        }
+        process = starter.start(token, guard);
+        hasGotTerm = false;
+        return process;
+    }
+
+    /** Waits for what the command has left behind; returns false if the lock is lost first. */
+    private boolean awaitRest(final CompletableFuture<?> lost) throws InterruptedException {
+        final CountDownLatch onLoss = latchOf(lost);
+        final long beganNs = System.nanoTime();
+        boolean hasExplained = false;
+        while (!lost.isDone() && guard.isGroupRunning()) {
+            final long waitedNs = System.nanoTime() - beganNs;
+            if (waitedNs > LINGER_NS) {
+                onLingering(hasExplained);
+                hasExplained = true;
+            }
+            onLoss.await(pollNs(waitedNs), TimeUnit.NANOSECONDS);
+        }
+        return !lost.isDone();
+    }
+
+    private static CountDownLatch latchOf(final CompletableFuture<?> event) {
+        final CountDownLatch latch = new CountDownLatch(1);
+        final CompletableFuture<?> unused = event.thenRun(latch::countDown);
+        return latch;
+    }
+
+    private static long pollNs(final long waitedNs) {
+        return Math.min(POLL_NS_MIN + waitedNs / 10, POLL_NS_MAX);
+    }
+
+    private synchronized void onLingering(final boolean hasExplained) {
+        if (isAskedToStop || process.exitValue() != 0) {
+            terminateOnce();
+        }
+        if (!hasExplained) {
+            out.noteWithoutBlocking("the command has ended, but other processes of its group "
+                    + process.pid() + " still run; "
+                    + (hasGotTerm ? "they have got TERM, and " : "")
+                    + "the lock is kept until they end");
+        }
+    }
+
+    private synchronized void terminateOnce() {
+        if (!hasGotTerm) {
+            hasGotTerm = true;
+            guard.signalGroup("TERM");
+        }
+    }
+
+    private void endGroup(final Process started, final Duration grace) {
+        final long beganNs = System.nanoTime();
+        terminateOnce();
+        boolean hasExplained = false;
+        while (started.isAlive() || guard.isGroupRunning()) {
+            final long waitedNs = System.nanoTime() - beganNs;
+            if (waitedNs > grace.toNanos()) {
+                guard.signalGroup("KILL");
+            }
+            if (waitedNs > grace.toNanos() + LINGER_NS && !hasExplained) {
+                hasExplained = true;
+                out.noteWithoutBlocking("the lock is lost, but processes of group " + started.pid()
+                        + " survive KILL, as those of another user do; end them yourself");
+            }
+            Uninterrupted.run(() -> LockSupport.parkNanos(pollNs(waitedNs)));
+        }
+    }
+
+    private synchronized void forgetGroup() {
+        process = null;
+        guard.setGroup(0);
+    }
+
+    private synchronized boolean isAskedToStop() {
+        return isAskedToStop;
+    }
+
+    /** Sends the group a signal that ends work, and starts no more; false if nothing runs. */
+    synchronized boolean stop(final String signal) {
+        isAskedToStop = true;
+        hasGotTerm |= signal.equals("TERM");
+        return signalGroup(signal);
+    }
+
+    /** Sends the group a signal; returns false if nothing runs. */
+    synchronized boolean signalGroup(final String signal) {
+        if (process != null) {
+            guard.signalGroup(signal);
+        }
+        return process != null;
+    }
+
+    /** Sends a signal to the command alone; returns false if it does not run. */
+    synchronized boolean signalCommand(final String signal) {
+        final boolean isRunning = process != null && process.isAlive();
+        if (isRunning) {
+            guard.signalCommand(signal);
+        }
+        return isRunning;
+    }
+}

@@ -1,0 +1,117 @@
+package io.quorate.server.locks;
+
+import io.quorate.JvmFlags;
+import io.quorate.client.ClientException;
+import io.quorate.client.QuorateClient;
+import io.quorate.locks.LockLostException;
+import io.quorate.locks.Session;
+import io.quorate.locks.SessionLostException;
+import io.quorate.server.BadInputException;
+import io.quorate.server.Durations;
+import io.quorate.server.Main;
+import io.quorate.server.cli.BinaryArgument;
+import io.quorate.server.cli.CommandFailedException;
+import io.quorate.server.cli.CommandFailureCode;
+import io.quorate.server.cli.CommandOutput;
+import io.quorate.server.cli.Printable;
+import io.quorate.server.client.ClientVerb;
+import io.quorate.server.client.ClusterAccess;
+import java.lang.management.ManagementFactory;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** A verb that runs a command while its session holds a lock, and exits as the command does. */
+abstract class LockHoldingVerb extends ClientVerb {
+    @Parameters(index = "0", paramLabel = "NAME", description = "Any text.")
+    String name;
+
+    @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND",
+            description = "What to run, behind --. It finds its token in QUORATE_TOKEN.")
+    private List<BinaryArgument> command;
+
+    @Option(names = "--session", paramLabel = "TIME", defaultValue = "10s",
+            description = "The silence after which the cluster frees the lock; 10s unless given.")
+    private String sessionTimeout;
+
+    @Option(names = "--owner", paramLabel = "TEXT",
+            description = "What observers see; host and process id unless given.")
+    private String owner;
+
+    private int exitCode;
+
+    /** Runs the command under the lock, and returns its exit code. */
+    abstract int hold(QuorateClient client, Session session, LockGuardedProcess child,
+            CommandOutput out) throws InterruptedException;
+
+    @Override
+    protected final void run(final ClusterAccess cluster, final CommandOutput out) {
+        final Duration timeout = Durations.parse(sessionTimeout);
+        final ClusterAccess shard = cluster.ofKey(name);
+        try (ProcessGroupGuard guard = new ProcessGroupGuard(endSessionCommand(shard), out)) {
+            exitCode = holdInSession(shard, timeout, guard, out);
+        } catch (final LockLostException | SessionLostException e) {
+            throw new CommandFailedException(CommandFailureCode.NOT_LOCKED, e.getMessage());
+        } catch (final ClientException e) {
+            throw CommandFailedException.of(e);
+        } catch (final IllegalArgumentException e) {
+            throw new BadInputException(e.getMessage(), e);
+        }
+        out.set("exitCode", exitCode);
+    }
+
+    /** The session has no listener, because the end of this process is not the end of the work. */
+    private int holdInSession(final ClusterAccess shard, final Duration timeout,
+            final ProcessGroupGuard guard, final CommandOutput out) {
+        final LockGuardedProcess child = new LockGuardedProcess(
+                new GuardedCommandStarter(command, name), guard, out);
+        final ForwardedSignals signals = new ForwardedSignals(child, Thread.currentThread(), out);
+        try (signals;
+                QuorateClient client = shard.connect();
+                Session session = Session.builder(client, owner == null ? usualOwner() : owner)
+                        .timeout(timeout).withoutListener().onOpened(guard::setSession).open()) {
+            return hold(client, session, child, out);
+        } catch (final InterruptedException e) {
+            return signals.exitCode();
+        }
+    }
+
+    /** Takes over only those options of this JVM that open no port and write no file. */
+    private List<String> endSessionCommand(final ClusterAccess shard) {
+        final List<String> words = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1"));
+        words.addAll(JvmFlags.list());
+        ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter(option -> option
+                .matches("(-D(?!com.sun.management)|-Xmx|-XX:(SharedArchiveFile|AOTCache)=).*"))
+                .forEach(words::add);
+        words.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName(),
+                "client", client().file().toAbsolutePath().toString(), "sessions",
+                "--shard=" + shard.shardNumber(), "--force", "--end="));
+        return words;
+    }
+
+    /** The lock's name for a message. */
+    final String quotedName() {
+        return "'" + Printable.line(name) + "'";
+    }
+
+    private static String usualOwner() {
+        final long pid = ProcessHandle.current().pid();
+        try {
+            return InetAddress.getLocalHost().getHostName() + ":" + pid;
+        } catch (final UnknownHostException e) {
+            return "process " + pid;
+        }
+    }
+
+    @Override
+    protected final int exitCodeWhenDone() {
+        return exitCode;
+    }
+}

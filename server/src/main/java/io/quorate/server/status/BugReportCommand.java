@@ -1,0 +1,127 @@
+package io.quorate.server.status;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.quorate.client.QuorateClient;
+import io.quorate.node.ProcessReport;
+import io.quorate.node.status.ProcessReportCollector;
+import io.quorate.port.TransportFactory.Peer;
+import io.quorate.server.BadInputException;
+import io.quorate.server.cli.CommandOutput;
+import io.quorate.server.cli.RedactedSettings;
+import io.quorate.server.cli.Version;
+import io.quorate.server.client.ClientVerb;
+import io.quorate.server.client.ClusterAccess;
+import io.quorate.server.client.ParallelMemberQuery.Said;
+import io.quorate.server.client.ParallelMemberQuery;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import java.util.zip.ZipOutputStream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code quorate client FILE report OUT}: packs what a bug report needs into a ZIP file. */
+@Command(name = "report", header = "Packs what a bug report needs into a ZIP file.",
+        description = """
+
+        It has status, explain and counters, and of each member that answers its version, platform,
+        settings and newest log lines (12 KiB). It has no data of the store and no secret keys, but
+        it does have addresses and paths. Add the log of a member that is down by hand.
+        """)
+public final class BugReportCommand extends ClientVerb {
+    private static final Duration TIMEOUT = Duration.ofSeconds(3);
+
+    @Parameters(paramLabel = "OUT", description = "The file to write, such as report.zip.")
+    private Path target;
+
+    private final Map<String, String> files = new LinkedHashMap<>();
+
+    @Override
+    protected Duration usualTimeout() {
+        return TIMEOUT;
+    }
+
+    @Override
+    protected void run(final ClusterAccess cluster, final CommandOutput out) {
+        requireReplaceable();
+        final ClusterStatus status = ClusterStatus.of(cluster);
+        final List<Peer> members = cluster.members(0).stream()
+                .filter(member -> !status.silent().contains(member.id())).toList();
+        final List<Integer> shards = IntStream.range(0, cluster.shards()).boxed().toList();
+        files.put("client.txt", Version.line() + "\n" + Instant.now() + "\n"
+                + ProcessReportCollector.report().platform() + "\n\n"
+                + RedactedSettings.of(client().file()));
+        files.put("status.txt", printed(status::print));
+        files.put("explain.txt", ExplainCommand.text(
+                new ParallelMemberQuery<>(cluster, members, shards, QuorateClient::explain)
+                        .answers(),
+                shards.size()) + "\n");
+        files.put("counters.txt", printed(text -> CountersCommand.tables(
+                new ParallelMemberQuery<>(cluster, members, shards, QuorateClient::counters)
+                        .answers(),
+                shards.size()).forEach(text::print)));
+        new ParallelMemberQuery<>(cluster, members, List.of(0), QuorateClient::report).answers()
+                .forEach(this::add);
+        write();
+        out.print("wrote " + target + ": " + members.size() + " of " + cluster.members(0).size()
+                + " members answered");
+        out.set("file", target.toString());
+        out.set("missing", status.silent());
+        status.silent().forEach(id ->
+                out.note("member " + id + " did not answer; add its log and its file by hand"));
+    }
+
+    /**
+     * Requires that the target is absent or an earlier report, so that a typo cannot overwrite a
+     * member's file.
+     */
+    private void requireReplaceable() {
+        if (Files.exists(target)) {
+            try (ZipFile earlier = new ZipFile(target.toFile())) {
+                if (earlier.getEntry("explain.txt") == null) {
+                    throw new IOException("it is another ZIP file");
+                }
+            } catch (final IOException e) {
+                throw new BadInputException(target + " exists, and is no report; name a new file");
+            }
+        }
+    }
+
+    private void add(final Said<ProcessReport> said) {
+        final String folder = "member-" + said.member().id() + "/";
+        files.put(folder + "platform.txt", said.answer().platform() + "\n");
+        files.put(folder + "settings.properties", said.answer().settings());
+        files.put(folder + "log.txt", said.answer().log());
+    }
+
+    private static String printed(final Consumer<CommandOutput> verb) {
+        final StringWriter text = new StringWriter();
+        final PrintWriter writer = new PrintWriter(text);
+        verb.accept(new CommandOutput(writer, writer, false));
+        return text.toString();
+    }
+
+    private void write() {
+        try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(target))) {
+            for (final Map.Entry<String, String> file : files.entrySet()) {
+                zip.putNextEntry(new ZipEntry(file.getKey()));
+                zip.write(file.getValue().getBytes(UTF_8));
+            }
+        } catch (final IOException e) {
+            throw new IllegalStateException(target + " cannot be written; name a file in a"
+                    + " directory that exists, has room and is open to this user", e);
+        }
+    }
+}

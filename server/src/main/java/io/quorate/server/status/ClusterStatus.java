@@ -1,0 +1,174 @@
+package io.quorate.server.status;
+
+import io.quorate.node.ClusterHealth;
+import io.quorate.node.Explanation;
+import io.quorate.node.MemberStatus;
+import io.quorate.raft.Role;
+import io.quorate.server.cli.CommandFailedException;
+import io.quorate.server.cli.CommandFailureCode;
+import io.quorate.server.cli.CommandOutput;
+import io.quorate.server.cli.Json;
+import io.quorate.server.client.ClusterAccess;
+import io.quorate.server.client.MemberShardStatuses;
+import io.quorate.server.client.ParallelMemberQuery;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+/** What all members of a file have said of themselves, as {@code status} prints and judges it. */
+public record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
+    /** Asks all members in the cluster file for their status. */
+    static ClusterStatus of(final ClusterAccess cluster) {
+        return new ClusterStatus(cluster.shards(), cluster.answers(cluster.timeout()));
+    }
+
+    /** Prints the status as text or JSON, with notes on what an operator should look at. */
+    void print(final CommandOutput out) {
+        if (shards == 1) {
+            out.print(MemberStatusTable.of(answers));
+        } else {
+            new ShardStatusTable(shards, answers).print(out);
+        }
+        out.set("shards", IntStream.range(0, shards).mapToObj(this::shardJson).toList());
+        out.set("members", answers.stream().map(StatusJson::of).toList());
+        out.set("requiredCutsOffNobody", SecurityStatusText.couldRequire(answers));
+        printExplanation(answers, shards, out);
+        IntStream.range(0, shards).forEach(shard -> choice(shard).flatMap(SurvivorChoice::advice)
+                .ifPresent(advice -> out.note("\n" + advice)));
+        answers.forEach(answer -> noteLoading(answer, out));
+        SecurityStatusText.of(answers).forEach(out::note);
+        upgradeAdvice(shards, answers).ifPresent(out::note);
+        answers.stream().map(MemberShardStatuses::problem).filter(Objects::nonNull)
+                .forEach(problem -> out.note("quorate: " + problem));
+    }
+
+    private Json shardJson(final int shard) {
+        final Optional<MemberStatus> witness = witness(shard);
+        final Optional<Integer> best = choice(shard).flatMap(SurvivorChoice::best);
+        return new Json().with("shard", shard)
+                .with("health", witness.map(MemberStatus::cluster).orElse(ClusterHealth.RED))
+                .with("leader", witness.map(MemberStatus::leaderId).orElse(null))
+                .with("mostComplete", best.orElse(null))
+                .with("recover", best.flatMap(id -> choice(shard)).map(SurvivorChoice::command)
+                        .orElse(null));
+    }
+
+    /** The choice among the survivors of a shard; empty while it has a leader. */
+    private Optional<SurvivorChoice> choice(final int shard) {
+        return witness(shard).isPresent() ? Optional.empty()
+                : Optional.of(SurvivorChoice.of(shard, shards, answers));
+    }
+
+    /**
+     * Returns the most authoritative status of a shard: the newest leader's own, or else that of a
+     * member which knows that leader.
+     */
+    private Optional<MemberStatus> witness(final int shard) {
+        return answers.stream().map(answer -> answer.of(shard))
+                .filter(copy -> copy != null && copy.leaderId() != 0)
+                .max(Comparator.comparingLong(MemberStatus::term)
+                        .thenComparing(copy -> copy.leaderId() == copy.id()));
+    }
+
+    private static void noteLoading(final MemberShardStatuses answer, final CommandOutput out) {
+        SnapshotProgressText.words(answer.shards().stream().filter(Objects::nonNull)
+                .map(MemberStatus::loading).toList())
+                .ifPresent(words -> out.note("member " + answer.member().id() + " " + words));
+    }
+
+    /** The ids of the members that did not answer. */
+    public List<Integer> silent() {
+        return answers.stream().filter(MemberShardStatuses::isSilent)
+                .map(answer -> answer.member().id())
+                .toList();
+    }
+
+    /** Throws unless each shard has a leader, and each member has answered. */
+    void requireLeadersAndMembers() {
+        final long leaderless =
+                IntStream.range(0, shards).filter(shard -> witness(shard).isEmpty()).count();
+        if (leaderless > 0) {
+            throw new CommandFailedException(CommandFailureCode.NO_LEADER, "no leader is known"
+                    + (shards == 1 ? "" : " for " + leaderless + " of " + shards + " shards")
+                    + "; a majority of the voters must run and reach each other; if one does,"
+                    + " \"explain\" says what it waits for");
+        }
+        if (!silent().isEmpty()) {
+            throw ParallelMemberQuery.silenceOf(silent());
+        }
+    }
+
+    /** Throws if a member has refused its newest list of keys. */
+    void requireCurrentKeyLists() {
+        final List<Integer> outdated = answers.stream()
+                .filter(answer -> answer.security() != null && answer.security().hasRefusedList())
+                .map(answer -> answer.member().id()).toList();
+        if (!outdated.isEmpty()) {
+            throw new CommandFailedException(CommandFailureCode.LIST_REFUSED, "members " + outdated
+                    + " have refused their new list of keys, so the keys that it withdraws still"
+                    + " work; correct the list");
+        }
+    }
+
+    /**
+     * Prints an explanation of the first shard for which any member reports a problem; prints
+     * nothing if there is none.
+     */
+    private static void printExplanation(final List<MemberShardStatuses> answers, final int shards,
+            final CommandOutput out) {
+        IntStream.range(0, shards)
+                .filter(shard -> answers.stream().anyMatch(answer -> explains(answer, shard)))
+                .findFirst().ifPresent(shard -> out.note("\n"
+                        + (shards == 1 ? "" : "shard      " + shard + "\n")
+                        + bestExplanation(answers, shard).toString().stripTrailing()));
+    }
+
+    /** Whether a member's answer has findings; that of an older build has none. */
+    private static boolean explains(final MemberShardStatuses answer, final int shard) {
+        return answer.why().containsKey(shard) && !answer.why().get(shard).findings().isEmpty();
+    }
+
+    /**
+     * Returns the leader's explanation of a shard, or else that of the member with the most
+     * complete log.
+     */
+    private static Explanation bestExplanation(final List<MemberShardStatuses> answers,
+            final int shard) {
+        return answers.stream().filter(answer -> explains(answer, shard))
+                .max(Comparator.comparing(answer -> answer.of(shard), Comparator
+                        .comparing((MemberStatus copy) -> copy.role() == Role.LEADER)
+                        .thenComparing(LogEnd::of)))
+                .orElseThrow().why().get(shard);
+    }
+
+    /**
+     * Returns the advice of {@code status} on old builds and on a pending upgrade, if there is any.
+     */
+    private static Optional<String> upgradeAdvice(final int shards,
+            final List<MemberShardStatuses> answers) {
+        final String old = answers.stream()
+                .filter(answer -> answer.shards().stream().filter(Objects::nonNull)
+                        .anyMatch(status -> status.formats().isOldBuild()))
+                .map(answer -> "member " + answer.member().id()).collect(Collectors.joining(", "));
+        if (!old.isEmpty()) {
+            return Optional.of("an old build runs on " + old);
+        }
+        final boolean isDue = IntStream.range(0, shards).anyMatch(shard ->
+                answers.stream().anyMatch(answer -> leadsWithoutUpgrade(answer.of(shard))));
+        return Optional.of("the cluster is not upgraded, so members can go back to the old build;"
+                + " \"quorate client FILE upgrade\" ends that").filter(advice -> isDue);
+    }
+
+    /**
+     * Whether the member leads and reports that the cluster is not upgraded. False for a leader
+     * that has committed nothing yet.
+     */
+    private static boolean leadsWithoutUpgrade(final MemberStatus status) {
+        return status != null && status.leaderId() == status.id()
+                && status.positions().commit() > 0
+                && status.formats().isUpgradeDue();
+    }
+}

@@ -1,0 +1,61 @@
+package io.quorate.server.status;
+
+import io.quorate.client.QuorateClient;
+import io.quorate.node.Explanation;
+import io.quorate.server.cli.CommandOutput;
+import io.quorate.server.cli.Json;
+import io.quorate.server.client.ClusterAccess;
+import io.quorate.server.client.ParallelMemberQuery.Said;
+import io.quorate.server.client.ParallelMemberQuery;
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+
+/** {@code quorate client FILE explain}: prints what waits at each member, and for whom. */
+@Command(name = "explain", header = "Prints what waits at each member, and for whom.",
+        description = """
+
+        Read the leader's part first. Without a leader, read that of the member with the longest
+        log: it lists the last answer of each voter.
+
+          does not answer           it is down or cut off, or knows this member by another disk
+          has a newer log           that one must lead; see why it does not
+          hears a leader            one leads that this member does not hear: check the network
+          is bound by a promise     a lease still holds; it runs out by itself
+          is displaced              the cluster knows another directory of it: replace the member
+          waits for its disk        its term and vote are not durable yet: check the disk
+          durable up to 2 of 4      that member's disk is slow
+          its window is full        the network or that member is too slow for the load
+          receives a snapshot       it was away for longer than the log reaches back
+        """)
+public final class ExplainCommand extends MemberInspectionVerb {
+    @Override
+    protected void run(final ClusterAccess cluster, final CommandOutput out) {
+        final ParallelMemberQuery<Explanation> question = ask(cluster, QuorateClient::explain);
+        out.set("explanations", question.answers().stream()
+                .map(said -> said.source().withAll(json(said.answer()))).toList());
+        if (!question.answers().isEmpty()) {
+            out.print(text(question.answers(), cluster.shards()));
+        }
+        question.requireAll();
+    }
+
+    /** Formats the members' explanations, a paragraph for each. */
+    static String text(final List<Said<Explanation>> answers, final int shards) {
+        return answers.stream()
+                .map(said -> (shards == 1 ? "" : "shard      " + said.shard() + "\n")
+                        + said.answer().toString().stripTrailing())
+                .collect(Collectors.joining("\n\n"));
+    }
+
+    private static Json json(final Explanation why) {
+        return new Json().with("node", why.node()).with("cluster", why.cluster())
+                .with("findings", why.findings().stream().map(ExplainCommand::json).toList());
+    }
+
+    private static Json json(final Explanation.Finding finding) {
+        return new Json().with("subject", finding.subject()).with("text", finding.sentence())
+                .with("details", finding.details().stream().map(detail -> new Json()
+                        .with("member", detail.member()).with("text", detail.sentence())).toList());
+    }
+}

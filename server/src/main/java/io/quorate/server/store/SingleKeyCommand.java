@@ -1,0 +1,120 @@
+package io.quorate.server.store;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.quorate.client.QuorateClient;
+import io.quorate.kv.KeyValue;
+import io.quorate.kv.KeyValueStore;
+import io.quorate.node.ReadLevel;
+import io.quorate.node.Reply;
+import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BinaryArgument;
+import io.quorate.server.cli.CommandFailedException;
+import io.quorate.server.cli.CommandFailureCode;
+import io.quorate.server.cli.CommandOutput;
+import io.quorate.server.cli.Printable;
+import io.quorate.server.client.ClusterAccess;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** The actions of {@code quorate client} on one key. A value is printed alone, for scripts. */
+public abstract class SingleKeyCommand extends StoreVerb {
+    @Parameters(index = "0", paramLabel = "KEY", description = "Any text or bytes.")
+    private BinaryArgument keyArgument;
+
+    /** Sends the request to the shard of the key. */
+    abstract CompletableFuture<Reply> send(QuorateClient client, byte[] key);
+
+    @Override
+    protected final void run(final ClusterAccess cluster, final CommandOutput out) {
+        final byte[] key = bytesOf(keyArgument);
+        final byte[] reply = cluster.ofKey(key).ask(client -> send(client, key)).bytes();
+        final byte[] value = KeyValue.value(reply);
+        out.setBytes("key", key);
+        if (value != null) {
+            out.setBytes("value", value);
+        }
+        switch (KeyValue.status(reply)) {
+            case OK -> out.printValue(value == null ? "ok".getBytes(UTF_8) : value);
+            case NOT_FOUND ->
+                throw new CommandFailedException(CommandFailureCode.NO_SUCH_KEY,
+                        "there is no such key");
+            case MISMATCH -> throw new CommandFailedException(CommandFailureCode.MISMATCH,
+                    value == null ? "the value is another, or there is none"
+                            : "the value is " + Printable.line(value));
+            case FULL -> throw new IllegalStateException("the store is FULL: until the cluster is"
+                    + " upgraded it holds " + KeyValueStore.OLD_KEYS_MAX + " keys, each with its"
+                    + " value in " + KeyValueStore.OLD_BYTES_MAX + " bytes; run \"quorate client"
+                    + " FILE upgrade\" once all members have this build");
+            case TOO_LONG -> throw new IllegalStateException("the value is longer than a reply may"
+                    + " be; raise max-reply in the members' files");
+            case MALFORMED -> throw new IllegalStateException("the store takes no empty key, and"
+                    + " none of 32 KiB or more until the cluster is upgraded");
+        }
+    }
+
+    /** {@code get}. */
+    @Command(name = "get", header = "Prints the value of a key.")
+    public static final class Get extends SingleKeyCommand {
+        @Option(names = "--level", paramLabel = "LEVEL", defaultValue = "linearizable",
+                description = "How fresh: linearizable (unless given), lease, bounded, local.")
+        private String level;
+
+        @Override
+        protected boolean isOutputTheResult() {
+            return true;
+        }
+
+        @Override
+        CompletableFuture<Reply> send(final QuorateClient client, final byte[] key) {
+            for (final ReadLevel wanted : ReadLevel.values()) {
+                if (wanted.name().toLowerCase(Locale.ROOT).equals(level)) {
+                    return client.read(wanted, KeyValue.get(key));
+                }
+            }
+            throw new BadInputException("--level " + level
+                    + " is no level; say linearizable, lease, bounded or local");
+        }
+    }
+
+    /** {@code put}. */
+    @Command(name = "put", header = "Sets the value of a key.")
+    public static final class Put extends SingleKeyCommand {
+        @Parameters(index = "1", paramLabel = "VALUE", description = "Any text or bytes.")
+        private BinaryArgument value;
+
+        @Override
+        CompletableFuture<Reply> send(final QuorateClient client, final byte[] key) {
+            return client.submit(KeyValue.put(key, bytesOf(value)));
+        }
+    }
+
+    /** {@code cas}. */
+    @Command(name = "cas", header = "Sets the value of a key if its value is the expected one.")
+    public static final class Cas extends SingleKeyCommand {
+        @Parameters(index = "1..2", paramLabel = "[EXPECTED] VALUE", arity = "1..2",
+                hideParamSyntax = true,
+                description = "With VALUE alone, the key is expected not to be there.")
+        private List<BinaryArgument> values;
+
+        @Override
+        CompletableFuture<Reply> send(final QuorateClient client, final byte[] key) {
+            final byte[] expected = values.size() == 1 ? null : bytesOf(values.get(0));
+            final byte[] value = bytesOf(values.get(values.size() - 1));
+            return client.submit(KeyValue.cas(key, expected, value));
+        }
+    }
+
+    /** {@code delete}. */
+    @Command(name = "delete", header = "Removes a key.")
+    public static final class Delete extends SingleKeyCommand {
+        @Override
+        CompletableFuture<Reply> send(final QuorateClient client, final byte[] key) {
+            return client.submit(KeyValue.delete(key));
+        }
+    }
+}

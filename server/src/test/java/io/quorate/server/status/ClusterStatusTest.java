@@ -1,0 +1,80 @@
+package io.quorate.server.status;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.node.ClusterHealth;
+import io.quorate.node.Health;
+import io.quorate.node.MemberStatus.Loading;
+import io.quorate.node.MemberStatus;
+import io.quorate.node.UpgradeState;
+import io.quorate.port.TransportFactory.Peer;
+import io.quorate.raft.MemberRole;
+import io.quorate.raft.Role;
+import io.quorate.server.cli.CommandFailedException;
+import io.quorate.server.cli.CommandFailureCode;
+import io.quorate.server.cli.CommandOutput;
+import io.quorate.server.client.MemberShardStatuses;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** How {@code status} judges what the members have said. */
+class ClusterStatusTest {
+    private static final long MIB = 1 << 20;
+
+    private static MemberShardStatuses member(final int id, final int leader,
+            final Loading loading) {
+        return new MemberShardStatuses(new Peer(id, "host:" + id), List.of(new MemberStatus(id,
+                id == leader ? Role.LEADER : Role.FOLLOWER, MemberRole.VOTER, leader,
+                Health.HEALTHY, leader == 0 ? ClusterHealth.RED : ClusterHealth.YELLOW, 1,
+                new MemberStatus.Positions(1, 1, 1, 1, 1, 0, 1), UpgradeState.UPGRADED,
+                MemberStatus.StateSize.UNKNOWN, loading, "1.2.3", new MemberStatus.Formats(6, 6),
+                1, 1)), null, Map.of());
+    }
+
+    private static MemberShardStatuses down(final int id) {
+        return new MemberShardStatuses(new Peer(id, "host:" + id), List.of(), null, Map.of());
+    }
+
+    private static CommandFailureCode failureOf(final MemberShardStatuses... answers) {
+        return assertThrows(CommandFailedException.class,
+                new ClusterStatus(1, List.of(answers))::requireLeadersAndMembers).failure();
+    }
+
+    @Test
+    void membersThatAllAnswerAndKnowNoLeaderAreAFailure() {
+        final CommandFailureCode failure = failureOf(member(1, 0, Loading.NONE),
+                member(2, 0, Loading.NONE));
+
+        assertEquals(List.of(1, 5), List.of(failure.exitCode(false), failure.exitCode(true)));
+    }
+
+    @Test
+    void aMemberThatIsDownCountsOnlyWhileThereIsALeader() {
+        assertEquals(CommandFailureCode.MEMBER_DOWN,
+                failureOf(member(1, 1, Loading.NONE), down(2)));
+        assertEquals(CommandFailureCode.NO_LEADER, failureOf(member(1, 0, Loading.NONE), down(2)));
+    }
+
+    @Test
+    void theProgressOfSnapshotsIsToldInWordsAndInJson() {
+        final StringWriter out = new StringWriter();
+        final StringWriter err = new StringWriter();
+        final CommandOutput json = new CommandOutput(new PrintWriter(out), new PrintWriter(err),
+                true);
+
+        new ClusterStatus(1, List.of(member(1, 1, Loading.NONE),
+                member(2, 1, new Loading(800 * MIB, 344 * MIB, 0)),
+                member(3, 1, new Loading(1000, 1000, 70)))).print(json);
+        json.endAsDone();
+
+        assertEquals(List.of("member 2 receives a snapshot: 43 % of 800 MiB",
+                "member 3 restores a snapshot: 7 % of 1000 bytes"),
+                err.toString().lines().toList());
+        assertTrue(out.toString().contains("{\"bytes\":1000,\"received\":1000,\"restored\":70}"));
+    }
+}

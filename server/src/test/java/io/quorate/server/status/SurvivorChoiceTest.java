@@ -1,0 +1,127 @@
+package io.quorate.server.status;
+
+import static io.quorate.node.MemberStatus.UNKNOWN_TERM;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.node.ClusterHealth;
+import io.quorate.node.Health;
+import io.quorate.node.MemberStatus;
+import io.quorate.node.UpgradeState;
+import io.quorate.port.TransportFactory.Peer;
+import io.quorate.raft.MemberRole;
+import io.quorate.raft.Role;
+import io.quorate.server.BadInputException;
+import io.quorate.server.cli.CommandOutput;
+import io.quorate.server.client.MemberShardStatuses;
+import io.quorate.server.client.ParallelMemberQuery.Said;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Which survivor {@code status} names, and which one {@code recover --members} refuses. */
+class SurvivorChoiceTest {
+    private static final long TERM = 9;
+
+    private static MemberStatus copy(final int id, final int leader, final long lastTerm,
+            final long last) {
+        return copy(id, leader, lastTerm, lastTerm, last);
+    }
+
+    private static MemberStatus copy(final int id, final int leader, final long termBeforeLast,
+            final long lastTerm, final long last) {
+        return new MemberStatus(id, Role.FOLLOWER, MemberRole.VOTER, leader, Health.HEALTHY,
+                ClusterHealth.RED, TERM, new MemberStatus.Positions(1, last, last, 1, 1, 0, 1),
+                UpgradeState.UPGRADED, MemberStatus.StateSize.UNKNOWN, MemberStatus.Loading.NONE,
+                "1.2.3", new MemberStatus.Formats(6, 6), lastTerm, termBeforeLast);
+    }
+
+    private static MemberShardStatuses member(final MemberStatus... shards) {
+        return new MemberShardStatuses(peer(shards[0].id()), List.of(shards), null, Map.of());
+    }
+
+    private static Peer peer(final int id) {
+        return new Peer(id, "host:" + id);
+    }
+
+    /** The notes of {@code status --json}, followed by its answer. */
+    private static String status(final MemberShardStatuses... answers) {
+        final StringWriter text = new StringWriter();
+        final CommandOutput out =
+                new CommandOutput(new PrintWriter(text), new PrintWriter(text), true);
+        new ClusterStatus(answers[0].shards().size(), List.of(answers)).print(out);
+        out.endAsDone();
+        return text.toString();
+    }
+
+    private static void assertHas(final String words, final String text) {
+        assertTrue(text.contains(words), text);
+    }
+
+    private static void compare(final LogEnd own, final MemberStatus other) {
+        new SurvivorComparison(Set.of(other.id()), List.of(new Said<>(peer(other.id()), 0, other)))
+                .requireNoneMoreComplete(0, "", () -> own);
+    }
+
+    @Test
+    void aShortLogOfANewerTermBeatsALongTailOfAnOlderOne() {
+        final String status = status(member(copy(1, 0, 1, 200)), member(copy(4, 0, 2, 9)));
+
+        assertHas("member 4 has the most complete log", status);
+        assertHas("\"mostComplete\":4,\"recover\":\"quorate recover FILE --members 1,4 --i-may",
+                status);
+        assertHas("\"lastTerm\":2", status);
+    }
+
+    @Test
+    void theEntryOfAnEarlierRecoverMakesNoLogMoreComplete() {
+        final MemberStatus recovered = copy(1, 0, 2, 2_901, 9);
+
+        assertHas("member 1, entry 8 of term 2; member 4, entry 9 of term 2\nmember 4 has the most",
+                status(member(recovered), member(copy(4, 0, 2, 9))));
+        compare(new LogEnd(2, 8), recovered);
+    }
+
+    @Test
+    void eachShardWithoutALeaderHasAChoiceOfItsOwn() {
+        final String status = status(member(copy(1, 0, 2, 9), copy(1, 2, 2, 5), copy(1, 0, 2, 7)),
+                member(copy(2, 0, 2, 9), copy(2, 2, 2, 5), copy(2, 0, 2, 8)));
+
+        assertHas("\"mostComplete\":1,\"recover\":\"quorate recover FILE --members 1,2 --shards 0",
+                status);
+        assertHas("\"leader\":2,\"mostComplete\":null,\"recover\":null", status);
+        assertHas("\"mostComplete\":2,\"recover\":\"quorate recover FILE --members 1,2 --shards 2",
+                status);
+    }
+
+    @Test
+    void nobodyIsNamedWhileAnOldBuildHidesItsLastTerm() {
+        final String status =
+                status(member(copy(1, 0, 2, 200)), member(copy(2, 0, UNKNOWN_TERM, 9)));
+
+        assertHas("an old build (member 2) does not report", status);
+        assertHas("\"lastTerm\":null", status);
+        assertFalse(status.contains("--members"), status);
+    }
+
+    @Test
+    void recoverRefusesOnlyALogThatIsLessCompleteThanAnothers() {
+        compare(new LogEnd(2, 9), copy(2, 0, 1, 200));
+        compare(new LogEnd(2, 9), copy(2, 0, 2, 9));
+
+        assertHas("stop member 2 and run recover there", assertThrows(BadInputException.class,
+                () -> compare(new LogEnd(1, 200), copy(2, 0, 2, 9))).getMessage());
+    }
+
+    @Test
+    void recoverRefusesBesideAnOldBuildUnlessItsLogCannotBeMoreComplete() {
+        compare(new LogEnd(TERM, 9), copy(2, 0, UNKNOWN_TERM, 9));
+
+        assertHas("member 2 runs an old build", assertThrows(BadInputException.class,
+                () -> compare(new LogEnd(1, 200), copy(2, 0, UNKNOWN_TERM, 9))).getMessage());
+    }
+}
