@@ -35,6 +35,8 @@ final class MemberEventLog {
     private long suspectedNs;         // of the newest suspicion that was recorded
     private long lastIndex;           // as of the cycle before
     private volatile long lastIndexBeforeElection;
+    private volatile long electedTerm;        // written after lastIndexBeforeElection
+    private volatile long recordedTerm;       // whose election is recorded to its end; else 0
 
     /** An empty log; {@code aheadNs} tells how far the member's clock is ahead of the host's. */
     MemberEventLog(final int member, final LeadersByTerm leaders, final LongSupplier aheadNs) {
@@ -52,7 +54,8 @@ final class MemberEventLog {
         if (raft.role() != role || raft.term() != term || raft.leaderId() != leader) {
             onChange(raft);
         }
-        if (role == Role.LEADER && !isEstablished && raft.commitIndex() > commitAtElection) {
+        if (role == Role.LEADER && !isEstablished && (raft.commitIndex() > commitAtElection
+                || raft.commitIndex() == raft.lastIndex())) {    // an only voter commits at once
             isEstablished = true;     // a leader commits first the entry that opens its term
             note(Kind.ESTABLISHED);
         }
@@ -72,6 +75,7 @@ final class MemberEventLog {
             commitAtElection = raft.commitIndex();
             isEstablished = false;
             lastIndexBeforeElection = lastIndex;
+            electedTerm = term;
         }
         note(switch (role) {
             case PRE_CANDIDATE -> Kind.SUSPECTS;
@@ -99,17 +103,26 @@ final class MemberEventLog {
         final long number = written;
         events[at(number)] = new ElectionEvent(atNs, kind, member, term, leader);
         written = number + 1;     // this thread alone writes
+        if (kind == Kind.ESTABLISHED || kind == Kind.HEARS_LEADER) {
+            recordedTerm = term;
+        }
     }
 
     private static int at(final long number) {
         return (int) (number % CAPACITY);
     }
 
+    /** Any thread: whether the member was elected after that term, and before that entry. */
+    boolean wasElectedBetween(final long earlierTerm, final long index) {
+        return electedTerm > earlierTerm && index > lastIndexBeforeElection;
+    }
+
     /**
-     * Returns the last log index just before the member was last elected. Any thread may call this.
+     * Any thread: whether the member's part in the election of that term is recorded. Its counters
+     * and replies show the election sooner, because they leave within the cycle.
      */
-    long lastIndexBeforeElection() {
-        return lastIndexBeforeElection;
+    boolean hasRecorded(final long electionTerm) {
+        return recordedTerm == electionTerm;
     }
 
     /** Starts over for a restarted member, which knows of no leader. */
@@ -117,6 +130,7 @@ final class MemberEventLog {
         role = Role.FOLLOWER;
         leader = 0;
         suspectedNs = 0;
+        recordedTerm = 0;
     }
 
     /**

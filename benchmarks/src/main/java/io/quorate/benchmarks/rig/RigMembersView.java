@@ -65,8 +65,7 @@ public abstract class RigMembersView implements RaftGroupView {
      */
     public boolean isOfLaterTerm(final long index, final long term) {
         final Member leader = leader();
-        return leader != null && leader.term() > term
-                && index > leader.events.lastIndexBeforeElection();
+        return leader != null && leader.events.wasElectedBetween(term, index);
     }
 
     /**
@@ -89,7 +88,8 @@ public abstract class RigMembersView implements RaftGroupView {
 
     private static boolean follows(final Member member, final Member leader) {
         return member.term() == leader.term() && member.leaderId() == leader.id()
-                && member.appliedIndex() == leader.commitIndex();
+                && member.appliedIndex() == leader.commitIndex()
+                && member.events.hasRecorded(leader.term());
     }
 
     private static boolean areLinked(final List<Member> alive) {

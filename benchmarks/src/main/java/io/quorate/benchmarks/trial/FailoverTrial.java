@@ -3,13 +3,11 @@ package io.quorate.benchmarks.trial;
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.cluster.FaultStrength;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.ElectionEvent;
 import io.quorate.benchmarks.rig.Member;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.detector.DetectorKind;
 import io.quorate.detector.DetectorSettings;
 import io.quorate.results.run.Measure;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.results.Result;
@@ -131,17 +129,17 @@ public final class FailoverTrial implements RepeatableTrial {
         }
         client.drain();
         final long faultNs = outage.faultNs();
-        final List<ElectionEvent> events = rig.eventsSince(faultNs);
         final TrialEvents moments = new TrialEvents(faultNs);
         moments.began(rig.members(), victim, fault.endsProcess());
-        moments.elections(events);
+        moments.elections(rig.eventsSince(faultNs));
         client.tellRequests(moments::request);
         if (fault.endsProcess()) {
             rig.mend(victim.id(), fault);
         }
         rig.verify();
         client.verify();
-        return new Result(ElectionPhases.of(events, faultNs, outage.recoveredNs())
+        // Only a cluster at rest has surely recorded all of its election.
+        return new Result(ElectionPhases.of(rig.eventsSince(faultNs), faultNs, outage.recoveredNs())
                 .map(this::times).orElse(Map.of()), moments.all());
     }
 

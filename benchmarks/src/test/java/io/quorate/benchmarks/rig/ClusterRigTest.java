@@ -230,4 +230,22 @@ class ClusterRigTest {
             return children.toList();
         }
     }
+
+    /** As when a member's thread loses its processor at the end of a duty cycle. */
+    @Test
+    void anElectionIsNotOverUntilTheMembersHaveRecordedIt() {
+        try (ClusterRig rig = Rigs.launch()) {
+            final long startNs = System.nanoTime();
+            while (rig.leader() == null || rig.members().stream().anyMatch(member ->
+                    member.leaderId() == 0 || member.appliedIndex() < rig.leader().lastIndex())) {
+                assertTrue(System.nanoTime() - startNs < rig.timeoutNs(), rig::toString);
+                rig.members().forEach(member -> member.node().doWork());
+            }
+            assertFalse(rig.isSettled());
+            assertFalse(rig.isOfLaterTerm(1, 0));
+
+            rig.members().forEach(member -> member.events.look(member.node().raft()));
+            assertTrue(rig.isSettled());
+        }
+    }
 }
