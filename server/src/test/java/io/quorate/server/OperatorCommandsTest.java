@@ -29,7 +29,7 @@ class OperatorCommandsTest {
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(1);
 
     private final long cluster = ThreadLocalRandom.current().nextLong(1, 1L << 42);
-    private final List<Integer> ports = FreePorts.find(3);
+    private final List<Integer> ports = FreePorts.find(4);
     private final Map<Integer, RaftNode> nodes = new HashMap<>();
 
     @TempDir
@@ -46,13 +46,19 @@ class OperatorCommandsTest {
 
     /** Starts a member on an empty storage; its file lists the members up to {@code listed}. */
     private void launch(final int self, final int listed) {
+        launch(self, listed, 0);
+    }
+
+    /** The same in a second cluster, whose addresses are those of the ids plus {@code offset}. */
+    private void launch(final int self, final int listed, final int offset) {
         final NodeConfigBuilder config = NodeConfig.builder().cluster(cluster).self(self)
                 .storage("memory", Durability.MEMORY).transport("aeron-udp").bootstrap(true)
                 .electionTimeout(ELECTION_TIMEOUT, ELECTION_TIMEOUT.multipliedBy(2));
         for (int id = 1; id <= listed; id++) {
-            config.member(id, address(id));
+            config.member(id, address(id + offset));
         }
-        nodes.put(self, RaftNode.launch(config.build(), new KeyValueMachine(1 << 10, 256)));
+        nodes.put(self + offset,
+                RaftNode.launch(config.build(), new KeyValueMachine(1 << 10, 256)));
     }
 
     private Path file(final int... ids) throws IOException {
@@ -102,13 +108,25 @@ class OperatorCommandsTest {
     }
 
     @Test
+    void anEmptyProcessAtTheFilesAddressOfTheLeaderDoesNotHideTheLeader() throws IOException {
+        launch(1, 1);
+        launch(2, 2);
+        assertSays("0 ", "observer", client(file(1), "members add 2 " + address(2) + " observer"));
+        launch(1, 2, 2);
+        final Path file = file(2);
+        Files.writeString(file, Files.readString(file) + "member.1 = " + address(3) + "\n");
+
+        assertSays("0 ", "2       voter", client(file, "members promote 2"));
+    }
+
+    @Test
     void anEmptyMemberIsNotBelievedAboutWhoTheMembersAre() throws IOException {
         launch(2, 3);
         final Path file = file(1, 2);
         Eventually.until("an answer of the empty member", () -> {
             final String said = client(file, "members add 2 " + address(2) + " --timeout 1s");
-            assertSays("1 ", "member 1 at " + address(1) + ", which does not answer", said);
-            return said.contains("member 2 at " + address(2) + ", which has no log of a cluster");
+            assertSays("1 ", "member 1 at " + address(1) + " does not answer", said);
+            return said.contains("member 2 at " + address(2) + " has no log of a cluster");
         });
         launch(1, 1);
 

@@ -2,14 +2,9 @@ package io.quorate.client;
 
 import io.quorate.Internal;
 import io.quorate.node.MembershipView;
-import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
-import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.RefusalReason;
-import java.util.Comparator;
-import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -23,15 +18,14 @@ import java.util.function.UnaryOperator;
  * sends such a request only once. This class finds the leader first, and decides by the
  * {@link RefusalReason} whether to ask again. No attempt begins after the client's call timeout.
  *
- * <p>A method that waits throws the {@link ClientException} of its last attempt.
+ * <p>A method that waits throws the {@link ClientException} of its last attempt. If the addresses
+ * may be outdated, connect the client to those that a {@link LeaderSearch} has found.
  */
 @Internal
 public final class AdminClient {
     private static final byte[] NOTHING = {};
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
-    /** How long a leader is looked for if another member's answer will do. */
-    private static final long BRIEF_NS = TimeUnit.SECONDS.toNanos(3);
 
     private final QuorateClient client;
     private final ClientAgent agent;
@@ -54,32 +48,17 @@ public final class AdminClient {
         return QuorateClient.membersIn(await(askLeader()));
     }
 
+    /** Does not claim that nothing was executed if an earlier attempt may still take effect. */
+    private MembershipView findLeader(final boolean isChangeInDoubt) {
+        try {
+            return findLeader();
+        } catch (final NoLeaderException | NobodyAnsweredException e) {
+            throw isChangeInDoubt ? new InDoubtException(CallKind.CHANGE, agent.asked) : e;
+        }
+    }
+
     private CompletableFuture<Reply> askLeader() {
         return agent.future(CallKind.LEADER, 0, NOTHING);
-    }
-
-    /** Returns the members in the leader's log or, if none is found soon, in the newest log. */
-    public MembershipView newestMembers() {
-        final CompletableFuture<Reply> leader = askLeader();
-        waitFor(leader::isDone, Math.min(BRIEF_NS, agent.callNs / 2));
-        while (!leader.isDone()) {
-            final Optional<Reply> newest = await(agent.broadcast(CallKind.MEMBERS, 0, NOTHING))
-                    .values().stream()
-                    .filter(reply -> reply.outcome() == Outcome.ANSWERED && reply.index() > 0)
-                    .max(Comparator.comparingLong(Reply::index));
-            if (newest.isPresent()) {
-                return QuorateClient.membersIn(newest.get());
-            }
-            waitFor(leader::isDone, PAUSE_NS);
-        }
-        return QuorateClient.membersIn(await(leader));
-    }
-
-    /** Returns {@link #newestMembers}, each at the address that this client uses for it. */
-    public List<Peer> addresses() {
-        return newestMembers().configuration().members().stream().map(member -> new Peer(
-                member.id(), agent.asked.members().getOrDefault(member.id(), member.address())))
-                .toList();
     }
 
     /** Finds the leader and asks it once to transfer its leadership, without waiting. */
@@ -129,7 +108,7 @@ public final class AdminClient {
         MembershipChange sent = null;
         boolean isInDoubt = false;               // whether what was sent may have taken effect
         while (true) {
-            final MembershipView view = findLeader();
+            final MembershipView view = findLeader(isInDoubt);
             final MembershipChange present = view.change();
             final boolean isTakenOver =
                     isInDoubt && Set.copyOf(present.members()).equals(Set.copyOf(sent.members()));

@@ -182,11 +182,12 @@ final class ClusterConnection {
             members.answered(target);
             isAtFollower = outcome == Outcome.ANSWERED && reply.leaderId() != target;
         }
-        if (kind == CallKind.LEADER && (isAtFollower || outcome == Outcome.NOT_LEADER)) {
-            final int follower = target;
+        if (kind == CallKind.LEADER) {
+            channel.learnMembers(target);        // the next request may cost it its leadership
+        }
+        if (kind == CallKind.LEADER && isAtFollower) {
             sessionless.onReply(Outcome.NOT_LEADER, reply, nowNs);
             retryAfter(Outcome.NOT_LEADER, reply);
-            asked.follows(follower, reply.leaderId(), reply.index() > 0);
         } else if (!sessionless.onReply(outcome, reply, nowNs)) {
             retryAfter(outcome, reply);
             if (outcome == Outcome.BACK_PRESSURED && isOtherMember(reply.leaderId())) {

@@ -41,12 +41,6 @@ final class LastAnswerByMember {
         });
     }
 
-    /** Records what a member that does not lead has told a search for the leader. */
-    void follows(final int member, final int leaderId, final boolean hasLog) {
-        said.put(member, !hasLog ? "has no log of a cluster"
-                : leaderId == 0 ? "knows no leader" : "follows member " + leaderId);
-    }
-
     /** Records that a member has not answered in time, or that its process has ended. */
     void silent(final int member) {
         said.put(member, "does not answer");

@@ -14,4 +14,8 @@ public final class NoLeaderException extends ClientException {
                 + ", and nothing was executed; " + asked
                 + ". Look at the members' status: a majority of them must run");
     }
+
+    NoLeaderException(final String explanation) {
+        super(Outcome.NOT_LEADER, explanation);
+    }
 }

@@ -95,21 +95,20 @@ class AdminClientTest {
 
     @Test
     void theLeadersLogCountsEvenIfAFollowersIsLonger() {
-        assertEquals(3, admin.newestMembers().index());
+        assertEquals(3, admin.findLeader().index());
     }
 
     @Test
-    void withoutALeaderTheNewestLogCountsAfterThreeSeconds() {
-        leader = 0;
-        assertEquals(20, admin.newestMembers().index());
-        assertEquals(3, Duration.ofNanos(nowNs).toSeconds());
+    void aChangeWhoseLeaderIsLostForGoodIsInDoubt() {
+        answers.add(refusal(RefusalReason.LOST, 0));
+        assertThrows(InDoubtException.class, this::removeMemberTwo);
     }
 
     @Test
     void aFailedSearchReportsWhatEachMemberSaid() {
         channel.unconnected.add(3);
         final String said = assertThrows(NoLeaderException.class, admin::findLeader).getMessage();
-        assertTrue(said.contains("member 1 at a:1, which follows member 3"), said);
+        assertTrue(said.contains("member 1 at a:1, which does not lead"), said);
         assertTrue(said.contains("member 3 at c:1, which does not answer"), said);
     }
 

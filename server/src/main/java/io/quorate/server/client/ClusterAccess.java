@@ -2,6 +2,7 @@ package io.quorate.server.client;
 
 import io.quorate.client.AdminClient;
 import io.quorate.client.ClientException;
+import io.quorate.client.LeaderSearch;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.MemberStatus;
 import io.quorate.node.MembershipView;
@@ -134,21 +135,27 @@ public final class ClusterAccess {
 
     /** Makes a call that only the leader accepts, even if the file does not list the leader. */
     public <T> T askLeader(final Function<QuorateClient, CompletableFuture<T>> question) {
-        return ask(client -> {
-            new AdminClient(client).findLeader();
-            return question.apply(client);
-        });
+        return search(found -> ask(connectThrough(found.leaderAndFollowers()), question));
     }
 
     /** Runs an operator's request through a client that is closed afterwards. */
     public <T> T administer(final Function<AdminClient, T> request) {
-        return ask(client ->
+        return askLeader(client ->
                 CompletableFuture.completedFuture(request.apply(new AdminClient(client))));
     }
 
     /** Returns the members in the leader's log, or in another member's if there is no leader. */
     public MembershipView membership() {
-        return administer(AdminClient::newestMembers);
+        return search(LeaderSearch::newestView);
+    }
+
+    private <T> T search(final Function<LeaderSearch, T> use) {
+        try (LeaderSearch search =
+                new LeaderSearch(cluster.members(), member -> connect(List.of(member)), timeout)) {
+            return use.apply(search);
+        } catch (final ClientException e) {
+            throw CommandFailedException.of(e);
+        }
     }
 
     /** Makes a call to {@code member} only, and returns its result. */
@@ -167,8 +174,6 @@ public final class ClusterAccess {
             final Function<QuorateClient, CompletableFuture<T>> question) {
         try (client) {
             return question.apply(client).join();
-        } catch (final ClientException e) {
-            throw CommandFailedException.of(e);
         } catch (final CompletionException e) {
             throw inWords(e);
         }
@@ -197,7 +202,7 @@ public final class ClusterAccess {
      * connections.
      */
     public ShardedClient connectToAllShards() {
-        return administer(admin -> cluster.connectToAll(admin.addresses(), timeout));
+        return search(found -> cluster.connectToAll(found.addresses(found.newestView()), timeout));
     }
 
     /** How long a call is tried. */
@@ -222,7 +227,12 @@ public final class ClusterAccess {
      * Connects a client of this shard, which follows changes of the members and their addresses.
      */
     public QuorateClient connect() {
-        return RemoteCluster.connect(cluster.client(shard).callTimeout(timeout), cluster.members());
+        return connectThrough(cluster.members());
+    }
+
+    /** A client that starts with those members, and learns of the others. */
+    private QuorateClient connectThrough(final List<Peer> members) {
+        return RemoteCluster.connect(cluster.client(shard).callTimeout(timeout), members);
     }
 
     /** A client that asks those members and no others. */

@@ -1,0 +1,197 @@
+package io.quorate.client;
+
+import io.quorate.Internal;
+import io.quorate.node.MemberStatus;
+import io.quorate.node.MembershipView;
+import io.quorate.port.TransportFactory.Peer;
+import io.quorate.raft.Role;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/**
+ * Finds the leader of a group, whether the file names it or not. It asks all members of the file at
+ * once, then those that their logs name. A member whose log names no members knows only its own
+ * file, and is not believed.
+ *
+ * <p>An operator's file may be outdated. One client is not enough then, because it trusts the first
+ * cluster that answers, and any process that answers at a member's address.
+ */
+@Internal
+public final class LeaderSearch implements AutoCloseable {
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long REPEAT_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** How long a leader is looked for if another member's answer will do. */
+    private static final long BRIEF_NS = TimeUnit.SECONDS.toNanos(3);
+
+    /** One address, and what was last said there. */
+    private static final class Asked {
+        private final Peer peer;
+        private final QuorateClient client;              // null if the address cannot be used
+        private RuntimeException unusable;
+        private CompletableFuture<Void> call = CompletableFuture.completedFuture(null);
+        private long callNs = System.nanoTime() - REPEAT_NS;
+        private volatile Answer answer;
+
+        Asked(final Peer peer, final QuorateClient client) {
+            this.peer = peer;
+            this.client = client;
+        }
+    }
+
+    /** The view is null if the member's log names no members. */
+    private record Answer(MemberStatus status, MembershipView view) {
+    }
+
+    private final Function<Peer, QuorateClient> connect;
+    private final Duration timeout;
+    private final Map<Peer, Asked> asked = new LinkedHashMap<>();
+
+    /**
+     * Connects to the listed members.
+     *
+     * @param connect makes a client that asks one member alone
+     * @throws RuntimeException what {@code connect} throws, if no listed address can be used
+     */
+    public LeaderSearch(final List<Peer> listed, final Function<Peer, QuorateClient> connect,
+            final Duration timeout) {
+        this.connect = connect;
+        this.timeout = timeout;
+        listed.forEach(this::add);
+        if (asked.values().stream().allMatch(member -> member.client == null)) {
+            throw asked.get(listed.get(0)).unusable;
+        }
+    }
+
+    private void add(final Peer peer) {
+        if (asked.containsKey(peer)) {
+            return;
+        }
+        try {
+            asked.put(peer, new Asked(peer, connect.apply(peer)));
+        } catch (final RuntimeException e) {
+            asked.put(peer, new Asked(peer, null));
+            asked.get(peer).unusable = e;
+        }
+    }
+
+    /**
+     * Finds the leader. Returns it and those that have answered with the same members, which
+     * includes their storage, so a client that starts with them cannot reach another cluster.
+     *
+     * @throws NoLeaderException if no leader was found in time; the message says who was asked
+     */
+    public List<Peer> leaderAndFollowers() {
+        return agreeingWith(search(Long.MAX_VALUE));
+    }
+
+    /**
+     * Returns the membership from the leader's log. If no leader is found soon, returns the newest
+     * one among the answers.
+     */
+    public MembershipView newestView() {
+        return search(Math.min(BRIEF_NS, timeout.toNanos() / 2));
+    }
+
+    private MembershipView search(final long leaderOnlyNs) {
+        final long beganNs = System.nanoTime();
+        while (System.nanoTime() - beganNs < timeout.toNanos()) {
+            List.copyOf(asked.values()).forEach(this::askAgain);
+            final Optional<Answer> best = best();
+            if (best.isPresent() && (best.get().status.role() == Role.LEADER
+                    || System.nanoTime() - beganNs > leaderOnlyNs)) {
+                return best.get().view;
+            }
+            LockSupport.parkNanos(PAUSE_NS);
+        }
+        throw new NoLeaderException("no leader was found"
+                + " in time, and nothing was done; " + asked.values().stream()
+                        .map(LeaderSearch::words).collect(Collectors.joining("; "))
+                + ". A majority of the members must run: see \"status\"");
+    }
+
+    private void askAgain(final Asked member) {
+        final Answer last = member.answer;
+        if (last != null && last.view != null && last.status.role() != Role.LEADER) {
+            last.view.configuration().members()
+                    .forEach(named -> add(new Peer(named.id(), named.address())));
+        }
+        if (member.client != null && member.call.isDone()
+                && System.nanoTime() - member.callNs >= REPEAT_NS) {
+            member.callNs = System.nanoTime();
+            member.call = member.client.status().thenCompose(status -> answer(member, status))
+                    .thenAccept(answer -> member.answer = answer);
+        }
+    }
+
+    private static CompletableFuture<Answer> answer(final Asked member, final MemberStatus status) {
+        return status.positions().configuration() == 0
+                ? CompletableFuture.completedFuture(new Answer(status, null))
+                : member.client.members().thenApply(view -> new Answer(status, view));
+    }
+
+    /**
+     * The answer of the newest term's leader; without one, the answer with the newest
+     * configuration.
+     */
+    private Optional<Answer> best() {
+        return asked.values().stream().map(member -> member.answer)
+                .filter(answer -> answer != null && answer.view != null)
+                .max(Comparator.<Answer>comparingLong(answer ->
+                        answer.status.role() == Role.LEADER ? answer.status.term() : 0)
+                        .thenComparingLong(answer -> answer.view.index()));
+    }
+
+    /** The members that have answered with the members of that view. */
+    private List<Peer> agreeingWith(final MembershipView view) {
+        final Map<Integer, Peer> byId = new TreeMap<>();
+        for (final Asked member : asked.values()) {
+            final Answer answer = member.answer;
+            if (answer != null && answer.view != null
+                    && answer.view.configuration().members().equals(view.configuration().members())
+                    && (answer.status.role() == Role.LEADER
+                            || !byId.containsKey(member.peer.id()))) {
+                byId.put(member.peer.id(), member.peer);
+            }
+        }
+        return List.copyOf(byId.values());
+    }
+
+    /**
+     * Returns the members of {@code view}, each with the address at which it answered, or else the
+     * one from the file or log.
+     */
+    public List<Peer> addresses(final MembershipView view) {
+        final Map<Integer, Peer> byId = new TreeMap<>();
+        agreeingWith(view).forEach(peer -> byId.put(peer.id(), peer));
+        asked.values().stream().filter(member -> member.client != null)
+                .forEach(member -> byId.putIfAbsent(member.peer.id(), member.peer));
+        return view.configuration().members().stream().map(member ->
+                byId.getOrDefault(member.id(), new Peer(member.id(), member.address()))).toList();
+    }
+
+    private static String words(final Asked member) {
+        final Answer answer = member.answer;
+        final String said = member.client == null ? member.unusable.getMessage()
+                : answer == null ? "does not answer"
+                : answer.view == null ? "has no log of a cluster"
+                : answer.status.leaderId() == 0 ? "knows no leader"
+                : "follows member " + answer.status.leaderId();
+        return "member " + member.peer.id() + " at " + member.peer.address() + " " + said;
+    }
+
+    @Override
+    public void close() {
+        asked.values().stream().filter(member -> member.client != null)
+                .forEach(member -> member.client.close());
+    }
+}
