@@ -77,7 +77,7 @@ public final class ClusterFounding {
         }
         guard.order();
         if (election.stickiness.promiseLeftNs() <= 0) {
-            election.startPreVote();
+            election.startPreVote(RoleChangeReason.FORCED_BOOTSTRAP);
         }
         return true;
     }

@@ -35,6 +35,12 @@ final class Election {
     private final long priorityDelayNs;   // long enough for a preferred member to start first
     private final long lastResortNs;      // without a leader, until members of priority 0 start too
 
+    private long leaderLosses;
+    private int lostLeaderId;             // these four are the newest LeaderLoss, kept as fields
+    private long lostTerm;                // so that an election allocates nothing
+    private RoleChangeReason lossReason;
+    private long lossSilentNs;
+
     Election(final RaftState state, final Reads reads, final Follower follower,
             final Leader leader, final SnapshotReceiver snapshots) {
         this.state = state;
@@ -84,13 +90,26 @@ final class Election {
             return;
         }
         if (mayStart && stickiness.promiseLeftNs() <= -timer.rankDelayNs()) {
-            startPreVote();
+            startPreVote(timeoutReason());
         } else if (!state.membership.mayLead(state.commitIndex()) || !isWilling()) {
             timer.waitForLeader();
             stickiness.end();                         // the timer has just cleared its suspicion
-            becomeFollower(state.term(), 0);
+            stepDown(timeoutReason());
             bootstrap.begin();                        // so that it can tell what it waits for
         }
+    }
+
+    private RoleChangeReason timeoutReason() {
+        if (state.leaderId() == 0) {
+            return RoleChangeReason.ELECTION_TIMEOUT;
+        }
+        return followsEndedProcess() ? RoleChangeReason.LEADER_PROCESS_ENDED
+                : RoleChangeReason.LEADER_SILENT;
+    }
+
+    private boolean followsEndedProcess() {
+        return timer.isLeaderGone() && state.leaderId() != 0
+                && state.leaderId() == timer.watchedLeader();
     }
 
     /** When this member starts an election if no leader appears; later for a low priority. */
@@ -125,10 +144,10 @@ final class Election {
     // ---- a candidate asks for votes -------------------------------------------------------------
 
     /** Starts an election with its pre-vote. */
-    void startPreVote() {
+    void startPreVote(final RoleChangeReason reason) {
         timer.startElection();
         stickiness.end();                             // stays ended if this election fails
-        becomeCandidate(Role.PRE_CANDIDATE);
+        becomeCandidate(Role.PRE_CANDIDATE, reason);
         countVotes();
     }
 
@@ -138,7 +157,7 @@ final class Election {
      */
     void startForTransfer() {
         timer.restart();
-        becomeCandidate(Role.CANDIDATE);
+        becomeCandidate(Role.CANDIDATE, RoleChangeReason.TRANSFER);
         tally.markAsTransfer();
     }
 
@@ -148,7 +167,7 @@ final class Election {
         final boolean isPreVoteForNextTerm = reply.isGranted() && reply.isPreVote()
                 && reply.term() == state.term() + 1;
         if (reply.term() > state.term() && !isPreVoteForNextTerm) {
-            becomeFollower(reply.term(), 0);
+            followTerm(reply.term(), 0);
         } else {
             tally.record(reply, slot, timer.isLeaderGone());
         }
@@ -159,19 +178,22 @@ final class Election {
      * member leader. A loss ends the candidacy, and a timeout starts a new pre-vote.
      */
     void countVotes() {
-        if (!state.membership.mayLead(state.commitIndex()) || bootstrap.waitsForLog()
-                || tally.isLost()) {
-            becomeFollower(state.term(), 0);
+        if (!state.membership.mayLead(state.commitIndex())) {
+            stepDown(RoleChangeReason.NO_LONGER_VOTER);
+        } else if (bootstrap.waitsForLog()) {
+            stepDown(RoleChangeReason.LOG_EXISTS);
+        } else if (tally.isLost()) {
+            stepDown(RoleChangeReason.VOTES_REFUSED);
         } else if (tally.isWon(timer.leaderlessNs()) && state.role() == Role.PRE_CANDIDATE) {
             timer.startElectionRound();
-            becomeCandidate(Role.CANDIDATE);
+            becomeCandidate(Role.CANDIDATE, RoleChangeReason.VOTES_GRANTED);
         } else if (tally.isWon(timer.leaderlessNs())) {
             becomeLeader();
         } else if (timer.isElectionDue() && !state.isHardStateDurable()) {
             timer.startElectionRound();               // it has asked nobody yet
         } else if (timer.isElectionDue()) {
             timer.startElection();
-            becomeCandidate(Role.PRE_CANDIDATE);
+            becomeCandidate(Role.PRE_CANDIDATE, RoleChangeReason.ELECTION_TIMEOUT);
         }
     }
 
@@ -192,7 +214,7 @@ final class Election {
     /** Returns why the vote is refused; {@link VoteRefusal#NONE} if it is granted. */
     private VoteRefusal vote(final RequestVote request) {
         if (!request.isPreVote() && request.term() > state.term()) {
-            becomeFollower(request.term(), 0);
+            followTerm(request.term(), 0);
             stickiness.end();                         // or a repeated request would be refused
         }
         final VoteRefusal refusal = refusal(request);
@@ -255,24 +277,44 @@ final class Election {
                 && ElectionPriority.isPreferred(state.configuration(), otherId, state.id)
                 && timer.mayYield()) {
             timer.yieldElection();
-            becomeFollower(state.term(), 0);
+            stepDown(RoleChangeReason.YIELDED);
         }
     }
 
     // ---- roles ----------------------------------------------------------------------------------
 
     /**
-     * Makes this member a follower.
+     * Makes this member a follower, because a message shows a newer term or this term's leader.
      *
      * @param term     this term or a newer one, which is adopted
      * @param leaderId the leader; 0 while none is known
      */
-    void becomeFollower(final long term, final int leaderId) {
+    void followTerm(final long term, final int leaderId) {
+        becomeFollower(term, leaderId,
+                term > state.term() ? newerTermReason() : RoleChangeReason.LEADER_FOUND);
+    }
+
+    /** Names the cause of a newer term, if this member was expecting one. */
+    private RoleChangeReason newerTermReason() {
+        if (leader.transfer.hasAskedTarget()) {
+            return RoleChangeReason.TRANSFER;
+        }
+        return followsEndedProcess() ? RoleChangeReason.LEADER_PROCESS_ENDED
+                : RoleChangeReason.NEWER_TERM;
+    }
+
+    /** Makes this member a follower that knows no leader, in the same term. */
+    void stepDown(final RoleChangeReason reason) {
+        becomeFollower(state.term(), 0, reason);
+    }
+
+    private void becomeFollower(final long term, final int leaderId,
+            final RoleChangeReason reason) {
         if (state.role() == Role.LEADER) {
             timer.restart();
             leader.onSteppedDown();
         }
-        state.changeRole(Role.FOLLOWER, leaderId);
+        changeRole(Role.FOLLOWER, leaderId, reason);
         reads.onLeadershipChange();
         if (term > state.term()) {
             timer.forgetLeader();
@@ -282,8 +324,8 @@ final class Election {
     }
 
     /** Starts a pre-vote in this term, or a vote in the next one. The member votes for itself. */
-    private void becomeCandidate(final Role next) {
-        state.changeRole(next, 0);
+    private void becomeCandidate(final Role next, final RoleChangeReason reason) {
+        changeRole(next, 0, reason);
         reads.onLeadershipChange();
         if (next == Role.CANDIDATE) {
             state.startTerm(state.term() + 1, state.id);
@@ -299,10 +341,32 @@ final class Election {
     private void becomeLeader() {
         timer.onElected();
         state.checkInvariants();                      // of the messages received as a candidate
-        state.changeRole(Role.LEADER, state.id);
+        changeRole(Role.LEADER, state.id, RoleChangeReason.VOTES_GRANTED);
         snapshots.abandon();
         reads.onLeadershipChange();
         leader.begin(state.nowNs(), !tally.isTransfer() && ElectionPriority.isLastResort(state),
                 tally.afterLoss.beginHistory());
+    }
+
+    /** Sets the role. That ends any leadership known so far, so call it before the term changes. */
+    private void changeRole(final Role role, final int leaderId, final RoleChangeReason reason) {
+        if (state.leaderId() != 0) {
+            leaderLosses++;
+            lostLeaderId = state.leaderId();
+            lostTerm = state.term();
+            lossReason = reason;
+            lossSilentNs =
+                    lostLeaderId == state.id ? 0 : state.nowNs() - timer.lastLeaderMessageNs();
+        }
+        state.changeRole(role, leaderId, reason);
+    }
+
+    long leaderLosses() {
+        return leaderLosses;
+    }
+
+    LeaderLoss lastLeaderLoss() {
+        return leaderLosses == 0 ? null
+                : new LeaderLoss(lostLeaderId, lostTerm, lossReason, lossSilentNs);
     }
 }

@@ -221,13 +221,14 @@ final class Leader {
     /**
      * Starts the heartbeat rounds that are due and counts the acknowledged ones.
      *
-     * @return false if this leader must step down, as it has lost its quorum, is no longer a voter,
-     *     has an uncommitted entry that is damaged, or gets no entries to a quorum
+     * @return why this leader must step down; null if it goes on leading
      */
-    boolean onTime(final long nowNs) {
-        if (nowNs - quorumContactNs(nowNs) > state.config.electionTimeoutNsMin()
-                || state.damage.logIndex() > state.commitIndex()) {
-            return false;
+    RoleChangeReason onTime(final long nowNs) {
+        if (state.damage.logIndex() > state.commitIndex()) {
+            return RoleChangeReason.LOG_DAMAGED;
+        }
+        if (nowNs - quorumContactNs(nowNs) > state.config.electionTimeoutNsMin()) {
+            return RoleChangeReason.QUORUM_LOST;
         }
         appendFirstEntries();
         clocks.onTime(nowNs);
@@ -236,7 +237,7 @@ final class Leader {
         if (isNewRound) {
             beginRound(nowNs);
             if (stall.givesWay(tracker.peers(), nowNs)) {
-                return false;
+                return RoleChangeReason.REPLICATION_STALLED;
             }
         } else if (lease.isRoundDue(nowNs)) {
             lease.rounds.begin(nowNs);
@@ -244,8 +245,9 @@ final class Leader {
         }
         confirmRounds();             // last: clients that are answered now can join the next round
         readRequests.answerConfirmed(nowNs);
-        return !hasCommitted || !state.isConfigurationCommitted()
+        final boolean goesOn = !hasCommitted || !state.isConfigurationCommitted()
                 || reconfiguration.onTime(nowNs, isNewRound);
+        return goesOn ? null : RoleChangeReason.NO_LONGER_VOTER;
     }
 
     private void beginRound(final long nowNs) {

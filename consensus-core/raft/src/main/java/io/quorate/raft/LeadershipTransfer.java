@@ -32,6 +32,7 @@ final class LeadershipTransfer {
     private long attempts;
     private long term;
     private boolean isTimerStarted;                            // at the first onTime after begin
+    private boolean isRequestSent;
     private boolean hasSteppedDown;
     private long endsNs;
     private long sendDueNs;
@@ -68,6 +69,7 @@ final class LeadershipTransfer {
         candidates = id == 0 ? peers : NOBODY;
         term = state.term();
         isTimerStarted = false;
+        isRequestSent = false;
         hasSteppedDown = false;
         return ++attempts;
     }
@@ -124,6 +126,11 @@ final class LeadershipTransfer {
     /** Whether this leader is transferring its leadership, and so accepts no commands. */
     boolean isUnderWay() {
         return outcome == TransferOutcome.UNDER_WAY && isStillLeading();
+    }
+
+    /** Whether a transfer is under way and has told its target to start an election. */
+    boolean hasAskedTarget() {
+        return isRequestSent && isUnderWay();
     }
 
     private boolean isStillLeading() {
@@ -202,6 +209,7 @@ final class LeadershipTransfer {
         if (!outbound.send(target.id, message)) {
             return 0;
         }
+        isRequestSent = true;
         sendDueNs = state.nowNs() + retryNs;
         return 1;
     }

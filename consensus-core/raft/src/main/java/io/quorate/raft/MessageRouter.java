@@ -122,7 +122,7 @@ final class MessageRouter {
         if (message.term() > state.term() || state.leaderId() != message.from()) {
             Invariants.require(message.term() > state.term() || state.leaderId() == 0,
                     "two leaders in one term (§5.2)", state);
-            election.becomeFollower(message.term(), message.from());
+            election.followTerm(message.term(), message.from());
         }
         election.onHeartbeat(message, promiseNs);
         return true;
@@ -131,7 +131,7 @@ final class MessageRouter {
     private void onAppendReply(final AppendReply reply) {
         final int slot = membership.senderSlot(reply, reply.identity());
         if (slot >= 0 && reply.term() > state.term()) {
-            election.becomeFollower(reply.term(), 0);
+            election.followTerm(reply.term(), 0);
         } else if (slot >= 0 && reply.term() == state.term() && state.role() == Role.LEADER) {
             raft.leader.onAppendReply(reply, slot);
         }
@@ -140,7 +140,7 @@ final class MessageRouter {
     private void onSnapshotReply(final SnapshotReply reply) {
         final int slot = membership.senderSlot(reply, reply.identity());
         if (slot >= 0 && reply.term() > state.term()) {
-            election.becomeFollower(reply.term(), 0);
+            election.followTerm(reply.term(), 0);
         } else if (slot >= 0 && reply.term() == state.term() && state.role() == Role.LEADER) {
             raft.leader.onSnapshotReply(reply, slot);
         }
@@ -213,7 +213,7 @@ final class MessageRouter {
     private int adoptTerm(final Message message, final int leaderId) {
         final int slot = membership.senderSlot(message);
         if (slot >= 0 && message.term() > state.term()) {
-            election.becomeFollower(message.term(), leaderId);
+            election.followTerm(message.term(), leaderId);
         }
         if (slot >= 0 && message.from() == state.leaderId() && message.term() == state.term()) {
             election.timer.onLeaderMessage();

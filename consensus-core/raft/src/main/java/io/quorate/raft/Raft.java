@@ -236,8 +236,9 @@ public final class Raft {
         final Role roleBefore = state.role();
         switch (roleBefore) {
             case LEADER -> {
-                if (!leader.onTime(nowNs)) {
-                    election.becomeFollower(state.term(), 0);
+                final RoleChangeReason reason = leader.onTime(nowNs);
+                if (reason != null) {
+                    election.stepDown(reason);
                 }
             }
             case PRE_CANDIDATE, CANDIDATE -> election.countVotes();

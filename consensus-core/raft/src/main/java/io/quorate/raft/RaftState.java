@@ -31,6 +31,7 @@ final class RaftState {
     private final long lossTerm;
     private final Invariants invariants = new Invariants();
     private Role role = Role.FOLLOWER;
+    private RoleChangeReason roleReason = RoleChangeReason.STARTED;
     private long term;
     private int votedFor;
     private long promiseNs;
@@ -79,14 +80,20 @@ final class RaftState {
         return role;
     }
 
+    /** Why the role or the leader was last set. */
+    RoleChangeReason roleReason() {
+        return roleReason;
+    }
+
     /** The leader of this term; 0 while it is not known. */
     int leaderId() {
         return leaderId;
     }
 
     /** Sets the role, and the leader as far as it is known (else 0). */
-    void changeRole(final Role newRole, final int newLeaderId) {
+    void changeRole(final Role newRole, final int newLeaderId, final RoleChangeReason reason) {
         role = newRole;
+        roleReason = reason;
         leaderId = newLeaderId;
     }
 
@@ -262,6 +269,7 @@ final class RaftState {
     public String toString() {
         return "member " + id + " " + role + " term=" + term + " votedFor=" + votedFor
                 + " leader=" + leaderId + " first=" + log.firstIndex()
-                + " last=" + lastIndex() + " durable=" + durableIndex() + " commit=" + commitIndex;
+                + " last=" + lastIndex() + " durable=" + durableIndex() + " commit=" + commitIndex
+                + " reason=" + roleReason;
     }
 }

@@ -85,6 +85,16 @@ public class RaftStatusView {
         return raft.election.timer.suspectedNs();
     }
 
+    /** How often this member has lost its leader, or its own leadership. */
+    public long leaderLosses() {
+        return raft.election.leaderLosses();
+    }
+
+    /** The newest of those losses; null if there was none. Allocates. */
+    public LeaderLoss lastLeaderLoss() {
+        return raft.election.lastLeaderLoss();
+    }
+
     /** How many transfers of leadership this member has started. */
     public long transferAttempts() {
         return raft.leader.transfer.attempts();

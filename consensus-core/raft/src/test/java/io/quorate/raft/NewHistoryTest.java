@@ -147,7 +147,7 @@ class NewHistoryTest {
         cluster.isolate(3);
         List.of(first, second).forEach(member -> recover(member, kept));
         final TestMember leader = awaitLeader(first, second);
-        third.raft().election.becomeFollower(leader.raft().term(), leader.id);
+        third.raft().election.followTerm(leader.raft().term(), leader.id);
         third.raft().reads().join(false);
         cluster.heal();
 

@@ -64,6 +64,8 @@ class SlowProgressTest {
         run(10 * TestMember.TIMEOUT_MIN, LONG);
 
         assertEquals(term, leader.raft().stall().term());
+        assertEquals(new LeaderLoss(leader.id, term, RoleChangeReason.REPLICATION_STALLED, 0),
+                leader.raft().status().lastLeaderLoss());
     }
 
     /** Seed 356: it had to lead again, and its follower refused reads for half a minute. */

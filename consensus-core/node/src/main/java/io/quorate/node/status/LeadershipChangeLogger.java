@@ -1,53 +1,39 @@
 package io.quorate.node.status;
 
+import io.quorate.raft.LeaderLoss;
 import io.quorate.raft.Role;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/**
- * Logs who leads, in which term, and why the leader before is no longer followed. {@link #onCycle}
- * only notes a change; {@link #report} logs it later, so that no election waits for it.
- */
+/** Logs who leads, in which term, and why the leader before is no longer followed. */
 final class LeadershipChangeLogger {
     private static final long REPEAT_NS = TimeUnit.MINUTES.toNanos(1);
 
     private final int self;
-    private final Reasons reasons;
+    private final Supplier<LeaderLoss> lastLoss;
     private final long leaderlessNsMax;
     private final Supplier<?> explanation;
     private final LazyLogSink log;
-    private Role role = Role.FOLLOWER;
-    private long term;
-    private int leaderId;
-    private int lostId;                  // the leader before; 0 if there was none
-    private long lostTerm;
-    private String reason = "";
+    private long reportedLosses;
     private Role reportedRole = Role.FOLLOWER;
     private long reportedTerm;
     private int reportedId;
     private long leaderlessWarningNs;    // when to warn that there is no leader
     private long leaderlessNs;           // since when there is none
-    private boolean hadLeader;           // since the last report
-
-    /** Tells why a leader is no longer followed. */
-    @FunctionalInterface
-    interface Reasons {
-        /** Returns why the leader was lost, as text that completes "the leader led until ...". */
-        String explain(Role role, int leaderId, Role newRole, boolean isNewerTerm);
-    }
 
     /**
      * Creates the observer of one member.
      *
-     * @param reasons         tells why a leader was lost
+     * @param lastLoss        returns the newest loss of a leader, or null
      * @param leaderlessNsMax how long there may be no leader without a warning
      * @param explanation     asked for the reason when that is exceeded
      */
-    LeadershipChangeLogger(final int self, final Reasons reasons, final long leaderlessNsMax,
-            final long nowNs, final Supplier<?> explanation, final LazyLogSink log) {
+    LeadershipChangeLogger(final int self, final Supplier<LeaderLoss> lastLoss,
+            final long leaderlessNsMax, final long nowNs, final Supplier<?> explanation,
+            final LazyLogSink log) {
         this.self = self;
-        this.reasons = reasons;
+        this.lastLoss = lastLoss;
         this.leaderlessNsMax = leaderlessNsMax;
         this.explanation = explanation;
         this.log = log;
@@ -55,26 +41,15 @@ final class LeadershipChangeLogger {
         leaderlessWarningNs = nowNs + leaderlessNsMax;
     }
 
-    /** Notes a change of leadership; called in each cycle, and cheap. */
-    void onCycle(final Role newRole, final long newTerm, final int newLeaderId) {
-        if (newRole == role && newTerm == term && newLeaderId == leaderId) {
-            return;
-        }
-        if (leaderId != 0 && (newLeaderId != leaderId || newTerm != term)) {
-            lostId = leaderId;
-            lostTerm = term;
-            reason = reasons.explain(role, leaderId, newRole, newTerm > term);
-        }
-        hadLeader |= leaderId != 0;
-        role = newRole;
-        term = newTerm;
-        leaderId = newLeaderId;
-    }
-
-    /** Logs what has changed since the last call. */
-    void report(final long nowNs) {
-        if (leaderId != 0 || hadLeader) {
-            hadLeader = false;
+    /**
+     * Logs what has changed since the last call.
+     *
+     * @param losses how many leaders were lost so far, which reveals one that came and went
+     */
+    void report(final long nowNs, final Role role, final long term, final int leaderId,
+            final long losses) {
+        if (leaderId != 0 || losses != reportedLosses) {
+            reportedLosses = losses;
             leaderlessNs = nowNs;
             leaderlessWarningNs = nowNs + leaderlessNsMax;
         }
@@ -102,7 +77,23 @@ final class LeadershipChangeLogger {
     }
 
     private String before() {
-        return lostId == 0 ? "" : LazyLogSink.join("; before, member ", lostId,
-                " led term ", lostTerm, ", until ", reason);
+        final LeaderLoss loss = lastLoss.get();
+        return loss == null ? "" : LazyLogSink.join("; before, member ", loss.leaderId(),
+                " led term ", loss.term(), ", until ", describe(loss));
+    }
+
+    private static String describe(final LeaderLoss loss) {
+        return switch (loss.reason()) {
+            case NEWER_TERM -> "a newer term began";
+            case TRANSFER -> "it transferred leadership";
+            case LEADER_SILENT -> LazyLogSink.join("it was silent for ",
+                    TimeUnit.NANOSECONDS.toMillis(loss.silentNs()), " ms");
+            case LEADER_PROCESS_ENDED -> "its process ended";
+            case QUORUM_LOST -> "it had no contact with a majority";
+            case REPLICATION_STALLED -> "no majority received its entries";
+            case LOG_DAMAGED -> "its log was found damaged";
+            case NO_LONGER_VOTER -> "it was no longer a voter";
+            default -> loss.reason().name();     // the others occur only while there is no leader
+        };
     }
 }

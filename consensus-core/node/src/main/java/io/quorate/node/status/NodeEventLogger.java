@@ -60,7 +60,7 @@ public final class NodeEventLogger {
         this.membership = membership;
         log = new BackgroundLogger(config.self(), group);
         final long nowNs = System.nanoTime();
-        leadership = new LeadershipChangeLogger(config.self(), new LeaderLossReasons(raft, links),
+        leadership = new LeadershipChangeLogger(config.self(), raft.status()::lastLeaderLoss,
                 Math.max(LEADERLESS_NS_MIN, 3 * config.electionTimeoutNsMax()), nowNs, explanation,
                 log);
         counterEvents = new CounterChangeLogger(counters, nowNs, explanation, log);
@@ -80,7 +80,6 @@ public final class NodeEventLogger {
      * @return {@code work}
      */
     public int onCycle(final int work) {
-        leadership.onCycle(raft.role(), raft.term(), raft.leaderId());
         isReceiving |= raft.compaction().isReceiving();
         if (work == 0 || ++cycles >= CYCLES) {
             cycles = 0;
@@ -105,7 +104,8 @@ public final class NodeEventLogger {
 
     private void report(final long nowNs) {
         peers.report(raft.configuration().members());
-        leadership.report(nowNs);
+        leadership.report(nowNs, raft.role(), raft.term(), raft.leaderId(),
+                raft.status().leaderLosses());
         troubles.report(nowNs);
         upgrade.report();
         history.report();

@@ -2,20 +2,25 @@ package io.quorate.node.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.quorate.raft.LeaderLoss;
 import io.quorate.raft.Role;
+import io.quorate.raft.RoleChangeReason;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class LeadershipChangeLoggerTest {
     private static final int SELF = 1;
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
 
     private final List<String> logged = new ArrayList<>();
+    private LeaderLoss loss;
+    private long losses;
     private final LeadershipChangeLogger events = new LeadershipChangeLogger(SELF,
-            (role, leaderId, newRole, isNewerTerm) -> LazyLogSink.join(role, " became ", newRole),
-            3 * SECOND, 0, () -> "explained",
+            () -> loss, 3 * SECOND, 0, () -> "explained",
             (level, parts) -> logged.add(level + " " + LazyLogSink.join(parts)));
 
     @Test
@@ -25,21 +30,30 @@ class LeadershipChangeLoggerTest {
         assertEquals(List.of("INFO follows member 2 in term 4"), logged);
     }
 
-    @Test
-    void anElectionIsLoggedWithTheReasonForIt() {
+    @ParameterizedTest
+    @CsvSource({
+        "NEWER_TERM,           a newer term began",
+        "TRANSFER,             it transferred leadership",
+        "LEADER_SILENT,        it was silent for 1000 ms",
+        "LEADER_PROCESS_ENDED, its process ended",
+        "QUORUM_LOST,          it had no contact with a majority",
+        "REPLICATION_STALLED,  no majority received its entries",
+        "LOG_DAMAGED,          its log was found damaged",
+        "NO_LONGER_VOTER,      it was no longer a voter"})
+    void anElectionIsLoggedWithTheReasonForIt(final RoleChangeReason reason, final String text) {
         at(1, Role.FOLLOWER, 4, 2);
-        events.onCycle(Role.PRE_CANDIDATE, 4, 0);
+        lose(2, reason);
         at(2, Role.CANDIDATE, 5, 0);
         at(3, Role.LEADER, 5, SELF);
         assertEquals(List.of("INFO follows member 2 in term 4",
                 "DEBUG is CANDIDATE in term 5 and knows no leader",
-                "INFO leads in term 5; before, member 2 led term 4, until FOLLOWER became"
-                        + " PRE_CANDIDATE"), logged);
+                "INFO leads in term 5; before, member 2 led term 4, until " + text), logged);
     }
 
     @Test
     void aClusterWithoutLeaderWarnsAfterAWhileAndOnceAMinute() {
         at(1, Role.LEADER, 4, SELF);
+        lose(SELF, RoleChangeReason.QUORUM_LOST);
         for (int second = 2; second < 70; second++) {
             at(second, Role.FOLLOWER, 4, 0);
         }
@@ -48,13 +62,29 @@ class LeadershipChangeLoggerTest {
                 logged);
     }
 
+    @Test
+    void aLeaderBetweenTwoReportsPostponesTheWarning() {
+        at(1, Role.FOLLOWER, 4, 0);
+        lose(SELF, RoleChangeReason.QUORUM_LOST);
+        at(4, Role.FOLLOWER, 4, 0);
+        at(7, Role.FOLLOWER, 4, 0);
+
+        assertEquals(List.of("DEBUG is FOLLOWER in term 4 and knows no leader", warning(3000)),
+                logged);
+    }
+
+    private void lose(final int leaderId, final RoleChangeReason reason) {
+        loss = new LeaderLoss(leaderId, 4, reason, SECOND);
+        losses++;
+    }
+
     private static String warning(final int silentMs) {
         return "WARNING has had no leader for " + silentMs + " ms; before, member 1 led term 4,"
-                + " until LEADER became FOLLOWER" + System.lineSeparator() + "explained";
+                + " until it had no contact with a majority" + System.lineSeparator()
+                + "explained";
     }
 
     private void at(final long second, final Role role, final long term, final int leaderId) {
-        events.onCycle(role, term, leaderId);
-        events.report(second * SECOND);
+        events.report(second * SECOND, role, term, leaderId, losses);
     }
 }
