@@ -1,7 +1,6 @@
 package io.quorate.node;
 
-import io.quorate.node.engine.MetricCatalog;
-import io.quorate.node.engine.MetricsSampler;
+import io.quorate.node.status.MetricsSampler;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -24,7 +23,7 @@ public final class NodeMetrics {
         this.group = group;
         this.member = member;
         this.sampler = sampler;
-        fixed = MetricCatalog.of(counters, sampler);
+        fixed = sampler.metrics(counters);
     }
 
     /**
@@ -45,7 +44,7 @@ public final class NodeMetrics {
     public List<Metric> list() {
         final List<Metric> all = new ArrayList<>(fixed);
         for (final int follower : sampler.others()) {
-            all.add(lags.computeIfAbsent(follower, id -> MetricCatalog.lag(id, sampler)));
+            all.add(lags.computeIfAbsent(follower, sampler::lagMetric));
         }
         return all;
     }

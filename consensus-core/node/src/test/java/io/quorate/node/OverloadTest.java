@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.status.ExplanationBuilder;
+import io.quorate.node.status.MemberReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -90,7 +90,7 @@ class OverloadTest {
             assertTrue(node.explain().toString().contains("overload   requests were refused in the"
                     + " last 10 s, the newest by breaker.uncommitted: 1480 bytes used, 148 asked,"
                     + " limit 1500"), () -> node.explain().toString());
-            cluster.run(ExplanationBuilder.RECENT_NS + 2 * MS);
+            cluster.run(MemberReport.RECENT_NS + 2 * MS);
             assertTrue(node.explain().findings().isEmpty(), () -> node.explain().toString());
         }
     }

@@ -1,29 +1,28 @@
 package io.quorate.node.addresses;
 
-import io.quorate.node.Explanation;
-import io.quorate.node.status.NodeLoggerFacade;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.Raft;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * Names clones, and members that listen where nobody looks for them, with the remedy. Each is
  * logged once when it appears, and is part of the node's explanation while it lasts.
  */
-public final class AddressWarnings {
+final class AddressWarnings {
     private final Raft raft;
     private final PeerAddresses addresses;
     private List<String> logged = List.of();
     private long seenTicks;
 
-    public AddressWarnings(final Raft raft, final PeerAddresses addresses) {
+    AddressWarnings(final Raft raft, final PeerAddresses addresses) {
         this.raft = raft;
         this.addresses = addresses;
     }
 
     /** Logs new warnings. Checks once a tick, and allocates only while something is wrong. */
-    public void logNew(final NodeLoggerFacade log) {
+    void logNew(final Consumer<String> log) {
         if (seenTicks == addresses.ticks()) {
             return;
         }
@@ -31,17 +30,9 @@ public final class AddressWarnings {
         if (isAnythingWrong() || !logged.isEmpty()) {
             final List<String> now = sentences();
             now.stream().filter(sentence -> !logged.contains(sentence))
-                    .forEach(sentence -> log.warn("sees that " + sentence));
+                    .forEach(sentence -> log.accept("sees that " + sentence));
             logged = now;
         }
-    }
-
-    /** A copy of that explanation with the current warnings added. */
-    public Explanation addTo(final Explanation explanation) {
-        final List<Explanation.Finding> findings = new ArrayList<>(explanation.findings());
-        sentences().forEach(sentence -> findings.add(
-                new Explanation.Finding(Explanation.Subject.ADDRESSES, sentence, List.of())));
-        return new Explanation(explanation.node(), explanation.cluster(), findings);
     }
 
     private boolean isAnythingWrong() {
@@ -53,7 +44,8 @@ public final class AddressWarnings {
         return isUnreached();
     }
 
-    private List<String> sentences() {
+    /** The current warnings. */
+    List<String> sentences() {
         final List<String> sentences = new ArrayList<>();
         for (final PeerAddressChooser route : addresses.routes()) {
             if (hasDouble(route)) {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.agrona.collections.IntHashSet;
 
 /**
@@ -38,6 +39,7 @@ public final class PeerAddresses {
     private final Transport transport;
     private final IntHashSet connectedIds = new IntHashSet();
     private final AddressProbes probes;
+    private final AddressWarnings warnings;
     private final long tickNs;
     private Liveness liveness = Liveness.NONE;
     private PeerAddressChooser[] routes = {};
@@ -61,6 +63,7 @@ public final class PeerAddresses {
         this.raft = raft;
         this.transport = transport;
         probes = new AddressProbes(config, raft, identity, transport);
+        warnings = new AddressWarnings(raft, this);
         tickNs = Math.max(TICK_NS_MIN,
                 config.electionTimeoutNsMax() / PeerAddressChooser.TICKS_PER_TRY);
         tickAtNs = nowNs;
@@ -176,6 +179,16 @@ public final class PeerAddresses {
         }
         liveness.onHeard(message.from());
         return true;
+    }
+
+    /** Returns a sentence for each clone, and each member that listens where nobody looks. */
+    public List<String> warnings() {
+        return warnings.sentences();
+    }
+
+    /** Logs the warnings that are new. It allocates only while something is wrong. */
+    public void logNewWarnings(final Consumer<String> log) {
+        warnings.logNew(log);
     }
 
     /** Returns the address chooser for member {@code id}; null if it is not a peer. */

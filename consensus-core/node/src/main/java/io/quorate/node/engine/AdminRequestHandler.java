@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.quorate.Quorate;
 import io.quorate.node.ChangeAnswer;
-import io.quorate.node.ClusterHealth;
 import io.quorate.node.ConfigException;
 import io.quorate.node.Explanation;
 import io.quorate.node.MemberStatus;
@@ -15,14 +14,12 @@ import io.quorate.node.NodeCounters;
 import io.quorate.node.Outcome;
 import io.quorate.node.addresses.AddressChangeDetector;
 import io.quorate.node.addresses.AddressChangeGuard;
-import io.quorate.node.addresses.AddressWarnings;
 import io.quorate.node.addresses.PeerAddresses;
 import io.quorate.node.engine.AdminTask.ForcedBootstrapTask;
 import io.quorate.node.engine.AdminTask.LeadershipTransferTask;
 import io.quorate.node.engine.AdminTask.MembershipChangeTask;
 import io.quorate.node.engine.AdminTask.SkipEntryTask;
 import io.quorate.node.engine.AdminTask.UpgradeTask;
-import io.quorate.node.status.ExplanationBuilder;
 import io.quorate.node.status.ExtendedStatusCodec;
 import io.quorate.node.status.ProcessReportCollector;
 import io.quorate.port.LogStorage;
@@ -58,9 +55,7 @@ final class AdminRequestHandler {
     private final RequestPipeline pipeline;
     private final SnapshotManager snapshots;
     private final NodeCounters counters;
-    private final Applier applier;
-    private final HealthyLeaderPolicy health;
-    private final AddressWarnings addressWarnings;
+    private final MemberReporter reporter;
     private final AdminMailbox mailbox = new AdminMailbox();
     private final PeerAddresses addresses;
     private final AddressChangeGuard moveGuard;
@@ -70,18 +65,15 @@ final class AdminRequestHandler {
 
     AdminRequestHandler(final NodeDescription node, final Raft raft,
             final RequestPipeline pipeline, final ApplyPipeline apply,
-            final PeerAddresses addresses, final AddressWarnings addressWarnings,
-            final HealthyLeaderPolicy health, final long nowNs) {
+            final PeerAddresses addresses, final MemberReporter reporter, final long nowNs) {
         self = node.config().self();
         log = node.storage().log();
         counters = node.counters();
         snapshots = apply.snapshots;
-        applier = apply.applier;
         cycleNs = nowNs;
         this.raft = raft;
         this.pipeline = pipeline;
-        this.health = health;
-        this.addressWarnings = addressWarnings;
+        this.reporter = reporter;
         this.addresses = addresses;
         moveGuard = new AddressChangeGuard(raft, addresses);
         movedMembers = new AddressChangeDetector(raft, addresses);
@@ -122,7 +114,7 @@ final class AdminRequestHandler {
 
     /** Any thread: founds the cluster without its silent members. */
     CompletableFuture<Void> found() {
-        return mailbox.post(new ForcedBootstrapTask(self, raft));
+        return mailbox.post(new ForcedBootstrapTask(self, raft, () -> reporter.report(cycleNs)));
     }
 
     /** Any thread: upgrades the cluster. */
@@ -132,11 +124,7 @@ final class AdminRequestHandler {
 
     /** Explains why the cluster makes no progress. */
     Explanation explanation() {
-        final Explanation waits = ExplanationBuilder.of(raft.status().standing(),
-                health.waiting(cycleNs, applier.appliedIndex(), pipeline.reads.waiting(),
-                        pipeline.admission.recent(cycleNs)),
-                ClusterHealth.of(raft));
-        return ExplanationBuilder.withDamage(addressWarnings.addTo(waits), raft);
+        return reporter.report(cycleNs).explain();
     }
 
     /** Any thread: explains the node's state; the result is null if the node has stopped. */

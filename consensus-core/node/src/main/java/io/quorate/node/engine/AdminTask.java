@@ -6,7 +6,7 @@ import io.quorate.node.ChangeAnswer;
 import io.quorate.node.Outcome;
 import io.quorate.node.addresses.AddressChangeGuard;
 import io.quorate.node.addresses.PeerAddresses;
-import io.quorate.node.status.BootstrapBlockedReport;
+import io.quorate.node.status.MemberReport;
 import io.quorate.port.LogStorage;
 import io.quorate.raft.ChangeState;
 import io.quorate.raft.Configuration;
@@ -24,6 +24,7 @@ import io.quorate.wire.SessionEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -197,12 +198,14 @@ abstract class AdminTask<T> {
     static final class ForcedBootstrapTask extends AdminTask<Void> {
         private final int self;
         private final Raft raft;
+        private final Supplier<MemberReport> report;
         private final List<ForcedBootstrapTask> sharing = new ArrayList<>(List.of(this));
         private boolean isBegun;
 
-        ForcedBootstrapTask(final int self, final Raft raft) {
+        ForcedBootstrapTask(final int self, final Raft raft, final Supplier<MemberReport> report) {
             this.self = self;
             this.raft = raft;
+            this.report = report;
         }
 
         @Override
@@ -225,7 +228,7 @@ abstract class AdminTask<T> {
                         + " its log go on by themselves");
             } else if (raft.lastIndex() == 0 && !raft.founding().isOrderOpen()) {
                 raft.founding().withdrawOrder();
-                end("no cluster was founded: " + new BootstrapBlockedReport(self, raft).refusal());
+                end("no cluster was founded: " + report.get().whyNotFounded());
             }
         }
 

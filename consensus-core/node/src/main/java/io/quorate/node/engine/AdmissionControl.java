@@ -6,7 +6,7 @@ import io.quorate.node.HeapGauge;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.Overload;
 import io.quorate.node.status.CounterValues;
-import io.quorate.node.status.ExplanationBuilder;
+import io.quorate.node.status.MemberReport;
 import io.quorate.port.LogStorage;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
@@ -113,11 +113,11 @@ final class AdmissionControl {
     }
 
     /**
-     * Why a request was refused within the last {@link ExplanationBuilder#RECENT_NS}; null if none
+     * Why a request was refused within the last {@link MemberReport#RECENT_NS}; null if none
      * was. Allocates.
      */
     Overload recent(final long nowNs) {
-        return seenTrips == 0 || nowNs - trippedNs > ExplanationBuilder.RECENT_NS ? null
+        return seenTrips == 0 || nowNs - trippedNs > MemberReport.RECENT_NS ? null
                 : Overload.read(refusal, Overload.LENGTH);
     }
 

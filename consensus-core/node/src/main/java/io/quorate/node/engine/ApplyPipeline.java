@@ -1,6 +1,7 @@
 package io.quorate.node.engine;
 
 import io.quorate.node.Clocks;
+import io.quorate.node.status.MetricsSampler;
 import io.quorate.port.CloseableStateMachine;
 import io.quorate.port.CommandValidator;
 import io.quorate.port.LeadershipListener;
@@ -13,6 +14,7 @@ import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Role;
 import io.quorate.wire.Message;
 import io.quorate.wire.UpgradeEntry;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * Creates and connects the parts that keep the state machine up to date, and calls them in order.
@@ -31,6 +33,7 @@ final class ApplyPipeline {
     final SnapshotManager snapshots;
     final MetricsSampler sampler;
     private final Raft raft;
+    private final NanoClock clock;
     private final RequestPipeline requests;
     private final StoredNodeState committed;
     private final LeadershipNotifier leadership;
@@ -79,17 +82,17 @@ final class ApplyPipeline {
         leadership = new LeadershipNotifier(raft, stateMachine);
         upgrades = stateMachine.ability(UpgradeListener.class);
         closer = new StateMachineCloser(stateMachine);
-        sampler = new MetricsSampler(config.self(), raft, applier, clocks.monotonic());
+        sampler = new MetricsSampler(config.self(), raft, node.counters().values());
+        clock = clocks.monotonic();
     }
 
     /** Applies what is committed, within the time budget; returns how much was done. */
     int doWork(final long nowNs) {
-        sampler.sample(nowNs);
         int work = snapshots.doWork(nowNs);
         if (!snapshots.isRestoring()) {
             tellUpgrade();
             limit = committed.limit(raft.durableIndex());
-            work += sampler.apply(lastToApply());
+            work += applyUpTo(lastToApply());
             committed.checkpoint();
             leadership.notifyChanges(applier.leaderTerm(), applier.restoredIndex());
             work += requests.date.checkDate(nowNs, applier.appliedIndex());
@@ -135,6 +138,19 @@ final class ApplyPipeline {
                 snapshots.close();
             }
         }
+    }
+
+    /** Applies entries, and measures the time taken if there are any and metrics are on. */
+    private int applyUpTo(final long lastIndex) {
+        if (!sampler.isOn() || applier.appliedIndex() >= lastIndex) {
+            return applier.apply(lastIndex);
+        }
+        final long beganNs = clock.nanoTime();
+        final int applied = applier.apply(lastIndex);
+        if (applied > 0) {
+            sampler.onApplied(clock.nanoTime() - beganNs);
+        }
+        return applied;
     }
 
     private long lastToApply() {

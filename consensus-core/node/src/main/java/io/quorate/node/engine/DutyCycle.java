@@ -9,8 +9,8 @@ import io.quorate.node.HeapGauge;
 import io.quorate.node.MembershipView;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
-import io.quorate.node.addresses.AddressWarnings;
 import io.quorate.node.addresses.PeerAddresses;
+import io.quorate.node.status.MetricsSampler;
 import io.quorate.port.DiskProbe;
 import io.quorate.port.Liveness;
 import io.quorate.port.Storage;
@@ -24,6 +24,7 @@ import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
@@ -45,8 +46,8 @@ public final class DutyCycle {
     private final AdminRequestHandler admin;
     private final HealthyLeaderPolicy health;
     private final PeerAddresses peerAddresses;
-    private final AddressWarnings addressWarnings;
-    private final CounterPublisher counterPublisher;
+    private final Consumer<String> warn;
+    private final MemberReporter reporter;
     private final IdleCycleSkipper idleShortcut = new IdleCycleSkipper();
     private final Liveness.LostHandler onLost;
     private long nowNs;
@@ -68,14 +69,14 @@ public final class DutyCycle {
         pipeline = new RequestPipeline(node, raft);
         peerAddresses = new PeerAddresses(node.config(), raft, storage.votes().identity(),
                 transport, nowNs);
-        addressWarnings = new AddressWarnings(raft, peerAddresses);
+        warn = pipeline.notices::warn;
         apply = new ApplyPipeline(node, raft, pipeline);
         health = new HealthyLeaderPolicy(raft, node.config(), nowNs);
-        admin = new AdminRequestHandler(node, raft, pipeline, apply, peerAddresses, addressWarnings,
-                health, nowNs);
+        reporter = new MemberReporter(node, raft, pipeline, apply, health, peerAddresses, nowNs);
+        admin = new AdminRequestHandler(node, raft, pipeline, apply, peerAddresses, reporter,
+                nowNs);
         ingress = new Ingress(node, raft, pipeline, peerAddresses, admin::take);
-        counterPublisher = new CounterPublisher(node, raft, pipeline, apply);
-        counterPublisher.publish(health, liveness, nowNs);
+        reporter.publish(liveness, nowNs);
     }
 
     /** Runs one duty cycle, or only polls for messages while idle; returns the work done. */
@@ -118,7 +119,7 @@ public final class DutyCycle {
         work += health.checkHealth(nowNs,
                 apply.applier.appliedIndex());    // is this member fit to lead?
         peerAddresses.refresh(nowNs);                            // where are the members?
-        addressWarnings.logNew(pipeline.notices);
+        peerAddresses.logNewWarnings(warn);
         work += raft.emit(transport);                            // messages to members
         transport.flush();                                       // peers need not wait for the rest
         work += apply.doWork(nowNs);                             // snapshots, state machine
@@ -133,7 +134,7 @@ public final class DutyCycle {
             pipeline.guard.onCycle(nowNs,
                     apply.snapshots.isRestoring() ? 0 : apply.applier.appliedIndex());
         }
-        counterPublisher.publish(health, liveness, nowNs);
+        reporter.publish(liveness, nowNs);
         return work;
     }
 
@@ -237,8 +238,7 @@ public final class DutyCycle {
 
     public void stop() {
         try {
-            apply.sampler.forgetLags();
-            counterPublisher.publishNoLeader();       // first, so that nobody sees a stopped leader
+            reporter.publishNoLeader();       // first, so that nobody sees a stopped leader
         } finally {
             pipeline.submitters.stop();
             pipeline.admission.stop();

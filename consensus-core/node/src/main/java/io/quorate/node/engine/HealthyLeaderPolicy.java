@@ -2,9 +2,6 @@ package io.quorate.node.engine;
 
 import io.quorate.node.Health;
 import io.quorate.node.HealthLimits;
-import io.quorate.node.Overload;
-import io.quorate.node.status.BootstrapBlockedReport;
-import io.quorate.node.status.ExplanationBuilder;
 import io.quorate.port.DiskProbe;
 import io.quorate.raft.Fitness;
 import io.quorate.raft.Raft;
@@ -25,7 +22,6 @@ final class HealthyLeaderPolicy {
 
     private HealthMonitor monitor;
     private DiskProbe probe = DiskProbe.NONE;
-    private final int self;
     private final Raft raft;
     private final long retryNs;
     private final long noticeNs;
@@ -36,13 +32,10 @@ final class HealthyLeaderPolicy {
     private long leaderSeenNs;
     private long mayTransferNs;
     private long healthyNs;
-    private long commitIndex;
-    private long committedNs;
     private long transfers;
 
     /** Creates a policy by which every member is healthy, until {@link #limit} is called. */
     HealthyLeaderPolicy(final Raft raft, final RaftConfig config, final long nowNs) {
-        self = config.self();
         this.raft = raft;
         retryNs = config.electionTimeoutNsMin();
         noticeNs = BEATS_OF_NOTICE * config.heartbeatNs();
@@ -58,7 +51,6 @@ final class HealthyLeaderPolicy {
         healthyNs = nowNs;
         electAfterNs = limits.standAfter() * electionNs;
         leaderSeenNs = nowNs;
-        committedNs = nowNs;
         dueNs = nowNs;
     }
 
@@ -79,8 +71,6 @@ final class HealthyLeaderPolicy {
                 : nowNs - leaderSeenNs < electAfterNs ? Fitness.UNFIT : Fitness.NEEDED);
         dueNs = nextDeadlineNs(nowNs);
         healthyNs = isHealthy ? nowNs : healthyNs;
-        committedNs = raft.commitIndex() == commitIndex ? committedNs : nowNs;
-        commitIndex = raft.commitIndex();
         return isToTransfer(nowNs) ? transfer(nowNs) : 0;
     }
 
@@ -123,13 +113,8 @@ final class HealthyLeaderPolicy {
         return monitor;
     }
 
-    /** Collects the facts from outside the Raft core that an explanation needs. */
-    ExplanationBuilder.Waiting waiting(final long nowNs, final long appliedIndex,
-            final long reads, final Overload overload) {
-        final BootstrapBlockedReport founding = new BootstrapBlockedReport(self, raft);
-        return new ExplanationBuilder.Waiting(nowNs - leaderSeenNs, nowNs - committedNs,
-                monitor.health(), nowNs - monitor.sinceNs(), appliedIndex, monitor.applyNs(), reads,
-                overload, founding.isWaiting() ? founding : null, raft.troubles().all(),
-                raft.cluster().foreignMember(), raft.status().waitAfterLossNs());
+    /** When this member last knew a leader; its start if it never did. */
+    long leaderSeenNs() {
+        return leaderSeenNs;
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.node.status;
 
 import io.quorate.node.NodeCounter;
 import io.quorate.node.Outcome;
+import io.quorate.raft.Role;
 import io.quorate.wire.Message;
 
 /**
@@ -9,6 +10,8 @@ import io.quorate.wire.Message;
  * {@link io.quorate.node.NodeCounters} has published them, at the end of the duty cycle.
  */
 public final class CounterValues {
+    private static final Role[] ROLES = Role.values();
+
     private final long[] values = new long[NodeCounter.values().length];
 
     /** Sets a counter. */
@@ -19,6 +22,11 @@ public final class CounterValues {
     /** Returns a counter's value in this cycle. */
     public long get(final NodeCounter counter) {
         return values[indexOf(counter)];
+    }
+
+    /** Returns the role that {@link NodeCounter#ROLE} stands for. */
+    public Role role() {
+        return ROLES[(int) get(NodeCounter.ROLE)];
     }
 
     /** Adds to a counter. */

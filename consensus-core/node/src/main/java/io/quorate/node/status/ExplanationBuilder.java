@@ -9,105 +9,83 @@ import static io.quorate.node.Explanation.Subject.OVERLOAD;
 import static io.quorate.node.Explanation.Subject.READS;
 
 import io.quorate.node.ClusterHealth;
+import io.quorate.node.Explanation;
 import io.quorate.node.Explanation.Detail;
 import io.quorate.node.Explanation.Finding;
 import io.quorate.node.Explanation.Subject;
-import io.quorate.node.Explanation;
 import io.quorate.node.Health;
-import io.quorate.node.Overload;
 import io.quorate.raft.ChangeState;
+import io.quorate.raft.ClusterFounding.Answer;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.Fitness;
-import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
 import io.quorate.raft.Standing;
-import io.quorate.raft.StoredDamage;
 import io.quorate.wire.MemberProblem;
 import io.quorate.wire.VoteRefusal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
+import java.util.SortedMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Explains in sentences why there is no leader, or why commits, reads or changes of members wait.
  */
-public final class ExplanationBuilder {
+final class ExplanationBuilder {
     /** The likely cause when heartbeats pass and entries do not. */
     static final String LONG_DATAGRAMS = "The path probably drops long datagrams: see that"
             + " every link and switch port carries transport.aeron.mtu and 28 bytes more, or lower"
             + " that setting";
-    /** For how long an explanation mentions an overload, or damage that was received. */
-    public static final long RECENT_NS = TimeUnit.SECONDS.toNanos(10);
     private final Standing standing;
-    private final Waiting waiting;
+    private final MemberReport report;
     private final List<Finding> findings = new ArrayList<>();
 
-    /**
-     * What Raft itself does not know.
-     *
-     * @param leaderlessNs how long no leader has been known
-     * @param commitIdleNs how long nothing was committed
-     * @param health       the health of this node
-     * @param healthNs     how long it has been so
-     * @param applied      the last entry that is applied
-     * @param applyNs      how long the oldest committed entry has waited to be applied
-     * @param reads        how many reads are not answered
-     * @param overload     why a request was refused lately; null if none was
-     * @param founding     what keeps this member from founding a cluster; null if nothing does
-     * @param troubles     the members that the leader cannot count on, by id
-     * @param foreign      a member that belongs to another cluster; 0 if none is known
-     * @param afterLossNs  how long this member still waits for all voters after an accepted loss
-     */
-    public record Waiting(long leaderlessNs, long commitIdleNs, Health health, long healthNs,
-            long applied, long applyNs, long reads, Overload overload,
-            BootstrapBlockedReport founding, Map<Integer, MemberProblem> troubles, int foreign,
-            long afterLossNs) {
-    }
-
-    private ExplanationBuilder(final Standing standing, final Waiting waiting) {
-        this.standing = standing;
-        this.waiting = waiting;
+    private ExplanationBuilder(final MemberReport report) {
+        standing = report.standing();
+        this.report = report;
     }
 
     /** Explains what holds up this member's elections, commits and reads right now. */
-    public static Explanation of(final Standing standing, final Waiting waiting,
-            final ClusterHealth cluster) {
-        final ExplanationBuilder explain = new ExplanationBuilder(standing, waiting);
+    static Explanation of(final MemberReport report) {
+        final Standing standing = report.standing();
+        final ClusterHealth cluster = report.cluster();
+        final ExplanationBuilder explain = new ExplanationBuilder(report);
         if (standing.leaderId() == 0) {
             explain.leader();
         }
         if (standing.log().lastIndex() > standing.log().commitIndex()) {
             explain.commits();
         }
-        if (standing.log().commitIndex() > waiting.applied()) {
+        if (standing.log().commitIndex() > report.applied()) {
             explain.applying();
         }
-        if (waiting.reads() > 0) {
+        if (report.reads() > 0) {
             explain.reads();
         }
         if (!standing.isSettled() || standing.change().isUnderWay()
                 || standing.configuration().isJoint()) {
             explain.members();
         }
-        explain.findings.addAll(troubledMembers(waiting.troubles(), cluster,
+        explain.findings.addAll(troubledMembers(report.troubles(), cluster,
                 standing.leaderId()));
-        if (waiting.foreign() != 0) {
-            explain.find(MEMBERS, "member " + waiting.foreign() + " belongs to another cluster with"
+        if (report.foreign() != 0) {
+            explain.find(MEMBERS, "member " + report.foreign() + " belongs to another cluster with"
                     + " the same cluster.id, and is ignored; look at its address and directory",
                     List.of());
         }
-        if (waiting.health() != Health.HEALTHY) {
-            explain.find(HEALTH, waiting.health() + " for " + time(waiting.healthNs()), List.of());
+        if (report.health() != Health.HEALTHY) {
+            explain.find(HEALTH, report.health() + " for " + time(report.healthNs()), List.of());
         }
-        if (waiting.overload() != null) {
+        if (report.overload() != null) {
             explain.find(OVERLOAD, "requests were refused in the last "
-                    + time(RECENT_NS) + ", the newest by " + waiting.overload(),
+                    + time(MemberReport.RECENT_NS) + ", the newest by " + report.overload(),
                     List.of());
         }
+        report.addressWarnings().forEach(text -> explain.find(Subject.ADDRESSES, text, List.of()));
+        explain.damage(report.damage());
         return new Explanation(explain.node(), cluster, explain.findings);
     }
 
@@ -117,7 +95,7 @@ public final class ExplanationBuilder {
         return "member " + standing.id() + ", " + words(standing.role()) + follows + " in term "
                 + standing.term() + ": last " + standing.log().lastIndex() + ", durable "
                 + standing.log().durableIndex() + ", committed " + standing.log().commitIndex()
-                + ", applied " + waiting.applied();
+                + ", applied " + report.applied();
     }
 
     private void find(final Subject subject, final String sentence, final List<Detail> details) {
@@ -127,18 +105,18 @@ public final class ExplanationBuilder {
     // ---- why there is no leader -----------------------------------------------------------------
 
     private void leader() {
-        final String since = "none known for " + time(waiting.leaderlessNs()) + "; this member ";
-        final BootstrapBlockedReport founding = waiting.founding();
-        if (founding == null) {
+        final String since = "none known for " + time(report.leaderlessNs()) + "; this member ";
+        final BootstrapExplainer founding = new BootstrapExplainer(report);
+        if (!founding.isWaiting()) {
             find(LEADER, since + whyNoElection(),
                     isCandidate() || wasCandidate() ? ballots() : List.of());
         } else {
             find(LEADER, since + founding.reason(), founding.details());
             founding.remedy().forEach(sentence -> find(MEMBERS, sentence, List.of()));
         }
-        if (waiting.afterLossNs() > 0) {
+        if (report.afterLossNs() > 0) {
             find(LEADER, "a majority would elect this member, but after \"quorate recover\" it may"
-                    + " lack acknowledged writes; it waits " + time(waiting.afterLossNs())
+                    + " lack acknowledged writes; it waits " + time(report.afterLossNs())
                     + " more for the other voters, so that the most complete log wins: start them",
                     List.of());
         }
@@ -153,7 +131,7 @@ public final class ExplanationBuilder {
     }
 
     private boolean isRecent(final Standing.Ballot ballot) {
-        return ballot.refusal() != null && ballot.agoNs() <= waiting.leaderlessNs();
+        return ballot.refusal() != null && ballot.agoNs() <= report.leaderlessNs();
     }
 
     private String whyNoElection() {
@@ -211,7 +189,7 @@ public final class ExplanationBuilder {
     private void commits() {
         final long behind = standing.log().lastIndex() - standing.log().commitIndex();
         final String since = behind + (behind == 1 ? " entry waits" : " entries wait")
-                + "; the newest commit was " + time(waiting.commitIdleNs()) + " ago";
+                + "; the newest commit was " + time(report.commitIdleNs()) + " ago";
         if (standing.role() != Role.LEADER) {
             find(COMMITS, since + "; only the leader commits", List.of());
             return;
@@ -251,15 +229,15 @@ public final class ExplanationBuilder {
     }
 
     private void applying() {
-        find(APPLYING, (standing.log().commitIndex() - waiting.applied())
+        find(APPLYING, (standing.log().commitIndex() - report.applied())
                 + " committed entries wait for the state machine, the oldest for "
-                + time(waiting.applyNs()), List.of());
+                + time(report.applyNs()), List.of());
     }
 
     // ---- why reads wait -------------------------------------------------------------------------
 
     private void reads() {
-        final String wait = waiting.reads() + (waiting.reads() == 1 ? " waits " : " wait ");
+        final String wait = report.reads() + (report.reads() == 1 ? " waits " : " wait ");
         final Standing.Rounds rounds = standing.rounds();
         if (standing.role() != Role.LEADER) {
             find(READS, wait + "for a read index of the leader, member " + standing.leaderId(),
@@ -301,35 +279,21 @@ public final class ExplanationBuilder {
         return ms < 10_000 ? ms + " ms" : ms / 1000 + " s";
     }
 
-    /**
-     * Adds the damage that a member has found on its disk since it started, even if it is repaired,
-     * and the damage that it has received lately.
-     */
-    public static Explanation withDamage(final Explanation explanation, final Raft raft) {
-        final List<Finding> findings = new ArrayList<>(explanation.findings());
-        final StoredDamage stored = raft.storedDamage();
-        if (stored.inLog() > 0) {
-            findings.add(onDisk(stored.logFinding(), stored.isLogDamaged()
-                    ? "it lets others lead until a snapshot covers that"
-                    : "it no longer needs that"));
+    private void damage(final MemberReport.Damage damage) {
+        damageOnDisk(damage.inLog(), damage.isLogDamaged()
+                ? "it lets others lead until a snapshot covers that" : "it no longer needs that");
+        damageOnDisk(damage.inSnapshot(),
+                damage.isSnapshotDamaged() ? "it takes a new snapshot" : "it has a new snapshot");
+        if (!damage.received().isEmpty()) {
+            find(Subject.DAMAGE, damage.received(), List.of());
         }
-        if (stored.inSnapshots() > 0) {
-            findings.add(onDisk(stored.snapshotFinding(), stored.isSnapshotDamaged()
-                    ? "it takes a new snapshot" : "it has a new snapshot"));
-        }
-        if (raft.receivedDamage().isWithin(RECENT_NS)) {
-            findings.add(damage(raft.receivedDamage().describeLast()));
-        }
-        return new Explanation(explanation.node(), explanation.cluster(), findings);
     }
 
-    private static Finding onDisk(final String place, final String consequence) {
-        return damage("this member has found damage in " + place + "; " + consequence
-                + "; check its disk");
-    }
-
-    private static Finding damage(final String sentence) {
-        return new Finding(Explanation.Subject.DAMAGE, sentence, List.of());
+    private void damageOnDisk(final String place, final String consequence) {
+        if (!place.isEmpty()) {
+            find(Subject.DAMAGE, "this member has found damage in " + place + "; " + consequence
+                    + "; check its disk", List.of());
+        }
     }
 
     /**
@@ -367,5 +331,122 @@ public final class ExplanationBuilder {
                     + " rejoin: \"members remove " + id + "\", start it with an empty directory and"
                     + " join = true, \"members add " + id + " HOST:PORT\"";
         };
+    }
+
+    /** Says why a member that has no cluster's log founds none, and what an operator can do. */
+    static final class BootstrapExplainer {
+        private final int self;
+        private final Configuration listed;
+        private final SortedMap<Integer, Answer> answers;
+        private final int logHolder;
+
+        BootstrapExplainer(final MemberReport report) {
+            self = report.standing().id();
+            listed = report.standing().configuration();
+            answers = report.foundingAnswers();
+            logHolder = report.logHolder();
+        }
+
+        /**
+         * Returns whether this member cannot found a cluster yet, because another member has a log
+         * or has not confirmed that it has none.
+         */
+        boolean isWaiting() {
+            return listed.member(self) != null && (logHolder != 0
+                    || answers.values().stream().anyMatch(answer -> answer != Answer.EMPTY));
+        }
+
+        /** Returns why this member cannot bootstrap a cluster, as text to follow its name. */
+        String reason() {
+            final List<Integer> holders = those(Answer.HAS_LOG);
+            if (!holders.isEmpty()) {
+                return "has an empty log and member " + holders.get(0) + " has one, so it starts no"
+                        + " new cluster; have member " + holders.get(0) + " add it: members add "
+                        + self + " " + address();
+            }
+            return logHolder != 0
+                    ? "has heard of the log of member " + logHolder + ", so it starts no"
+                            + " new cluster"
+                            + " and waits for that one"
+                    : "has an empty log, and founds a cluster when all listed members"
+                            + " answer that they"
+                            + " are empty and list the same members";
+        }
+
+        private String address() {
+            final String address = listed.member(self).address();
+            return address.isEmpty() ? "HOST:PORT" : address;
+        }
+
+        /** What each other listed member has answered. */
+        List<Detail> details() {
+            return answers.entrySet().stream()
+                    .map(entry -> new Detail(entry.getKey(), words(entry.getValue()))).toList();
+        }
+
+        private static String words(final Answer answer) {
+            return switch (answer) {
+                case SILENT -> "does not answer";
+                case EMPTY -> "is empty, and lists the same members";
+                case HAS_LOG -> "has a log";
+                case KNOWS_LOG -> "is empty, and has heard of a member that has a log";
+                case LISTS_OTHERS -> "is empty, and lists other members or roles; give all"
+                        + " files the"
+                        + " same list";
+                case JOINS -> "is to join a cluster; remove join = true there, or list it"
+                        + " nowhere else";
+            };
+        }
+
+        /** Returns advice on how to force the bootstrap; empty if forcing it would be refused. */
+        List<String> remedy() {
+            if (answers.containsValue(Answer.HAS_LOG) || answers.containsValue(Answer.LISTS_OTHERS)
+                    || answers.containsValue(Answer.JOINS)
+                    || answers.isEmpty() && listed.members().size() > 1) {
+                return List.of();
+            }
+            final List<Integer> silent = those(Answer.SILENT);
+            final String command = ", run \"quorate client FILE found\" or call RaftNode.found();"
+                    + " it takes " + majority();
+            if (silent.isEmpty()) {
+                return List.of("to found a new cluster without the data of that log" + command);
+            }
+            return List.of("the cluster begins by itself once all listed members run; wait"
+                    + " for them",
+                    "to found a cluster without " + members(silent) + command,
+                    "WARNING: " + members(silent) + " must never have held data of this cluster;"
+                            + " else there are two clusters, and both take writes");
+        }
+
+        /** Returns why an operator's request to force the cluster's bootstrap has failed. */
+        String refusal() {
+            final String objections = answers.entrySet().stream()
+                    .filter(entry -> entry.getValue().isObjection())
+                    .map(entry -> "member " + entry.getKey() + " " + words(entry.getValue()))
+                    .collect(Collectors.joining("; "));
+            if (!objections.isEmpty()) {
+                return objections;
+            }
+            final List<Integer> silent = those(Answer.SILENT);
+            return silent.isEmpty() ? "no election has ended in time; try again"
+                    : "it takes " + majority() + ", and there is no answer from " + members(silent)
+                            + "; start more of them, and try again";
+        }
+
+        private String majority() {
+            final long voters =
+                    listed.members().stream().filter(Configuration.Member::isVoter).count();
+            return (voters / 2 + 1) + " of the " + voters + " listed voters";
+        }
+
+        private List<Integer> those(final Answer answer) {
+            return answers.entrySet().stream().filter(entry -> entry.getValue() == answer)
+                    .map(Map.Entry::getKey).toList();
+        }
+
+        private static String members(final List<Integer> ids) {
+            return (ids.size() == 1 ? "member " : "members ")
+                    + ids.stream().map(String::valueOf).collect(Collectors.joining(", "));
+        }
     }
 }

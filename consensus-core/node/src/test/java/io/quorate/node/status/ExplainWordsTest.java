@@ -18,6 +18,7 @@ import io.quorate.wire.VoteRefusal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -116,10 +117,9 @@ class ExplainWordsTest {
 
     private static Explanation.Finding finding(final Standing standing, final int nth,
             final long afterLossNs) {
-        return ExplanationBuilder.of(standing,
-                new ExplanationBuilder.Waiting(900 * MS, 0, Health.HEALTHY, 0, 7, 0, 2, null, null,
-                        Map.of(), 0, afterLossNs),
-                ClusterHealth.RED).findings().get(nth);
+        return new MemberReport(standing, ClusterHealth.RED, 900 * MS, 0, Health.HEALTHY, 0, 7, 0,
+                2, null, new TreeMap<>(), 0, Map.of(), 0, afterLossNs, List.of(),
+                new MemberReport.Damage("", false, "", false, "")).explain().findings().get(nth);
     }
 
     private static Standing standing(final Role role, final int leaderId,

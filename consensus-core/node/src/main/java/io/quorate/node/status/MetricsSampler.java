@@ -1,5 +1,8 @@
-package io.quorate.node.engine;
+package io.quorate.node.status;
 
+import io.quorate.node.Metric;
+import io.quorate.node.NodeCounter;
+import io.quorate.node.NodeCounters;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
@@ -8,12 +11,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.agrona.concurrent.NanoClock;
 
 /**
  * Measures what a node's counters lack: times, bytes and the lag of followers. It does nothing
  * until metrics are asked for, and then allocates only when the members change. The node's thread
- * calls {@link #sample} and {@link #apply(long)}; any thread reads.
+ * calls {@link #sample} and {@link #onApplied}; any thread reads.
  */
 public final class MetricsSampler {
     private static final long LAG_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -29,8 +31,7 @@ public final class MetricsSampler {
     final long firstTerm;
     private final int self;
     private final Raft raft;
-    private final Applier applier;
-    private final NanoClock clock;
+    private final CounterValues counters;
     private final AtomicLong appliedBytes = new AtomicLong();
     private volatile boolean isOn;
     private volatile List<Follower> followers = List.of();
@@ -38,12 +39,11 @@ public final class MetricsSampler {
     private long configurationTerm;      // another leader may replace the entry at that index
     private long laggedNs;
 
-    MetricsSampler(final int self, final Raft raft, final Applier applier,
-            final NanoClock clock) {
+    /** Creates a sampler that asks {@code raft} only about the followers and the first term. */
+    public MetricsSampler(final int self, final Raft raft, final CounterValues counters) {
         this.self = self;
         this.raft = raft;
-        this.applier = applier;
-        this.clock = clock;
+        this.counters = counters;
         firstTerm = raft.term();
         listFollowers();
     }
@@ -53,29 +53,30 @@ public final class MetricsSampler {
         isOn = true;
     }
 
-    /** Looks at the log's positions, once in a duty cycle. */
-    void sample(final long nowNs) {
+    /** Looks at the log's positions, once the counters of this duty cycle are set. */
+    public void sample(final long nowNs, final long bytesApplied) {
         if (isOn) {
+            appliedBytes.setRelease(bytesApplied);
             sampleNow(nowNs);
         }
     }
 
     private void sampleNow(final long nowNs) {
-        final boolean isLeader = raft.role() == Role.LEADER;
-        sync.follow(nowNs, raft.lastIndex(), raft.durableIndex());
+        final boolean isLeader = counters.role() == Role.LEADER;
+        final long lastIndex = counters.get(NodeCounter.LAST_INDEX);
+        sync.follow(nowNs, lastIndex, counters.get(NodeCounter.DURABLE_INDEX));
         if (isLeader) {
-            commit.follow(nowNs, raft.lastIndex(), raft.commitIndex());
+            commit.follow(nowNs, lastIndex, counters.get(NodeCounter.COMMIT_INDEX));
         } else {
-            commit.skipTo(raft.lastIndex());
+            commit.skipTo(lastIndex);
         }
-        appliedBytes.setRelease(applier.appliedBytes());
         if (Math.abs(nowNs - laggedNs) >= LAG_INTERVAL_NS) {
             laggedNs = nowNs;
-            sampleLags(isLeader);
+            sampleLags(isLeader, lastIndex);
         }
     }
 
-    private void sampleLags(final boolean isLeader) {
+    private void sampleLags(final boolean isLeader, final long lastIndex) {
         if (configurationIndex != raft.configurationIndex() || configurationTerm != raft.term()) {
             listFollowers();
         }
@@ -83,12 +84,12 @@ public final class MetricsSampler {
         for (int i = 0; i < all.size(); i++) {
             final Follower follower = all.get(i);
             follower.lag.setRelease(isLeader
-                    ? raft.lastIndex() - raft.status().matchIndex(follower.id) : UNKNOWN);
+                    ? lastIndex - raft.status().matchIndex(follower.id) : UNKNOWN);
         }
     }
 
     /** Makes the lag of all followers unknown, as this member has stopped. */
-    void forgetLags() {
+    public void forgetLags() {
         followers.forEach(follower -> follower.lag.setRelease(UNKNOWN));
     }
 
@@ -103,17 +104,24 @@ public final class MetricsSampler {
         }
     }
 
-    /** Applies entries up to {@code lastIndex}, and measures the time taken if there are any. */
-    int apply(final long lastIndex) {
-        if (!isOn || applier.appliedIndex() >= lastIndex) {
-            return applier.apply(lastIndex);
-        }
-        final long beganNs = clock.nanoTime();
-        final int applied = applier.apply(lastIndex);
-        if (applied > 0) {
-            apply.add(clock.nanoTime() - beganNs);
-        }
-        return applied;
+    /** Whether metrics were asked for, so that times are worth measuring. */
+    public boolean isOn() {
+        return isOn;
+    }
+
+    /** Records how long the state machine took for a batch of entries. */
+    public void onApplied(final long tookNs) {
+        apply.add(tookNs);
+    }
+
+    /** Creates all metrics but those of followers. */
+    public List<Metric> metrics(final NodeCounters published) {
+        return MetricCatalog.of(published, this);
+    }
+
+    /** Creates the metric of a follower's lag. */
+    public Metric lagMetric(final int followerId) {
+        return MetricCatalog.lag(followerId, this);
     }
 
     /** The ids of the other members. */

@@ -1,11 +1,11 @@
-package io.quorate.node.engine;
+package io.quorate.node.status;
 
 import io.quorate.node.Breaker;
-import io.quorate.node.Metric.Kind;
 import io.quorate.node.Metric;
+import io.quorate.node.Metric.Kind;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
-import io.quorate.node.engine.MetricsSampler.DurationMetric;
+import io.quorate.node.status.MetricsSampler.DurationMetric;
 import io.quorate.raft.Role;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 
 /** Names and describes the metrics of a member, and says where their values come from. */
-public final class MetricCatalog {
+final class MetricCatalog {
     private static final String PREFIX = "quorate.";
     private static final String NO_UNIT = "";
     private static final String BYTES = "bytes";
@@ -32,7 +32,7 @@ public final class MetricCatalog {
     }
 
     /** All metrics but those of followers. */
-    public static List<Metric> of(final NodeCounters counters, final MetricsSampler sampler) {
+    static List<Metric> of(final NodeCounters counters, final MetricsSampler sampler) {
         final MetricCatalog catalog = new MetricCatalog(counters);
         catalog.addLeadership(sampler);
         catalog.addLog(sampler);
@@ -44,7 +44,7 @@ public final class MetricCatalog {
         return List.copyOf(catalog.all);
     }
 
-    public static Metric lag(final int follower, final MetricsSampler sampler) {
+    static Metric lag(final int follower, final MetricsSampler sampler) {
         return new Metric(Kind.GAUGE, PREFIX + "follower.lag", "entries",
                 "Entries of the leader that a follower has not stored; NaN on other members.",
                 Map.of("follower", Integer.toString(follower)), () -> sampler.lag(follower),

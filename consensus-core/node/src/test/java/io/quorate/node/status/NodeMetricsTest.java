@@ -1,4 +1,4 @@
-package io.quorate.node.engine;
+package io.quorate.node.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,7 +8,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.node.LocalCluster;
 import io.quorate.node.Metric;
 import io.quorate.node.RaftNode;
-import io.quorate.node.engine.MetricsSampler.DurationMetric;
+import io.quorate.node.status.MetricsSampler.DurationMetric;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

@@ -3,18 +3,27 @@ package io.quorate.node.engine;
 import io.quorate.node.ClusterHealth;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
+import io.quorate.node.addresses.PeerAddresses;
 import io.quorate.node.status.CounterValues;
+import io.quorate.node.status.MemberReport;
+import io.quorate.node.status.MetricsSampler;
 import io.quorate.port.GrowingStateMachine;
 import io.quorate.port.Liveness;
 import io.quorate.port.Storage;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportCounters;
 import io.quorate.raft.Raft;
+import io.quorate.raft.ReceivedDamage;
 import io.quorate.raft.Role;
+import io.quorate.raft.StoredDamage;
 import java.util.Map;
 
-/** Copies the state of the node's parts into its counters, at the end of each cycle. */
-final class CounterPublisher {
+/**
+ * Collects the state of the node's parts. At the end of each cycle it copies the numbers into the
+ * counters, without allocating; status replies, metrics and log lines take them from there. On
+ * demand it makes a {@link MemberReport} with the details that an explanation needs.
+ */
+final class MemberReporter {
     private final NodeCounters published;
     private final CounterValues counters;
     private final Raft raft;
@@ -23,12 +32,21 @@ final class CounterPublisher {
     private final RequestPipeline pipeline;
     private final Applier applier;
     private final SnapshotManager snapshots;
+    private final HealthyLeaderPolicy health;
+    private final PeerAddresses addresses;
+    private final MetricsSampler sampler;
     private final ElectionStepTimes elections;
+    private long committedNs;            // when the commit index last moved
 
-    CounterPublisher(final NodeDescription node, final Raft raft, final RequestPipeline pipeline,
-            final ApplyPipeline apply) {
+    MemberReporter(final NodeDescription node, final Raft raft, final RequestPipeline pipeline,
+            final ApplyPipeline apply, final HealthyLeaderPolicy health,
+            final PeerAddresses addresses, final long nowNs) {
         this.raft = raft;
         this.pipeline = pipeline;
+        this.health = health;
+        this.addresses = addresses;
+        committedNs = nowNs;
+        sampler = apply.sampler;
         published = node.counters();
         counters = published.values();
         storage = node.storage();
@@ -40,8 +58,10 @@ final class CounterPublisher {
 
     /** Reads all parts of the node, then lets any thread see the values. */
     @SuppressWarnings("EnumOrdinal")
-    void publish(final HealthyLeaderPolicy health, final Liveness liveness,
-            final long nowNs) {
+    void publish(final Liveness liveness, final long nowNs) {
+        if (raft.commitIndex() != counters.get(NodeCounter.COMMIT_INDEX)) {
+            committedNs = nowNs;
+        }
         final TransportCounters lost = transport.counters();
         counters.set(NodeCounter.ROLE, raft.role().ordinal());
         counters.set(NodeCounter.TERM, raft.term());
@@ -62,7 +82,7 @@ final class CounterPublisher {
         counters.set(NodeCounter.CLUSTER, ClusterHealth.of(raft).ordinal());
         counters.set(NodeCounter.FORMAT_VERSION, raft.upgrade().versionAt(raft.commitIndex()));
         counters.set(NodeCounter.UPGRADED, raft.upgrade().isInEffectAt(raft.commitIndex()) ? 1 : 0);
-        publishHealth(health);
+        publishHealth();
         publishDamage();
         publishState(pipeline.room.machine());
         counters.set(NodeCounter.READS_WAITING, pipeline.reads.waiting());
@@ -78,13 +98,36 @@ final class CounterPublisher {
         counters.set(NodeCounter.LEADER_HEARD_NS, raft.status().leaderHeardNs());
         counters.set(NodeCounter.LEADER_SUSPECTED_NS, raft.status().leaderSuspectedNs());
         counters.set(NodeCounter.LINK_ENDED_NS, liveness.endedNs());
-        elections.publish(raft, nowNs);
+        elections.publish(nowNs);
+        sampler.sample(nowNs, applier.appliedBytes());
         published.publish();
+    }
+
+    /** Reports the state as it is now, which may be ahead of the counters within a cycle. */
+    MemberReport report(final long nowNs) {
+        final HealthMonitor monitor = health.monitor();
+        return new MemberReport(raft.status().standing(), ClusterHealth.of(raft),
+                nowNs - health.leaderSeenNs(), nowNs - committedNs,
+                monitor.health(), nowNs - monitor.sinceNs(),
+                applier.appliedIndex(), monitor.applyNs(),
+                pipeline.reads.waiting(), pipeline.admission.recent(nowNs),
+                raft.founding().answers(), raft.founding().logHolder(),
+                raft.troubles().all(), raft.cluster().foreignMember(),
+                raft.status().waitAfterLossNs(), addresses.warnings(), damage());
+    }
+
+    private MemberReport.Damage damage() {
+        final StoredDamage stored = raft.storedDamage();
+        final ReceivedDamage received = raft.receivedDamage();
+        return new MemberReport.Damage(stored.logFinding(), stored.isLogDamaged(),
+                stored.snapshotFinding(), stored.isSnapshotDamaged(),
+                received.isWithin(MemberReport.RECENT_NS) ? received.describeLast() : "");
     }
 
     /** Resets the counters that are only true while the node runs, and publishes them. */
     @SuppressWarnings("EnumOrdinal")
     void publishNoLeader() {
+        sampler.forgetLags();
         counters.set(NodeCounter.ROLE, Role.FOLLOWER.ordinal());
         counters.set(NodeCounter.LEADER, 0);
         counters.set(NodeCounter.CLUSTER, ClusterHealth.RED.ordinal());
@@ -110,7 +153,7 @@ final class CounterPublisher {
     }
 
     @SuppressWarnings("EnumOrdinal")
-    private void publishHealth(final HealthyLeaderPolicy health) {
+    private void publishHealth() {
         final HealthMonitor monitor = health.monitor();
         counters.set(NodeCounter.HAND_OVERS, health.transfers());
         counters.set(NodeCounter.HEALTH, monitor.health().ordinal());
@@ -141,16 +184,16 @@ final class CounterPublisher {
          * Publishes the time {@code nowNs} if this member has just become pre-candidate, candidate
          * or leader, or has made its first commit as leader.
          */
-        void publish(final Raft raft, final long nowNs) {
-            if (raft.role() != role) {
-                role = raft.role();
+        void publish(final long nowNs) {
+            if (counters.role() != role) {
+                role = counters.role();
                 isEstablished = role != Role.LEADER;
-                firstIndex = raft.lastIndex();
+                firstIndex = counters.get(NodeCounter.LAST_INDEX);
                 if (role != Role.FOLLOWER) {
                     counters.set(STEPS.get(role), nowNs);
                 }
             }
-            if (!isEstablished && raft.commitIndex() >= firstIndex) {
+            if (!isEstablished && counters.get(NodeCounter.COMMIT_INDEX) >= firstIndex) {
                 isEstablished = true;
                 counters.set(NodeCounter.ESTABLISHED_NS, nowNs);
             }

@@ -1,0 +1,66 @@
+package io.quorate.node.status;
+
+import io.quorate.node.ClusterHealth;
+import io.quorate.node.Explanation;
+import io.quorate.node.Health;
+import io.quorate.node.Overload;
+import io.quorate.node.status.ExplanationBuilder.BootstrapExplainer;
+import io.quorate.raft.ClusterFounding.Answer;
+import io.quorate.raft.Standing;
+import io.quorate.wire.MemberProblem;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The state of a member at one moment, with the details that do not fit into its counters. It is
+ * made on demand, because that allocates.
+ *
+ * @param standing        the state of Raft
+ * @param cluster         the health of the cluster
+ * @param leaderlessNs    how long no leader has been known
+ * @param commitIdleNs    how long nothing was committed
+ * @param health          the health of this member
+ * @param healthNs        how long it has been so
+ * @param applied         the last entry that is applied
+ * @param applyNs         how long the oldest committed entry has waited to be applied
+ * @param reads           how many reads are not answered
+ * @param overload        why a request was refused lately; null if none was
+ * @param foundingAnswers what the listed members have answered to this empty member, by id
+ * @param logHolder       a member that this empty member knows to have a log; 0 if none
+ * @param troubles        the members that the leader cannot count on, by id
+ * @param foreign         a member that belongs to another cluster; 0 if none is known
+ * @param afterLossNs     how long this member still waits for all voters after an accepted loss
+ * @param addressWarnings a sentence for each clone, and each member at an unknown address
+ * @param damage          the damage that this member has found
+ */
+public record MemberReport(Standing standing, ClusterHealth cluster, long leaderlessNs,
+        long commitIdleNs, Health health, long healthNs, long applied, long applyNs, long reads,
+        Overload overload, SortedMap<Integer, Answer> foundingAnswers, int logHolder,
+        Map<Integer, MemberProblem> troubles, int foreign, long afterLossNs,
+        List<String> addressWarnings, Damage damage) {
+    /** For how long a report mentions an overload, or damage that was received. */
+    public static final long RECENT_NS = TimeUnit.SECONDS.toNanos(10);
+
+    /**
+     * Where damage was last found, even if it is repaired by now. A text is empty if there is none.
+     *
+     * @param isLogDamaged      whether the log still awaits its repair
+     * @param isSnapshotDamaged whether the snapshot still awaits its repair
+     * @param received          what has lately arrived damaged
+     */
+    public record Damage(String inLog, boolean isLogDamaged, String inSnapshot,
+            boolean isSnapshotDamaged, String received) {
+    }
+
+    /** Explains what holds up this member's elections, commits and reads. */
+    public Explanation explain() {
+        return ExplanationBuilder.of(this);
+    }
+
+    /** Explains why an operator's order to found the cluster has failed. */
+    public String whyNotFounded() {
+        return new BootstrapExplainer(this).refusal();
+    }
+}
