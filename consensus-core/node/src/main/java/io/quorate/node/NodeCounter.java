@@ -195,10 +195,4 @@ public enum NodeCounter {
     public String label() {
         return label;
     }
-
-    /** Returns the counter's position in this process. Other processes find it by its label. */
-    @SuppressWarnings("EnumOrdinal")
-    int id() {
-        return ordinal();
-    }
 }

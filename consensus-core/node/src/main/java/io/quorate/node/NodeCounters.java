@@ -2,15 +2,11 @@ package io.quorate.node;
 
 import io.quorate.Internal;
 import io.quorate.node.status.CounterValues;
-import io.quorate.node.status.CountersFile;
-import io.quorate.node.status.CountersFileCreator;
 import io.quorate.raft.Role;
 import java.nio.file.Path;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
-import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
-import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersManager;
 import org.agrona.concurrent.status.CountersReader;
 
@@ -24,23 +20,11 @@ public final class NodeCounters implements AutoCloseable {
     private static final Health[] HEALTH = Health.values();
     private static final ClusterHealth[] CLUSTER = ClusterHealth.values();
 
-    private final CounterValues values = new CounterValues();
-    private final long[] published = new long[ALL.length];
-    private final AtomicCounter[] counters = new AtomicCounter[ALL.length];
-    private CountersFileCreator maker;         // null if the counters stay in memory
-    private boolean isFileDue;
+    private final CounterValues values;
 
     /** Allocates the counters in that manager's buffers. */
     public NodeCounters(final CountersManager manager) {
-        allocate(manager);
-    }
-
-    private void allocate(final CountersManager manager) {
-        for (final NodeCounter counter : ALL) {
-            final AtomicCounter allocated = manager.newCounter(counter.label());
-            allocated.setRelease(published[counter.id()]);
-            counters[counter.id()] = allocated;
-        }
+        values = new CounterValues(manager);
     }
 
     /**
@@ -64,19 +48,9 @@ public final class NodeCounters implements AutoCloseable {
     public static NodeCounters of(final Path directory, final boolean isLockNeeded) {
         final NodeCounters counters = inMemory();
         if (directory != null) {
-            counters.maker = new CountersFileCreator(directory, ALL.length, isLockNeeded);
-            counters.moveToFile();
+            counters.values.keepInFile(directory, isLockNeeded);
         }
         return counters;
-    }
-
-    private void moveToFile() {
-        final CountersFile file = maker.made();
-        isFileDue = file == null;
-        if (file != null) {
-            allocate(file.manager());
-            file.complete();
-        }
     }
 
     /**
@@ -85,7 +59,7 @@ public final class NodeCounters implements AutoCloseable {
      * @throws ConfigException if there are none, or if they are being created
      */
     public static CountersReader read(final Path directory) {
-        return CountersFile.read(directory);
+        return CounterValues.readFile(directory);
     }
 
     /** Creates counters in this process's memory. */
@@ -102,7 +76,7 @@ public final class NodeCounters implements AutoCloseable {
 
     /** The published value. Any thread. */
     public long get(final NodeCounter counter) {
-        return counters[counter.id()].get();
+        return values.published(counter);
     }
 
     /** The published health of the node. Any thread. */
@@ -129,21 +103,12 @@ public final class NodeCounters implements AutoCloseable {
     /** Makes the changed values visible to all threads. The node's thread calls it once a cycle. */
     @Internal
     public void publish() {
-        if (isFileDue) {
-            moveToFile();
-        }
-        for (int i = 0; i < published.length; i++) {
-            final long value = values.at(i);
-            if (value != published[i]) {
-                published[i] = value;
-                counters[i].setRelease(value);
-            }
-        }
+        values.publish();
     }
 
     /** Unlocks the directory if it was locked for the counters. They can still be read. */
     @Override
     public void close() {
-        CloseHelper.close(maker);
+        values.closeFile();
     }
 }

@@ -3,9 +3,7 @@ package io.quorate.node;
 import io.quorate.Internal;
 import io.quorate.Uninterrupted;
 import io.quorate.node.engine.MemberThread;
-import io.quorate.node.engine.NodeLauncher;
 import io.quorate.node.engine.NodeRunner;
-import io.quorate.node.status.StartAndCloseLogger;
 import io.quorate.port.StateMachine;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.Role;
@@ -32,16 +30,13 @@ public final class RaftNode implements AutoCloseable {
     private final NodeAgent agent;
     private final NodeCounters counters;
     private final NodeRunner runner;
-    private final StartAndCloseLogger life;
     private final NodeMetrics metrics;
     private final long transferNsMax;
 
-    private RaftNode(final NodeConfig config, final String group,
-            final NodeLauncher.Launched node) {
-        agent = node.agent();
-        counters = node.counters();
-        runner = node.runner();
-        life = node.events();
+    private RaftNode(final NodeConfig config, final String group, final NodeRunner runner) {
+        this.runner = runner;
+        agent = runner.agent();
+        counters = runner.counters();
         metrics = new NodeMetrics(group, config.memberId(), counters, agent.sampler());
         transferNsMax = 2 * config.timing().electionTimeoutNsMin();
     }
@@ -85,9 +80,9 @@ public final class RaftNode implements AutoCloseable {
         final RaftNode node;
         try {
             node = Uninterrupted.get(() -> new RaftNode(config, parts.groupOf(config),
-                    new NodeLauncher(config, parts).launch(stateMachine, onFailure)));
+                    NodeRunner.launch(config, parts, stateMachine, onFailure)));
         } catch (final RuntimeException | Error e) {
-            NodeLauncher.closeAfterFailure(stateMachine, e);
+            NodeRunner.closeAfterFailure(stateMachine, e);
             throw e;
         }
         return node.announceTo(stateMachine.ability(LaunchListener.class));
@@ -317,7 +312,6 @@ public final class RaftNode implements AutoCloseable {
         Uninterrupted.run(() -> {
             transferLeadership(transferNs);
             runner.close();
-            life.onClosed(counters.get(NodeCounter.TERM), counters.get(NodeCounter.APPLIED_INDEX));
         });
     }
 }

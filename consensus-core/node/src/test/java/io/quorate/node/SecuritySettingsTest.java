@@ -8,7 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.Await;
 import io.quorate.LogLines;
 import io.quorate.client.QuorateClient;
-import io.quorate.node.status.SecurityLog;
+import io.quorate.node.status.NodeEventLogger;
+import io.quorate.node.status.SecurityLines;
 import io.quorate.security.KeyList;
 import io.quorate.security.Keyring;
 import io.quorate.security.OwnKey;
@@ -79,7 +80,7 @@ class SecuritySettingsTest {
     @Test
     void clientsWithKeysButWithoutSecurityWarnOnce() throws IOException {
         final Keyring keys = load("FILES").keyring();
-        try (LogLines log = LogLines.of(SecurityLog.NAME)) {
+        try (LogLines log = LogLines.of(NodeEventLogger.SECURITY_NAME)) {
             for (int shard = 0; shard < 2; shard++) {
                 QuorateClient.builder(4101).member(1, "").transport("loopback").security(keys)
                         .connect().close();

@@ -18,10 +18,7 @@ import io.quorate.node.config.HoldEntriesSettingCodec;
 import io.quorate.node.config.LostHistoryMarker;
 import io.quorate.node.config.SecuritySettings;
 import io.quorate.node.config.ShardCountFile;
-import io.quorate.node.engine.ApplyPipeline.StateMachineCloser;
 import io.quorate.node.status.NodeEventLogger;
-import io.quorate.node.status.SecurityLog;
-import io.quorate.node.status.StartAndCloseLogger;
 import io.quorate.port.Durability;
 import io.quorate.port.Liveness;
 import io.quorate.port.LivenessFactory;
@@ -43,24 +40,19 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.IdleStrategy;
 
 /** Opens the transport, storage and other parts that a configuration names, and starts a node. */
-public final class NodeLauncher {
-    /** A node that has started. */
-    public record Launched(NodeAgent agent, NodeCounters counters, NodeRunner runner,
-            StartAndCloseLogger events) {
-    }
-
+final class NodeLauncher {
     private final NodeConfig config;
     private final NodeParts parts;
     private Liveness links = Liveness.NONE;
     private NodeCounters counters;
 
-    public NodeLauncher(final NodeConfig config, final NodeParts parts) {
+    NodeLauncher(final NodeConfig config, final NodeParts parts) {
         this.config = config;
         this.parts = parts;
     }
 
     /** Starts the node. If that fails, it closes what it has opened. */
-    public Launched launch(final StateMachine stateMachine, final ErrorHandler onFailure) {
+    NodeRunner launch(final StateMachine stateMachine, final ErrorHandler onFailure) {
         requireOneGroup();
         LostHistoryMarker.requireNone(config.disk().directory());
         if (keepsTransport()) {
@@ -102,17 +94,17 @@ public final class NodeLauncher {
         ShardCountFile.require(config.disk().directory(), 1);
     }
 
-    private Launched start(final Transport transport, final Storage storage,
+    private NodeRunner start(final Transport transport, final Storage storage,
             final StateMachine stateMachine, final ErrorHandler onFailure) {
         try {
             final NodeAgent agent = createAgent(transport, storage, stateMachine);
             final String group = parts.groupOf(config);
-            final NodeEventLogger events = new NodeEventLogger(group, config.raft(), agent.raft(),
-                    links, counters::get, agent::membership, agent::explain);
+            final NodeEventLogger events = new NodeEventLogger(group, config, agent.raft(),
+                    links, counters, agent::membership, agent::explain);
             agent.reportTo(events::log);
-            secure(agent, transport);
-            final StartAndCloseLogger started = new StartAndCloseLogger(group, config);
-            return new Launched(agent, counters, run(agent, events, onFailure), started);
+            secure(agent, transport, events.openSecurityLog());
+            events.onStarted();
+            return run(agent, events, onFailure);
         } catch (final RuntimeException | Error e) {
             CloseHelper.quietCloseAll(links, counters, storage);
             if (e instanceof IllegalStateException) {
@@ -149,10 +141,8 @@ public final class NodeLauncher {
         return agent;
     }
 
-    private void secure(final NodeAgent agent, final Transport transport) {
-        final BiConsumer<Level, String> log =
-                SecurityLog.of(config.memberId(), parts.groupOf(config));
-        SecurityLog.warnIfOpen(config, log);
+    private void secure(final NodeAgent agent, final Transport transport,
+            final BiConsumer<Level, String> log) {
         if (config.keyring().isOn()) {
             agent.secure(new MemberSecurity(config.keyring(), config.memberId(), agent.raft(),
                     transport, counters.values(), parts.clocks().monotonic(), log));
@@ -166,7 +156,7 @@ public final class NodeLauncher {
     private NodeRunner run(final NodeAgent agent, final NodeEventLogger events,
             final ErrorHandler onFailure) {
         final MemberThread member = new MemberThread(config, parts.groupOf(config), agent);
-        final NodeRunner runner = new NodeRunner(agent, member, events, reason -> {
+        final NodeRunner runner = new NodeRunner(agent, counters, member, events, reason -> {
             Uninterrupted.run(() -> LostHistoryMarker.onFailure(config.disk().directory(), reason));
             onFailure.onError(reason);
         });
@@ -175,15 +165,6 @@ public final class NodeLauncher {
             runner.start(parts.threads(), config.idle() == Idle.BACKOFF ? agent.idle(idle) : idle);
         }
         return runner;
-    }
-
-    /** Closes the state machine of a failed launch; adds any exception to {@code failure}. */
-    public static void closeAfterFailure(final StateMachine stateMachine, final Throwable failure) {
-        try {
-            new StateMachineCloser(stateMachine).close();
-        } catch (final IllegalStateException e) {
-            failure.addSuppressed(e);
-        }
     }
 
     /**

@@ -3,7 +3,12 @@ package io.quorate.node.engine;
 import io.quorate.ThreadJoiner;
 import io.quorate.Uninterrupted;
 import io.quorate.node.NodeAgent;
+import io.quorate.node.NodeConfig;
+import io.quorate.node.NodeCounters;
+import io.quorate.node.NodeParts;
+import io.quorate.node.engine.ApplyPipeline.StateMachineCloser;
 import io.quorate.node.status.NodeEventLogger;
+import io.quorate.port.StateMachine;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.ErrorHandler;
@@ -20,6 +25,7 @@ import org.agrona.concurrent.IdleStrategy;
  */
 public final class NodeRunner {
     private final NodeAgent agent;
+    private final NodeCounters counters;
     private final MemberThread member;
     private final NodeEventLogger events;
     private final ErrorHandler onFailure;
@@ -29,12 +35,28 @@ public final class NodeRunner {
     private boolean isInCycle;                           // of an inline node
 
     /** Creates a runner without a thread: {@link #doWork} runs the node, unless it is started. */
-    NodeRunner(final NodeAgent agent, final MemberThread member, final NodeEventLogger events,
-            final ErrorHandler onFailure) {
+    NodeRunner(final NodeAgent agent, final NodeCounters counters, final MemberThread member,
+            final NodeEventLogger events, final ErrorHandler onFailure) {
         this.agent = agent;
+        this.counters = counters;
         this.member = member;
         this.events = events;
         this.onFailure = onFailure;
+    }
+
+    /** Opens a node's parts and starts it. If that fails, it closes what it has opened. */
+    public static NodeRunner launch(final NodeConfig config, final NodeParts parts,
+            final StateMachine stateMachine, final ErrorHandler onFailure) {
+        return new NodeLauncher(config, parts).launch(stateMachine, onFailure);
+    }
+
+    /** Closes the state machine of a failed launch; adds any exception to {@code failure}. */
+    public static void closeAfterFailure(final StateMachine stateMachine, final Throwable failure) {
+        try {
+            new StateMachineCloser(stateMachine).close();
+        } catch (final IllegalStateException e) {
+            failure.addSuppressed(e);
+        }
     }
 
     /** Starts a thread that runs the node. */
@@ -42,6 +64,14 @@ public final class NodeRunner {
         thread = threads.newThread(() -> run(idle));
         thread.setName(agent.roleName());
         thread.start();
+    }
+
+    public NodeAgent agent() {
+        return agent;
+    }
+
+    public NodeCounters counters() {
+        return counters;
     }
 
     public boolean isInline() {
@@ -164,6 +194,11 @@ public final class NodeRunner {
      * that the exit waits for.
      */
     public void close() {
+        stop();
+        events.onClosed();
+    }
+
+    private void stop() {
         if (isInCycle && member.isCurrent() && !agent.isStopped()) {
             isCloseDue = true;                   // the rest of the cycle still uses the files
             return;

@@ -4,7 +4,6 @@ import static io.quorate.raft.VoterWallClocks.TOLERANCE_MS;
 import static io.quorate.raft.VoterWallClocks.UNKNOWN;
 
 import io.quorate.node.Clocks;
-import io.quorate.node.status.NodeLoggerFacade;
 import io.quorate.raft.Raft;
 import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Role;

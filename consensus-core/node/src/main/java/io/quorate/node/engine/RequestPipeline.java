@@ -4,7 +4,6 @@ import io.quorate.node.Clocks;
 import io.quorate.node.IngressConfig;
 import io.quorate.node.engine.AdmissionControl.UnappliedBytes;
 import io.quorate.node.status.CounterValues;
-import io.quorate.node.status.NodeLoggerFacade;
 import io.quorate.port.CommandValidator;
 import io.quorate.port.OperatorCommands;
 import io.quorate.port.StateMachine;

@@ -2,7 +2,6 @@ package io.quorate.node.engine;
 
 import io.quorate.node.NodeCounter;
 import io.quorate.node.status.CounterValues;
-import io.quorate.node.status.NodeLoggerFacade;
 import java.util.concurrent.TimeUnit;
 
 /**

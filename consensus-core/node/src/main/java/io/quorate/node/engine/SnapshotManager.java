@@ -1,7 +1,6 @@
 package io.quorate.node.engine;
 
 import io.quorate.node.SnapshotPolicy;
-import io.quorate.node.status.NodeLoggerFacade;
 import io.quorate.port.LogStorage;
 import io.quorate.port.Snapshot;
 import io.quorate.port.Storage;

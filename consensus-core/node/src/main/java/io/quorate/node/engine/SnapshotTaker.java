@@ -1,10 +1,9 @@
 package io.quorate.node.engine;
 
-import io.quorate.node.status.NodeLoggerFacade;
 import io.quorate.port.SnapshotStore;
 import io.quorate.port.SnapshotView;
-import io.quorate.port.SnapshotWriter.State;
 import io.quorate.port.SnapshotWriter;
+import io.quorate.port.SnapshotWriter.State;
 import io.quorate.raft.Compaction;
 import io.quorate.raft.Raft;
 import io.quorate.wire.SnapshotBlock;

@@ -8,8 +8,8 @@ import java.io.RandomAccessFile;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
-import java.nio.channels.FileChannel.MapMode;
 import java.nio.channels.FileChannel;
+import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -34,7 +34,7 @@ import org.agrona.concurrent.status.CountersReader;
  * at each start, and unmapped when it is garbage-collected. On a file system that copies on write
  * the counters are in memory, and a {@link CountersFileWriter} writes them to the file.
  */
-public final class CountersFile {
+final class CountersFile {
     private static final String NAME = "counters.dat";
     private static final int MAGIC = 0x51524354;         // "QRCT"
     private static final int VERSION = 1;
@@ -55,7 +55,7 @@ public final class CountersFile {
      * Creates a new file in that directory, with room for that many counters. It cannot be read
      * before it is {@linkplain #complete complete}.
      */
-    public static CountersFile create(final Path directory, final int count) throws IOException {
+    static CountersFile create(final Path directory, final int count) throws IOException {
         return create(directory, count, Mounts.read().isCopiedOnWrite(directory));
     }
 
@@ -79,12 +79,12 @@ public final class CountersFile {
     }
 
     /** Creates a manager that allocates counters in this file. */
-    public CountersManager manager() {
+    CountersManager manager() {
         return new CountersManager(metadata(), values());
     }
 
     /** Marks the file as readable, as all counters are allocated. */
-    public void complete() {
+    void complete() {
         file.putIntVolatile(0, MAGIC);
         if (copier != null) {
             copier.copy();
@@ -116,7 +116,7 @@ public final class CountersFile {
     }
 
     /** Reads the counters in that directory, whether the node runs or not. */
-    public static CountersReader read(final Path directory) {
+    static CountersReader read(final Path directory) {
         final Path path = directory.resolve(NAME);
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             final MappedByteBuffer mapped = channel.map(MapMode.READ_ONLY, 0, channel.size());

@@ -1,35 +1,53 @@
 package io.quorate.node.status;
 
+import io.quorate.Quorate;
 import io.quorate.node.MembershipView;
+import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounter;
+import io.quorate.node.NodeCounters;
 import io.quorate.port.Liveness;
 import io.quorate.raft.Configuration;
+import io.quorate.raft.Configuration.Member;
+import io.quorate.raft.MemberRole;
 import io.quorate.raft.Raft;
-import io.quorate.raft.RaftConfig;
 import io.quorate.raft.RaftStatusView;
+import io.quorate.raft.ReceivedDamage;
 import io.quorate.raft.Role;
+import io.quorate.raft.StoredDamage;
+import io.quorate.wire.MemberProblem;
 import io.quorate.wire.Message;
 import java.lang.System.Logger.Level;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntHashSet;
 
 /**
- * Logs a node's elections, members, snapshots, refusals and health. The node's thread calls it
- * after each duty cycle. It looks at the counters a few times a second, reads the clock only when
- * the node is idle or every {@value #CYCLES} cycles, and allocates only for what it logs.
+ * Logs a node's start and end, elections, members, snapshots, refusals and health. The node's
+ * thread calls it after each duty cycle. It looks at the counters a few times a second, reads the
+ * clock only when the node is idle or every {@value #CYCLES} cycles, and allocates only for what it
+ * logs.
  */
 public final class NodeEventLogger {
     /** The name of the logger. */
     public static final String NAME = "io.quorate.node";
+    /** The name of the logger for security, whose lines can be kept while the others are not. */
+    public static final String SECURITY_NAME = "io.quorate.security";
     private static final int CYCLES = 64;
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long LEADERLESS_NS_MIN = TimeUnit.SECONDS.toNanos(3);
 
+    private final String group;
+    private final NodeConfig config;
     private final Raft raft;
-    private final ToLongFunction<NodeCounter> counters;
+    private final NodeCounters counters;
     private final Supplier<MembershipView> membership;
     private final BackgroundLogger log;
     private final LeadershipChangeLogger leadership;
@@ -40,6 +58,7 @@ public final class NodeEventLogger {
     private final UpgradeLogger upgrade;
     private final NewHistoryLogger history;
     private final DamageLogger damage;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
     private long nextNs;
     private int cycles;
     private boolean isReceiving;         // a snapshot, at any time since the last look
@@ -52,25 +71,69 @@ public final class NodeEventLogger {
      * @param membership  the members as the node knows them
      * @param explanation what keeps the node or its cluster from working
      */
-    public NodeEventLogger(final String group, final RaftConfig config, final Raft raft,
-            final Liveness links, final ToLongFunction<NodeCounter> counters,
+    public NodeEventLogger(final String group, final NodeConfig config, final Raft raft,
+            final Liveness links, final NodeCounters counters,
             final Supplier<MembershipView> membership, final Supplier<?> explanation) {
+        this.group = group;
+        this.config = config;
         this.raft = raft;
         this.counters = counters;
         this.membership = membership;
-        log = new BackgroundLogger(config.self(), group);
+        log = new BackgroundLogger(config.memberId(), group);
         final long nowNs = System.nanoTime();
-        leadership = new LeadershipChangeLogger(config.self(), raft.status()::lastLeaderLoss,
-                Math.max(LEADERLESS_NS_MIN, 3 * config.electionTimeoutNsMax()), nowNs, explanation,
-                log);
-        counterEvents = new CounterChangeLogger(counters, nowNs, explanation, log);
+        leadership = new LeadershipChangeLogger(config.memberId(), raft.status()::lastLeaderLoss,
+                Math.max(LEADERLESS_NS_MIN, 3 * config.raft().electionTimeoutNsMax()), nowNs,
+                explanation, log);
+        counterEvents = new CounterChangeLogger(counters::get, nowNs, explanation, log);
         members = new MembershipChangeLogger(membership.get(), log);
         peers = new PeerConnectionLogger(links, log);
-        troubles = new MemberProblemLogger(config.self(), raft, log);
+        troubles = new MemberProblemLogger(config.memberId(), raft, log);
         upgrade = new UpgradeLogger(raft, log);
         history = new NewHistoryLogger(raft, log);
         damage = new DamageLogger(raft, counters, nowNs, log);
         nextNs = nowNs;
+    }
+
+    /**
+     * Creates the member's security logger, which never blocks. It begins with a warning if the
+     * member is open to the network without keys.
+     */
+    public BiConsumer<Level, String> openSecurityLog() {
+        final BiConsumer<Level, String> security =
+                new BackgroundLogger(SECURITY_NAME, config.memberId(), group)::log;
+        OpenPortWarning.warnIfOpen(config, security);
+        return security;
+    }
+
+    /** Logs that the node has started. Any thread. */
+    public void onStarted() {
+        log.log(Level.INFO, "has started: Quorate ", Quorate.version(), "; ",
+                disk(config.disk()), "; transport ", config.wire().transport(), ", link ",
+                config.wire().link(), "; members ", members(config));
+    }
+
+    private static String disk(final NodeConfig.Disk disk) {
+        return (disk.directory() == null ? ""
+                : "directory " + disk.directory().toAbsolutePath().normalize() + ", ")
+                + "storage " + disk.storage() + ", durability " + disk.durability().label();
+    }
+
+    private static String members(final NodeConfig config) {
+        return config.members().stream()
+                .map(member -> member.id()
+                        + (member.address().isEmpty() ? "" : " at " + member.address()))
+                .collect(Collectors.joining(", "));
+    }
+
+    /**
+     * Logs once that the node is closed. Waits briefly until the line is written, as the process
+     * may end next. Any thread.
+     */
+    public void onClosed() {
+        if (isClosed.compareAndSet(false, true)) {
+            log.logAndWait(Level.INFO, "is closed in term ", counters.get(NodeCounter.TERM),
+                    ", with entries applied up to ", counters.get(NodeCounter.APPLIED_INDEX));
+        }
     }
 
     /**
@@ -92,7 +155,7 @@ public final class NodeEventLogger {
         return work;
     }
 
-    /** Logs a text of {@link NodeLoggerFacade}, without waiting for the logger. */
+    /** Logs a text that continues the member's name, without waiting for the logger. */
     public void log(final Level level, final String text) {
         log.log(level, text);
     }
@@ -103,16 +166,20 @@ public final class NodeEventLogger {
     }
 
     private void report(final long nowNs) {
+        final Role role = counters.role();
+        final boolean isLeader = role == Role.LEADER;
+        final int leaderId = (int) counters.get(NodeCounter.LEADER);
+        final long commitIndex = counters.get(NodeCounter.COMMIT_INDEX);
         peers.report(raft.configuration().members());
-        leadership.report(nowNs, raft.role(), raft.term(), raft.leaderId(),
+        leadership.report(nowNs, role, counters.get(NodeCounter.TERM), leaderId,
                 raft.status().leaderLosses());
-        troubles.report(nowNs);
-        upgrade.report();
-        history.report();
+        troubles.report(nowNs, isLeader);
+        upgrade.report(counters);
+        history.report(commitIndex);
         damage.report(nowNs);
-        counterEvents.report(nowNs, raft.role() == Role.LEADER, isReceiving);
+        counterEvents.report(nowNs, isLeader, isReceiving);
         isReceiving = raft.compaction().isReceiving();
-        members.report(membership.get(), counters.applyAsLong(NodeCounter.COMMIT_INDEX));
+        members.report(membership.get(), commitIndex);
     }
 
     /** Logs when the processes of the other members come and go, as the links to them tell. */
@@ -154,16 +221,17 @@ public final class NodeEventLogger {
         }
 
         /** Logs what has changed since the last call. */
-        void report() {
-            if (raft.lastIndex() > 0) {
+        void report(final NodeCounters counters) {
+            if (counters.get(NodeCounter.LAST_INDEX) > 0) {
                 version = Math.min(version, raft.upgrade().versionInLog());
             }
-            if (raft.upgrade().versionAt(raft.commitIndex()) > version) {
-                version = raft.upgrade().versionAt(raft.commitIndex());
+            final int inEffect = (int) counters.get(NodeCounter.FORMAT_VERSION);
+            if (inEffect > version) {
+                version = inEffect;
                 log.log(Level.INFO, "sees that the cluster is upgraded: it writes the new"
                         + " formats, and no member can go back to an old build");
             }
-            if (raft.role() == Role.LEADER || raft.leaderId() == 0) {
+            if (counters.role() == Role.LEADER || counters.get(NodeCounter.LEADER) == 0) {
                 reportRefused(raft.upgrade().shutOut());
             }
         }
@@ -195,14 +263,14 @@ public final class NodeEventLogger {
         }
 
         /** Logs what has changed since the last call. */
-        void report() {
+        void report(final long commitIndex) {
             final RaftStatusView status = raft.status();
             if (status.droppedFrom() != seenDroppedFrom) {      // perhaps with its own last history
                 seenDroppedFrom = status.droppedFrom();
                 seenIndex = Math.min(seenIndex, seenDroppedFrom - 1);
             }
             final long index = raft.membership().historyIndex();
-            if (index > seenIndex && index <= raft.commitIndex()) {
+            if (index > seenIndex && index <= commitIndex) {
                 seenIndex = index;
                 log.log(Level.WARNING, "follows a new history from entry ", index, " on: after"
                         + " \"quorate recover\" acknowledged writes may be lost, and sessions end");
@@ -213,6 +281,204 @@ public final class NodeEventLogger {
                             + " acknowledged");
                 }
             }
+        }
+    }
+
+    /**
+     * Logs what is wrong with a member once it has been so for a second: at the leader for each
+     * member, and at a member that has lost its disk for itself. A lost disk needs an operator, so
+     * that warning is repeated. What turns the cluster yellow is left to
+     * {@link CounterChangeLogger}.
+     */
+    private static final class MemberProblemLogger {
+        private static final long DELAY_NS = TimeUnit.SECONDS.toNanos(1);
+        private static final long REPEAT_NS = TimeUnit.MINUTES.toNanos(10);
+
+        private static final class Watched {
+            private MemberProblem trouble = MemberProblem.NONE;
+            private boolean isDue;
+            private long dueNs;
+        }
+
+        private final int self;
+        private final Raft raft;
+        private final LazyLogSink log;
+        private final Int2ObjectHashMap<Watched> watched = new Int2ObjectHashMap<>();
+        private long stalledTerm;
+        private boolean wasTroubled;         // at the report before
+
+        MemberProblemLogger(final int self, final Raft raft, final LazyLogSink log) {
+            this.self = self;
+            this.raft = raft;
+            this.log = log;
+        }
+
+        /** Logs the members' problems that have lasted long enough to report. */
+        void report(final long nowNs, final boolean isLeader) {
+            if (raft.stall().term() != stalledTerm) {
+                stalledTerm = raft.stall().term();
+                log.log(Level.WARNING, "has given up leading term ", stalledTerm,
+                        ", as a majority answered its heartbeats but received none of its"
+                                + " entries. ",
+                        ExplanationBuilder.LONG_DATAGRAMS);
+            }
+            wasTroubled = !watched.isEmpty();
+            final boolean isDisplaced = raft.troubles().of(self) == MemberProblem.DISPLACED;
+            watch(self, isDisplaced ? MemberProblem.DISPLACED : MemberProblem.NONE, nowNs);
+            final List<Configuration.Member> members = raft.configuration().members();
+            for (int i = 0; i < members.size(); i++) {           // an iterator would be allocated
+                final int id = members.get(i).id();
+                if (id != self) {
+                    watch(id, isLeader ? raft.troubles().of(id) : MemberProblem.NONE, nowNs);
+                }
+            }
+        }
+
+        private void watch(final int id, final MemberProblem trouble, final long nowNs) {
+            if (trouble == MemberProblem.NONE) {
+                watched.remove(id);
+                return;
+            }
+            final Watched member = watched.computeIfAbsent(id, any -> new Watched());
+            if (member.trouble != trouble) {
+                member.trouble = trouble;
+                member.isDue = wasTroubled || trouble == MemberProblem.DISPLACED
+                        || trouble == MemberProblem.STARVED;
+                member.dueNs = nowNs + DELAY_NS;
+            } else if (member.isDue && nowNs - member.dueNs >= 0) {
+                member.isDue = trouble == MemberProblem.DISPLACED;
+                member.dueNs = nowNs + REPEAT_NS;
+                log.log(Level.WARNING, id == self ? "" : "sees that member " + id + " ",
+                        ExplanationBuilder.describeProblem(id, trouble));
+            }
+        }
+    }
+
+    /**
+     * Logs the damage that a member finds on its disk, its repair, and the damage that it receives.
+     * The last is logged every ten seconds at most, because a bad link may damage many messages.
+     */
+    private static final class DamageLogger {
+        private static final long PAUSE_NS = TimeUnit.SECONDS.toNanos(10);
+
+        private final StoredDamage stored;
+        private final ReceivedDamage received;
+        private final NodeCounters counters;
+        private final LazyLogSink log;
+        private long inLog;                  // these four as last logged
+        private long inSnapshots;
+        private long inBodies;
+        private long inHeaders;
+        private boolean isRepairDue;
+        private long receivedDueNs;
+
+        DamageLogger(final Raft raft, final NodeCounters counters, final long nowNs,
+                final LazyLogSink log) {
+            stored = raft.storedDamage();
+            received = raft.receivedDamage();
+            this.counters = counters;
+            this.log = log;
+            receivedDueNs = nowNs;
+        }
+
+        /** Logs what has changed since the last call. */
+        void report(final long nowNs) {
+            reportStored();
+            if (nowNs - receivedDueNs >= 0) {
+                reportReceived(nowNs);
+            }
+        }
+
+        private void reportStored() {
+            if (counters.get(NodeCounter.DAMAGE_IN_LOG) > inLog) {
+                inLog = counters.get(NodeCounter.DAMAGE_IN_LOG);
+                onFound(stored.logFinding(), "lets others lead until a snapshot covers that");
+            }
+            if (counters.get(NodeCounter.DAMAGE_IN_SNAPSHOTS) > inSnapshots) {
+                inSnapshots = counters.get(NodeCounter.DAMAGE_IN_SNAPSHOTS);
+                onFound(stored.snapshotFinding(), "takes a new snapshot");
+            }
+            if (isRepairDue && !stored.isLogDamaged() && !stored.isSnapshotDamaged()) {
+                isRepairDue = false;
+                log.log(Level.INFO, "no longer needs what was damaged");
+            }
+        }
+
+        private void onFound(final String place, final String consequence) {
+            isRepairDue = true;
+            log.log(Level.WARNING, "has found damage in ", place, ", and ", consequence,
+                    "; check its disk");
+        }
+
+        private void reportReceived(final long nowNs) {
+            if (received.count() > inBodies) {
+                inBodies = received.count();
+                receivedDueNs = nowNs + PAUSE_NS;
+                log.log(Level.WARNING, "has dropped damaged data (", inBodies, " times so far): ",
+                        received.describeLast());
+            }
+            final long corrupt = counters.get(NodeCounter.CORRUPT);
+            if (corrupt > inHeaders) {
+                inHeaders = corrupt;
+                receivedDueNs = nowNs + PAUSE_NS;
+                log.log(Level.WARNING, "has dropped messages that were damaged on the way"
+                        + " (", corrupt,
+                        " so far); check the network");
+            }
+        }
+    }
+
+    /** Logs who joins, leaves, changes its role or moves, once that is committed. */
+    static final class MembershipChangeLogger {
+        private final LazyLogSink log;
+        private long seenIndex;
+        private Map<Integer, String> members;
+
+        MembershipChangeLogger(final MembershipView atStart, final LazyLogSink log) {
+            seenIndex = atStart.index();
+            members = describe(atStart);
+            this.log = log;
+        }
+
+        /** Logs what has changed since the last call. */
+        void report(final MembershipView newest, final long commitIndex) {
+            if (newest.index() == seenIndex || newest.index() > commitIndex
+                    || newest.configuration().isJoint()) {
+                return;
+            }
+            seenIndex = newest.index();
+            final Map<Integer, String> now = describe(newest);
+            if (!now.equals(members)) {
+                log.log(Level.INFO, "has new members: ", differences(members, now),
+                        "; now they are ", now.values());
+                members = now;
+            }
+        }
+
+        private static String differences(final Map<Integer, String> before,
+                final Map<Integer, String> now) {
+            final StringBuilder text = new StringBuilder();
+            now.forEach((id, member) -> {
+                if (!member.equals(before.get(id))) {
+                    text.append(text.isEmpty() ? "" : ", ").append(id)
+                            .append(before.containsKey(id) ? " changed" : " joined");
+                }
+            });
+            before.keySet().stream().filter(id -> !now.containsKey(id)).forEach(id ->
+                    text.append(text.isEmpty() ? "" : ", ").append(id).append(" left"));
+            return text.toString();
+        }
+
+        private static Map<Integer, String> describe(final MembershipView view) {
+            final Map<Integer, String> members = new TreeMap<>();
+            for (final Member member : view.configuration().members()) {
+                if (member.after() != MemberRole.NONE) {
+                    members.put(member.id(), member.id() + " "
+                            + member.after().toString().toLowerCase(Locale.ROOT)
+                            + (member.address().isEmpty() ? "" : " at " + member.address()));
+                }
+            }
+            return members;
         }
     }
 }

@@ -13,7 +13,6 @@ import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.Outcome;
 import io.quorate.node.engine.ResponseRouter.RemoteReplyBatch;
-import io.quorate.node.status.CounterValues;
 import io.quorate.raft.Role;
 import io.quorate.transport.loopback.LoopbackNetwork;
 import io.quorate.wire.ClientReplies;
@@ -184,7 +183,7 @@ class ClientBatchTest {
         final List<String> told = new ArrayList<>();
         transport.onReply((client, reply) -> told.add(client + ": " + reply.correlation()));
         final RemoteReplyBatch batch = new RemoteReplyBatch(
-                new ReplyOutbox(transport, new CounterValues(), ReplyOutbox.CAPACITY),
+                new ReplyOutbox(transport, NodeCounters.inMemory().values(), ReplyOutbox.CAPACITY),
                 ClientReplies.allocated(), transport.frameCapacity(), 256 << 10);
         batch.flush();
         assertEquals(0, transport.batches(), "there is nothing to be said");

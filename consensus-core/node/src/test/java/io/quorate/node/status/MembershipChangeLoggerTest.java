@@ -3,6 +3,7 @@ package io.quorate.node.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.node.MembershipView;
+import io.quorate.node.status.NodeEventLogger.MembershipChangeLogger;
 import io.quorate.raft.Configuration;
 import java.util.ArrayList;
 import java.util.List;

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The warning of a member without keys. Nothing is opened or looked up. */
-class SecurityLogTest {
+class OpenPortWarningTest {
     @ParameterizedTest
     @CsvSource({"127.0.0.1:1, 0", "127.8.0.9:1, 0", "localhost:1, 0", "[::1]:1, 0",
         "192.0.2.1:4101, 1", "alpha.example:4101, 1", "127.example:4101, 1",
@@ -19,7 +19,7 @@ class SecurityLogTest {
                 NodeConfig.builder().cluster(1).member(1, address).storage("memory").build();
         final List<String> lines = new ArrayList<>();
         for (int shard = 0; shard < 2; shard++) {
-            SecurityLog.warnIfOpen(config, (level, text) -> lines.add(text));
+            OpenPortWarning.warnIfOpen(config, (level, text) -> lines.add(text));
         }
 
         assertEquals(warnings, lines.size(), lines.toString());

@@ -1,11 +1,13 @@
-package io.quorate.node;
+package io.quorate.node.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
-import io.quorate.node.status.CountersFile;
+import io.quorate.node.ConfigException;
+import io.quorate.node.NodeCounter;
+import io.quorate.node.NodeCounters;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +18,7 @@ import org.agrona.concurrent.status.CountersManager;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@SuppressWarnings("EnumOrdinal")
 class CountersFileTest {
     @Test
     void nobodyReadsAFileToWhichCountersAreStillAdded(@TempDir final Path directory)
@@ -56,10 +59,10 @@ class CountersFileTest {
                 counters.publish();
                 return Files.exists(place.resolve("counters.dat")) && isReadable(place);
             });
-            assertEquals(7, NodeCounters.read(place).getCounterValue(NodeCounter.TERM.id()));
+            assertEquals(7, NodeCounters.read(place).getCounterValue(NodeCounter.TERM.ordinal()));
             counters.values().set(NodeCounter.TERM, 8);
             counters.publish();
-            assertEquals(8, NodeCounters.read(place).getCounterValue(NodeCounter.TERM.id()));
+            assertEquals(8, NodeCounters.read(place).getCounterValue(NodeCounter.TERM.ordinal()));
         }
     }
 

@@ -8,34 +8,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
-/**
- * Logs what concerns a member's security. It has a logger of its own, so that the orders of
- * operators can be kept while the node's other news are not.
- */
-public final class SecurityLog {
-    /** The name of the logger. */
-    public static final String NAME = "io.quorate.security";
+/** Warns of a member that anybody on the network can reach without a key. */
+final class OpenPortWarning {
     private static final Pattern LOOPBACK = Pattern.compile(
             "(?i)(127(\\.\\d+){3}|\\[?(0*:)*:?0*1]?|(.*\\.)?localhost|ip6-lo\\w+):\\d+");
     private static final Set<String> ON_ONE_HOST = Set.of("loopback", "aeron-ipc");
     /** The shards of a member share its address, and warn once together. */
     private static final Set<String> WARNED = ConcurrentHashMap.newKeySet();
 
-    private SecurityLog() {
-    }
-
-    /**
-     * Creates a member's security logger. It never blocks, and prefixes each text with the member's
-     * name.
-     */
-    public static BiConsumer<Level, String> of(final int member, final String group) {
-        return new BackgroundLogger(NAME, member, group)::log;
+    private OpenPortWarning() {
     }
 
     /**
      * Warns if the member has no keys and listens at a non-loopback address. Does no DNS lookup.
      */
-    public static void warnIfOpen(final NodeConfig config, final BiConsumer<Level, String> log) {
+    static void warnIfOpen(final NodeConfig config, final BiConsumer<Level, String> log) {
         if (config.keyring().isOn() || ON_ONE_HOST.contains(config.wire().transport())) {
             return;
         }

@@ -1,4 +1,4 @@
-package io.quorate.node.status;
+package io.quorate.node.engine;
 
 import java.lang.System.Logger.Level;
 import java.util.function.BiConsumer;
@@ -8,21 +8,21 @@ import java.util.function.BiConsumer;
  * member's name, as in "has given up a snapshot". Without a logger, as in the simulator, texts are
  * dropped. Only the node's thread may use it.
  */
-public final class NodeLoggerFacade {
+final class NodeLoggerFacade {
     private BiConsumer<Level, String> logger = (level, text) -> {};
 
     /** Sets the logger, which must not block. */
-    public void sendTo(final BiConsumer<Level, String> target) {
+    void sendTo(final BiConsumer<Level, String> target) {
         logger = target;
     }
 
     /** Reports something that needs no action. */
-    public void info(final String text) {
+    void info(final String text) {
         logger.accept(Level.INFO, text);
     }
 
     /** Reports something that an operator should look at. */
-    public void warn(final String text) {
+    void warn(final String text) {
         logger.accept(Level.WARNING, text);
     }
 }

@@ -1,20 +1,19 @@
-package io.quorate.node;
+package io.quorate.node.status;
 
 import io.quorate.Await;
 import io.quorate.LogLines;
-import io.quorate.node.status.SecurityLog;
 import java.lang.System.Logger.Level;
 import java.util.List;
 
 /** Collects what is logged of security while it is open. */
-final class SecurityLines implements AutoCloseable {
-    private final LogLines log = LogLines.of(SecurityLog.NAME);
+public final class SecurityLines implements AutoCloseable {
+    private final LogLines log = LogLines.of(NodeEventLogger.SECURITY_NAME);
 
     /** The lines of that cluster so far. They are written in order, so a last one is awaited. */
-    List<String> of(final long clusterId) {
+    public List<String> of(final long clusterId) {
         final List<String> lines = log.lines();
         final String mark = "mark " + System.nanoTime();
-        SecurityLog.of(0, "no cluster").accept(Level.INFO, mark);
+        new BackgroundLogger(NodeEventLogger.SECURITY_NAME, 0, "no cluster").log(Level.INFO, mark);
         Await.until("the log", () -> lines.stream().anyMatch(line -> line.endsWith(mark)));
         return lines.stream().filter(line -> line.contains(" of cluster " + clusterId + " "))
                 .map(line -> line.replace(" of cluster " + clusterId, "")).toList();
