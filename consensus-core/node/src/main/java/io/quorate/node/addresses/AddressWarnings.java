@@ -123,6 +123,6 @@ final class AddressWarnings {
 
     private static String move(final int id, final String address) {
         return "members move " + id + " "
-                + (AddressChangeDetector.isWildcard(address) ? "HOST:PORT" : address);
+                + (AddressChanges.isWildcard(address) ? "HOST:PORT" : address);
     }
 }

@@ -6,6 +6,7 @@ import io.quorate.port.Liveness;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
+import io.quorate.raft.MembershipChange;
 import io.quorate.raft.Raft;
 import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Role;
@@ -28,6 +29,9 @@ import org.agrona.collections.IntHashSet;
  * so a pause of this process makes no peer look silent. Without addresses it sends nothing.
  */
 public final class PeerAddresses {
+    /** The {@link #objection} while it is unknown whether a process runs at the old address. */
+    public static final String UNDECIDED = "undecided";
+
     /** A process that no leader sends to has sent something by then. */
     static final int SETTLED_TICKS = 2 * PeerAddressChooser.TICKS_PER_TRY;
     /** A transport needs some time to connect, however short the election timeout is. */
@@ -39,6 +43,7 @@ public final class PeerAddresses {
     private final Transport transport;
     private final IntHashSet connectedIds = new IntHashSet();
     private final AddressProbes probes;
+    private final AddressChanges changes;
     private final AddressWarnings warnings;
     private final long tickNs;
     private Liveness liveness = Liveness.NONE;
@@ -63,6 +68,7 @@ public final class PeerAddresses {
         this.raft = raft;
         this.transport = transport;
         probes = new AddressProbes(config, raft, identity, transport);
+        changes = new AddressChanges(raft, this);
         warnings = new AddressWarnings(raft, this);
         tickNs = Math.max(TICK_NS_MIN,
                 config.electionTimeoutNsMax() / PeerAddressChooser.TICKS_PER_TRY);
@@ -179,6 +185,20 @@ public final class PeerAddresses {
         }
         liveness.onHeard(message.from());
         return true;
+    }
+
+    /** Returns a membership change that records moved members; null if none is needed now. */
+    public MembershipChange pollMoves() {
+        return changes.poll();
+    }
+
+    /**
+     * Returns why a change of a member's address must be refused; empty if it may go ahead.
+     *
+     * @param askedTicks the {@link #ticks} since the change was requested
+     */
+    public String objection(final MembershipChange change, final long askedTicks) {
+        return changes.objection(change, askedTicks);
     }
 
     /** Returns a sentence for each clone, and each member that listens where nobody looks. */

@@ -12,8 +12,6 @@ import io.quorate.node.NodeConfigBuilder;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.Outcome;
-import io.quorate.node.addresses.AddressChangeDetector;
-import io.quorate.node.addresses.AddressChangeGuard;
 import io.quorate.node.addresses.PeerAddresses;
 import io.quorate.node.engine.AdminTask.ForcedBootstrapTask;
 import io.quorate.node.engine.AdminTask.LeadershipTransferTask;
@@ -58,8 +56,6 @@ final class AdminRequestHandler {
     private final MemberReporter reporter;
     private final AdminMailbox mailbox = new AdminMailbox();
     private final PeerAddresses addresses;
-    private final AddressChangeGuard moveGuard;
-    private final AddressChangeDetector movedMembers;
     private final BackupRequestHandler backups;
     private long cycleNs;
 
@@ -75,8 +71,6 @@ final class AdminRequestHandler {
         this.pipeline = pipeline;
         this.reporter = reporter;
         this.addresses = addresses;
-        moveGuard = new AddressChangeGuard(raft, addresses);
-        movedMembers = new AddressChangeDetector(raft, addresses);
         backups = new BackupRequestHandler(raft, snapshots, pipeline.router);
     }
 
@@ -95,7 +89,7 @@ final class AdminRequestHandler {
         backups.onTime(nowNs);
         final long lastIndex = raft.lastIndex();
         final MembershipChange moves =
-                mailbox.isRunning(MembershipChangeTask.class) ? null : movedMembers.poll();
+                mailbox.isRunning(MembershipChangeTask.class) ? null : addresses.pollMoves();
         if (moves != null) {
             change(moves);
         }
@@ -104,7 +98,7 @@ final class AdminRequestHandler {
 
     /** Any thread: changes the members. */
     CompletableFuture<ChangeAnswer> change(final MembershipChange change) {
-        return mailbox.post(new MembershipChangeTask(raft, addresses, moveGuard, change));
+        return mailbox.post(new MembershipChangeTask(raft, addresses, change));
     }
 
     /** Any thread: transfers leadership. */

@@ -4,7 +4,6 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.node.ChangeAnswer;
 import io.quorate.node.Outcome;
-import io.quorate.node.addresses.AddressChangeGuard;
 import io.quorate.node.addresses.PeerAddresses;
 import io.quorate.node.status.MemberReport;
 import io.quorate.port.LogStorage;
@@ -68,17 +67,15 @@ abstract class AdminTask<T> {
     static final class MembershipChangeTask extends AdminTask<ChangeAnswer> {
         private final Raft raft;
         private final PeerAddresses addresses;
-        private final AddressChangeGuard guard;
         private final MembershipChange change;
         private long sinceTicks = -1;
         private boolean isBegun;
         private long code = Raft.NOT_LEADER;
 
         MembershipChangeTask(final Raft raft, final PeerAddresses addresses,
-                final AddressChangeGuard guard, final MembershipChange change) {
+                final MembershipChange change) {
             this.raft = raft;
             this.addresses = addresses;
-            this.guard = guard;
             this.change = change;
         }
 
@@ -98,11 +95,11 @@ abstract class AdminTask<T> {
         /** Starts the change, unless it moves a member that may still run at its old address. */
         private void begin() {
             sinceTicks = sinceTicks < 0 ? addresses.ticks() : sinceTicks;
-            final String objection = guard.objection(change, addresses.ticks() - sinceTicks);
+            final String objection = addresses.objection(change, addresses.ticks() - sinceTicks);
             if (objection.isEmpty()) {
                 isBegun = true;
                 code = raft.change(change);
-            } else if (!objection.equals(AddressChangeGuard.UNDECIDED)) {
+            } else if (!objection.equals(PeerAddresses.UNDECIDED)) {
                 complete(new ChangeAnswer(Refusal.STILL_AT_OLD_ADDRESS, ChangeState.NONE,
                         raft.leaderId(), objection));
             }
