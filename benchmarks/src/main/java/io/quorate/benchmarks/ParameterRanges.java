@@ -14,7 +14,7 @@ import io.quorate.benchmarks.trial.FailoverTrial;
 import io.quorate.benchmarks.trial.OpenLoopClient;
 import io.quorate.benchmarks.trial.WarmupMode;
 import io.quorate.node.ReadLevel;
-import io.quorate.node.config.ShardCountFile;
+import io.quorate.node.config.MemberDirectory;
 import io.quorate.raft.Configuration;
 import io.quorate.results.Links;
 import io.quorate.security.SecurityMode;
@@ -124,7 +124,7 @@ public final class ParameterRanges {
         oneOf("driver", "auto", "own-thread");
         oneOf("archive", "on", "off");
         range("touchedMib", 128, ANY);                   // less is too little for a member
-        range("shards", 1, ShardCountFile.MAX);
+        range("shards", 1, MemberDirectory.SHARDS_MAX);
         parse("shards", shards -> require(number("shards") == 1 || number("shards") % 3 == 0,
                 "shards", "1 or a multiple of 3, as each member leads a third"));
     }
@@ -151,7 +151,7 @@ public final class ParameterRanges {
         parse(Links.KEY, Links::ofOneJvm);
         checkLoad(false);
         range("window", 1, name.startsWith("Shards.") ? 65_536 : ANY);
-        range("shards", 1, ShardCountFile.MAX);
+        range("shards", 1, MemberDirectory.SHARDS_MAX);
     }
 
     private void checkLoad(final boolean hasSession) {

@@ -4,7 +4,7 @@ import static io.quorate.benchmarks.scenario.ClientImpact.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.node.ClusterHealth;
-import io.quorate.node.config.ShardCountFile;
+import io.quorate.node.config.MemberDirectory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -73,7 +73,7 @@ public final class ScenarioExpectations {
     }
 
     private void expectOfShards(final TomlTable table) {
-        expect(table.number("touched", 0, ShardCountFile.MAX), (seen, count) ->
+        expect(table.number("touched", 0, MemberDirectory.SHARDS_MAX), (seen, count) ->
                 new Finding(seen.touched().shards().size() == count, "a struck member led "
                 + seen.touched().shards().size() + " shards, expected " + count));
         expect(table.duration("touched-wait-max"), (seen, maxNs) ->

@@ -4,7 +4,7 @@ import io.quorate.Idle;
 import io.quorate.Internal;
 import io.quorate.detector.Detection;
 import io.quorate.node.config.ConfigFileReader;
-import io.quorate.node.config.DirectorySettingParser;
+import io.quorate.node.config.MemberDirectory;
 import io.quorate.node.config.Settings;
 import io.quorate.port.Durability;
 import io.quorate.port.StorageFactory;
@@ -104,7 +104,7 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
 
         /** Whether the directory contains a member's files; if not, a new member begins there. */
         public boolean holdsMember() {
-            return directory != null && DirectorySettingParser.holdsMember(directory);
+            return directory != null && MemberDirectory.holdsMember(directory);
         }
     }
 

@@ -1,9 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.Internal;
-import io.quorate.node.config.DefaultStorageChooser;
-import io.quorate.node.config.DetectionSettings;
-import io.quorate.node.config.DirectorySettingParser;
+import io.quorate.node.config.MemberDirectory;
 import io.quorate.node.config.SecuritySettings;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.Settings.Range;
@@ -166,7 +164,7 @@ public final class NodeConfigBuilder {
 
     /** Sets {@code detector.link}. */
     public NodeConfigBuilder link(final Link link) {
-        return set(DetectionSettings.LINK, link.label());
+        return set(Settings.LINK, link.label());
     }
 
     /** Sets {@code transport}. */
@@ -270,13 +268,13 @@ public final class NodeConfigBuilder {
         return new NodeConfig.Wire(values.get(Settings.TRANSPORT), options,
                 values.get(Settings.WINDOW).intValue(),
                 values.get(Settings.WINDOW_BYTES).intValue(),
-                linkName(), values.get(DetectionSettings.LINK_UNSHARE));
+                linkName(), values.get(Settings.LINK_UNSHARE));
     }
 
     private String linkName() {
-        return isLinkedByDefault && !settings.containsKey(DetectionSettings.LINK.key())
+        return isLinkedByDefault && !settings.containsKey(Settings.LINK.key())
                 && !members.containsValue("") ? Link.TCP.label()
-                        : values.get(DetectionSettings.LINK);
+                        : values.get(Settings.LINK);
     }
 
     /**
@@ -299,16 +297,16 @@ public final class NodeConfigBuilder {
                     get(Settings.PROMISE), new NodeConfig.Leading(get(Settings.LEASE).intValue(),
                             get(Settings.STALENESS), get(Settings.PREFERENCE_HOLD),
                             get(Settings.TRUST_CLOCK)),
-                    DetectionSettings.read(this::get));
+                    Settings.detection(this::get));
         }
 
         NodeConfig.Disk disk() {
             final boolean isUnspoken = get(Settings.STORAGE).equals(NodeConfig.Disk.MEMORY)
                     && !settings.containsKey(Settings.DURABILITY.key());
             final Path directory = settings.containsKey(Settings.DIRECTORY.key())
-                    ? DirectorySettingParser.toPath(get(Settings.DIRECTORY)) : null;
+                    ? MemberDirectory.toPath(get(Settings.DIRECTORY)) : null;
             return new NodeConfig.Disk(settings.containsKey(Settings.STORAGE.key())
-                    ? get(Settings.STORAGE) : DefaultStorageChooser.of(directory), directory,
+                    ? get(Settings.STORAGE) : MemberDirectory.storageOf(directory), directory,
                     isUnspoken ? Durability.MEMORY : get(Settings.DURABILITY),
                     get(Settings.BOOTSTRAP), get(Settings.SEGMENT).intValue(),
                     get(Settings.HEALTH_PROBE));

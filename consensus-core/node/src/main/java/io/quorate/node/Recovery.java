@@ -1,7 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.Internal;
-import io.quorate.node.config.LostHistoryMarker;
+import io.quorate.node.config.MemberDirectory;
 import io.quorate.port.LogStorage;
 import io.quorate.port.Snapshot;
 import io.quorate.port.Storage;
@@ -41,7 +41,7 @@ public final class Recovery {
             try (Storage storage = storageOf(config).open(existing(config))) {
                 forced = LastResort.force(config.raft(), storage, survivors);
             }
-            LostHistoryMarker.remove(config.disk().directory());
+            MemberDirectory.clearLostHistory(config.disk().directory());
             return forced;
         } catch (final IllegalArgumentException | IllegalStateException e) {
             throw new ConfigException(config.disk().directory() + ": " + e.getMessage(), e);
@@ -117,7 +117,7 @@ public final class Recovery {
     @Internal
     public static void requireCurrentHistory(final NodeConfig config) {
         try {
-            LostHistoryMarker.requireNone(config.disk().directory());
+            MemberDirectory.requireNoLostHistory(config.disk().directory());
         } catch (final ConfigException e) {
             throw new ConfigException("nothing was done: " + e.getMessage() + ". To give up the new"
                     + " history instead, stop all other members for good, and recover this one"

@@ -4,8 +4,7 @@ import io.quorate.DurableFiles;
 import io.quorate.node.Adapters;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
-import io.quorate.node.config.ShardCountFile;
-import io.quorate.node.config.UnfinishedRestoreMarker;
+import io.quorate.node.config.MemberDirectory;
 import io.quorate.port.Durability;
 import io.quorate.port.SnapshotWriter;
 import io.quorate.port.Storage;
@@ -30,9 +29,9 @@ import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
 /**
- * Makes members' directories from a back-up. Each has an {@link UnfinishedRestoreMarker} until all
- * are complete, so no member starts on half of it. A directory with the mark holds nothing but an
- * unfinished restore, and the next one empties it.
+ * Makes members' directories from a back-up. Each has a {@link MemberDirectory#restoreMarker} until
+ * all are complete, so no member starts on half of it. A directory with the mark holds nothing but
+ * an unfinished restore, and the next one empties it.
  */
 final class BackupRestorer {
     private static final String LOST_AND_FOUND = "lost+found";
@@ -67,7 +66,7 @@ final class BackupRestorer {
             for (final Path directory : directories) {
                 DurableFiles.createDirectories(directory);
                 requireFree(directory);                  // again: the check may have taken long
-                marks.add(ExclusiveFile.open(UnfinishedRestoreMarker.in(directory),
+                marks.add(ExclusiveFile.open(MemberDirectory.restoreMarker(directory),
                         "another restore"));
                 marks.get(marks.size() - 1).channel().force(true);
                 DurableFiles.forceDirectory(directory);
@@ -88,7 +87,7 @@ final class BackupRestorer {
     }
 
     private static void requireFree(final Path directory) throws IOException {
-        if (Files.exists(directory) && !Files.exists(UnfinishedRestoreMarker.in(directory))
+        if (Files.exists(directory) && !Files.exists(MemberDirectory.restoreMarker(directory))
                 && !contents(directory).isEmpty()) {
             throw new ConfigException(directory + " is not empty, and a restore replaces nothing;"
                     + " stop its member and move it away, or name another directory");
@@ -98,7 +97,7 @@ final class BackupRestorer {
     /** Lists a directory, except for the restore marker and {@code lost+found}. */
     private static List<Path> contents(final Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(file -> !file.equals(UnfinishedRestoreMarker.in(directory))
+            return files.filter(file -> !file.equals(MemberDirectory.restoreMarker(directory))
                     && !file.endsWith(LOST_AND_FOUND)).toList();
         }
     }
@@ -108,7 +107,7 @@ final class BackupRestorer {
             delete(left);
         }
         if (member.shards() > 1) {
-            ShardCountFile.store(member.disk().directory(), member.shards());
+            MemberDirectory.storeShards(member.disk().directory(), member.shards());
         }
         for (int shard = 0; shard < member.shards(); shard++) {
             restore(ShardConfig.of(member, shard), shard, "member " + member.memberId() + ": "
@@ -159,7 +158,7 @@ final class BackupRestorer {
      */
     private static void unmark(final List<Path> directories) throws IOException {
         for (final Path directory : directories) {
-            Files.delete(UnfinishedRestoreMarker.in(directory));
+            Files.delete(MemberDirectory.restoreMarker(directory));
         }
         for (final Path directory : directories) {
             DurableFiles.forceDirectory(directory);

@@ -7,8 +7,8 @@ import io.quorate.node.AdmissionLimits;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.Roles;
 import io.quorate.node.Threading;
-import io.quorate.node.config.HoldEntriesSettingCodec;
-import io.quorate.node.config.ShardCountFile;
+import io.quorate.node.config.MemberDirectory;
+import io.quorate.node.config.Settings;
 import io.quorate.port.StorageFactory;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
@@ -102,7 +102,7 @@ public final class ShardConfig {
     }
 
     private static Path directory(final Path ofNode, final int shard) {
-        return ofNode == null ? null : ShardCountFile.directoryOf(ofNode, shard);
+        return ofNode == null ? null : MemberDirectory.ofShard(ofNode, shard);
     }
 
     /**
@@ -124,7 +124,7 @@ public final class ShardConfig {
                 new AdmissionLimits(share(all.inFlightBytes(), shards),
                         share(all.uncommittedBytes(), shards), share(all.backlogBytes(), shards),
                         share(all.totalBytes(), shards), all.heapPercent()),
-                HoldEntriesSettingCodec.ofShard(limits.held(), shard), limits.oldMaxReply(),
+                Settings.heldOfShard(limits.held(), shard), limits.oldMaxReply(),
                 Math.max(1, limits.maxStateBytes() / shards));
     }
 

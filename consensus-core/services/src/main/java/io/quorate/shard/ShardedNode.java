@@ -6,7 +6,7 @@ import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeParts;
 import io.quorate.node.RaftNode;
-import io.quorate.node.config.ShardCountFile;
+import io.quorate.node.config.MemberDirectory;
 import io.quorate.port.StateMachine;
 import io.quorate.raft.Role;
 import java.lang.System.Logger.Level;
@@ -94,9 +94,9 @@ public final class ShardedNode implements AutoCloseable {
                     + " shards to 2 or more");
         }
         if (config.disk().isBootstrap() || config.roles().isJoining()) {
-            ShardCountFile.found(config.disk().directory(), config.shards());
+            MemberDirectory.foundWithShards(config.disk().directory(), config.shards());
         } else {
-            ShardCountFile.require(config.disk().directory(), config.shards());
+            MemberDirectory.requireShards(config.disk().directory(), config.shards());
         }
     }
 

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.backup.Backup;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.NodeConfig;
-import io.quorate.node.config.UnfinishedRestoreMarker;
+import io.quorate.node.config.MemberDirectory;
 import io.quorate.port.Durability;
 import io.quorate.storage.volume.ForgetfulVolume;
 import java.io.IOException;
@@ -73,7 +73,7 @@ class RestoreAccidentTest {
             for (final ForgetfulVolume cut : left) {
                 final Path directory = cut.root().resolve(MEMBER);
                 if (Files.exists(directory) && !cut.files(directory).isEmpty()
-                        && !Files.exists(UnfinishedRestoreMarker.in(directory))) {
+                        && !Files.exists(MemberDirectory.restoreMarker(directory))) {
                     assertWhole(cut);
                 }
             }

@@ -14,8 +14,8 @@ public final class RedactedSettings {
     /** Returns a line for each setting of an already validated file, with secrets hidden. */
     public static String of(final Path file) {
         final StringBuilder lines = new StringBuilder();
-        ConfigFileReader.lines(file).forEach(line -> lines.append(line.key()).append(" = ")
-                .append(SECRET.matcher(line.key()).find() ? "(left out)" : line.text())
+        ConfigFileReader.lines(file).forEach((key, text) -> lines.append(key).append(" = ")
+                .append(SECRET.matcher(key).find() ? "(left out)" : text)
                 .append('\n'));
         return lines.toString();
     }

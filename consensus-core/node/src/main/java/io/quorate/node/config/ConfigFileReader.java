@@ -4,11 +4,18 @@ import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeConfigBuilder;
 import io.quorate.node.SettingsText;
+import java.io.File;
+import java.io.IOException;
+import java.io.StringReader;
+import java.lang.System.Logger.Level;
+import java.lang.System.Logger;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.List;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.function.Supplier;
 
 /** Reads a configuration from a {@code .properties} file. A key must not occur twice. */
@@ -45,15 +52,18 @@ public final class ConfigFileReader {
         }
     }
 
-    /** The settings of a file that {@link #load} has accepted, as they are written. */
-    public static List<SettingLine> lines(final Path file) {
-        return SettingLine.parse(SettingsText.read(file));
+    /** The settings of a file that {@link #load} has accepted, as written and in their order. */
+    public static Map<String, String> lines(final Path file) {
+        final Map<String, String> texts = new LinkedHashMap<>();
+        SettingLine.parse(SettingsText.read(file))
+                .forEach(line -> texts.put(line.key(), line.text()));
+        return texts;
     }
 
     /** Returns the value of a non-path setting from a file that {@link #load} has accepted. */
     public static <T> Optional<T> value(final Path file, final Setting<T> setting) {
-        return lines(file).stream().filter(line -> line.key().equals(setting.key())).findFirst()
-                .map(line -> setting.parse(ValueParser.read(line.text(), false)));
+        return Optional.ofNullable(lines(file).get(setting.key()))
+                .map(text -> setting.parse(ValueParser.read(text, false)));
     }
 
     private static void set(final NodeConfigBuilder builder, final Path file,
@@ -81,5 +91,94 @@ public final class ConfigFileReader {
                 || line.key().startsWith(Settings.TRANSPORT_OPTION) && line.key().endsWith("dir");
         return isPath ? DirectorySettingParser.readPath(line.text()) : ValueParser.read(line.text(),
                 false);
+    }
+
+    /**
+     * Reads a setting that names a directory. If a member already uses a directory with exactly
+     * that text as its name, such as {@code data # our disk}, that directory is used.
+     */
+    private static final class DirectorySettingParser {
+        private static final Logger LOGGER =
+                System.getLogger(DirectorySettingParser.class.getPackageName());
+
+        private DirectorySettingParser() {
+        }
+
+        /**
+         * Reads the path of a file or a directory.
+         *
+         * @throws IllegalArgumentException whose message completes a sentence that begins with key
+         *     and text
+         */
+        static String readPath(final String text) {
+            final String path = ValueParser.read(text, true);
+            if (path.startsWith("file:")) {
+                throw new IllegalArgumentException("is a URL; write the path alone");
+            }
+            if (File.separatorChar == '/'
+                    && (path.indexOf('\\') >= 0 || path.matches("[A-Za-z]:(/.*)?"))) {
+                throw new IllegalArgumentException("is a path of Windows, and this host separates"
+                        + " directories by /; write it so");
+            }
+            return path;
+        }
+
+        /**
+         * Parses the value of {@code directory}, but takes it literally if a member already uses a
+         * directory of that name.
+         *
+         * @param where the line, for a warning
+         */
+        static String read(final String where, final String text) {
+            String meant = null;
+            IllegalArgumentException refusal = null;
+            try {
+                meant = readPath(text);
+            } catch (final IllegalArgumentException e) {
+                refusal = e;
+            }
+            final String literal = literal(text);
+            if (!literal.equals(meant) && holdsMember(literal)) {
+                if (meant != null && holdsMember(meant)) {
+                    throw new IllegalArgumentException("may mean " + absolute(meant) + " or "
+                            + absolute(literal) + ", and a member's files lie in both; put quotes"
+                            + " around the path that is meant, and a comment on a line of its own");
+                }
+                LOGGER.log(Level.WARNING, where + "a member's files lie in a directory of the very"
+                        + " name " + absolute(literal) + ", which is used; rename it, or put quotes"
+                        + " around the name");
+                return literal;
+            }
+            if (refusal != null) {
+                throw refusal;
+            }
+            return meant;
+        }
+
+        /**
+         * Returns the text as a literal directory name, keeping # and quotes; only backslash
+         * escapes are decoded.
+         */
+        private static String literal(final String text) {
+            final Properties properties = new Properties();
+            try {
+                properties.load(new StringReader("text=" + text));
+                return properties.getProperty("text").trim();
+            } catch (final IOException | IllegalArgumentException e) {
+                return text;                                 // such a directory cannot exist
+            }
+        }
+
+        private static boolean holdsMember(final String path) {
+            try {
+                return !path.isEmpty() && MemberDirectory.holdsMember(Path.of(path));
+            } catch (final InvalidPathException e) {
+                return false;
+            }
+        }
+
+        private static Path absolute(final String path) {
+            return Path.of(path).toAbsolutePath();
+        }
     }
 }

@@ -9,7 +9,6 @@ import io.quorate.security.SecurityMode;
 import io.quorate.security.TrustedKey;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 
 /** The settings of keys and rights. */
@@ -24,9 +23,6 @@ public final class SecuritySettings {
             "The own private key, from `quorate keygen`. It is unused until you set `security`.");
     static final Setting<String> KEYS = Setting.text("security.keys", "a path", null,
             "The list of trusted keys; read again when it changes.");
-
-    /** In the order of the settings page. */
-    static final List<Setting<?>> ALL = List.of(MODE, CLIENTS, KEY, KEYS);
 
     private SecuritySettings() {
     }

@@ -11,7 +11,7 @@ import java.util.List;
  * @param key    the text before {@code =}, {@code :} or a blank
  * @param text   the text after it, with quotes, escapes and a comment if there are any
  */
-public record SettingLine(int number, String key, String text) {
+record SettingLine(int number, String key, String text) {
     /**
      * Splits a file into its settings. Empty lines and lines that begin with {@code #} or {@code !}
      * are ignored; a line that ends with a backslash continues on the next.

@@ -1,7 +1,12 @@
 package io.quorate.node.config;
 
 import io.quorate.Idle;
+import io.quorate.detector.Detection;
+import io.quorate.detector.DetectorKind;
+import io.quorate.detector.DetectorSettings;
+import io.quorate.detector.ElectionSettings;
 import io.quorate.node.ConfigException;
+import io.quorate.node.NodeConfig;
 import io.quorate.node.Threading;
 import io.quorate.node.Units;
 import io.quorate.port.Durability;
@@ -51,7 +56,8 @@ public final class Settings {
     public static final Setting<String> DIRECTORY = Setting.text("directory", "a path", null,
             "Where the node keeps its files; no two nodes share one. A relative path begins where"
                     + " the process was started. Must be given unless storage is memory.");
-    public static final Setting<Long> SHARDS = Setting.number("shards", 1, ShardCountFile.MAX, "1",
+    public static final Setting<Long> SHARDS = Setting.number("shards", 1,
+            MemberDirectory.SHARDS_MAX, "1",
             "How many Raft groups the keys are spread over, each with a leader of its own. The"
                     + " same for all members, and fixed once the cluster was founded. See"
                     + " docs/SHARDS.md.");
@@ -65,6 +71,55 @@ public final class Settings {
                     + " lost heartbeats, or a pause of half a second by the disk or the garbage"
                     + " collector.",
             Range::parse);
+    static final Setting<List<DetectorKind>> DETECTOR = new Setting<>("detector",
+            "election-timeout or leader-check or phi or rtt, or any(a,b)", "election-timeout",
+            "What makes a member suspect its leader: no message for the election timeout; failed"
+                    + " checks, as in Elasticsearch; a silence that is too unlikely after the"
+                    + " heartbeats so far; one that is too long for the round trip; or any of"
+                    + " several.",
+            DetectorKind::parse);
+    public static final Setting<String> LINK = Setting.choice("detector.link",
+            new String[] {NodeConfig.Wire.NO_LINK, "tcp"}, String::valueOf,
+            NodeConfig.Wire.NO_LINK, "Whether members keep a TCP connection to each other, at the"
+                    + " port of their address, to notice at once that a process has ended: its"
+                    + " host closes the connection and refuses another. The detector still"
+                    + " handles hangs and network failures. Clients that read this file do the"
+                    + " same. For `quorate node`, its clients and `ClusterConfig` the default is"
+                    + " `tcp`, if all members have addresses.");
+    public static final Setting<Boolean> LINK_UNSHARE = Setting.choice("detector.link-unshare",
+            new Boolean[] {false, true}, String::valueOf, "true", "Whether a thread with a file"
+                    + " descriptor table of its own serves the connections by which others watch"
+                    + " this process: after a kill they end within a millisecond, not once the"
+                    + " process's memory is freed. Takes all JVM flags and Linux 5.9; elsewhere"
+                    + " it changes nothing.");
+    static final Setting<Long> CHECK_INTERVAL = Setting.duration("check.interval", "100us",
+            "10min", "1s", "leader-check and rtt: from the end of one check to the next.");
+    static final Setting<Long> CHECK_TIMEOUT = Setting.duration("check.timeout", "100us",
+            "10min", "10s", "leader-check and rtt: how long an answer to a check may take.");
+    static final Setting<Long> CHECK_RETRIES = Setting.number("check.retries", 1, 100, "3",
+            "leader-check: consecutive failures after which the leader is suspected. That takes"
+                    + " retries x (interval + timeout) at worst, because the leader may fail just"
+                    + " after a check: by default 33 s, as in Elasticsearch.");
+    static final Setting<Long> PHI_THRESHOLD = Setting.number("phi.threshold", 1, 16, "8",
+            "phi: a silence is suspicious when its probability is 10^-threshold.");
+    static final Setting<Long> PHI_PAUSE = Setting.duration("phi.pause", "0", "10min", "0",
+            "phi: silence that is tolerated in addition to what the heartbeats so far suggest.");
+    static final Setting<Long> RTT_LOSSES = Setting.number("rtt.losses", 0, 1000, "3",
+            "rtt: consecutive heartbeats that may be lost.");
+    static final Setting<ElectionSettings.Kind> ELECTION = Setting.choice("election",
+            ElectionSettings.Kind.values(), ElectionSettings.Kind::label, "random",
+            "When a member starts an election, and the next one: after a random time from the"
+                    + " range of the election timeout, or after a random part of a limit that"
+                    + " grows with each round without a leader, as in Elasticsearch.");
+    static final Setting<Long> ELECTION_INITIAL = Setting.duration("election.initial", "1ms",
+            "10min", "100ms", "back-off: the limit of the first round.");
+    static final Setting<Long> ELECTION_BACK_OFF = Setting.duration("election.back-off", "0",
+            "10min", "100ms", "back-off: how much the limit grows with each round, until a leader"
+                    + " has committed an entry of its own term.");
+    static final Setting<Long> ELECTION_MAX = Setting.duration("election.max", "1ms", "10min",
+            "10s", "back-off: what the limit grows to at most.");
+    static final Setting<Long> ELECTION_DURATION = Setting.duration("election.duration", "1ms",
+            "10min", "500ms", "back-off: how long a round lasts at least.");
     public static final Setting<Long> PROMISE = Setting.duration("promise", "0", "10min", "0",
             "How long followers promise a leader not to vote for another member, also after a"
                     + " restart; 0 is off.");
@@ -85,7 +140,7 @@ public final class Settings {
                     + " transfers leadership to it, and the shortest time between two attempts."
                     + " Each failed attempt doubles that time, up to 16 times.");
     public static final Setting<String> STORAGE = Setting.text("storage",
-            "memory or mapped or chronicle", DefaultStorageChooser.NAME,
+            "memory or mapped or chronicle", MemberDirectory.DEFAULT_STORAGE,
             "Where the log is stored. Without this key, a directory keeps the storage it has.");
     public static final Setting<Durability> DURABILITY = Setting.choice("durability",
             Durability.values(), Durability::label, "fsync",
@@ -219,15 +274,22 @@ public final class Settings {
             null, "The seed of all random numbers; drawn at each start unless it is given.");
 
     /** In the order of the settings page. */
-    public static final List<Setting<?>> ALL = together(CLUSTER_ID, MEMBER_ID, MEMBERS, PRIORITIES,
-            DIRECTORY, BOOTSTRAP, JOIN, SHARDS, HEARTBEAT, ELECTION_TIMEOUT, PROMISE, LEASE,
-            TRUST_CLOCK, STALENESS, PREFERENCE_HOLD, STORAGE, DURABILITY, SEGMENT,
-            TRANSPORT, THREADING, IDLE, WINDOW, WINDOW_BYTES, MAX_UNCOMMITTED, MAX_COMMAND,
-            MAX_REPLY, MAX_STATE, IN_FLIGHT, UNCOMMITTED, BACKLOG, TOTAL, HEAP, WRITES,
+    public static final List<Setting<?>> ALL = List.of(
+            CLUSTER_ID, MEMBER_ID, MEMBERS, PRIORITIES, DIRECTORY, BOOTSTRAP, JOIN, SHARDS,
+            HEARTBEAT, ELECTION_TIMEOUT, DETECTOR, LINK, LINK_UNSHARE, CHECK_INTERVAL,
+            CHECK_TIMEOUT, CHECK_RETRIES, PHI_THRESHOLD, PHI_PAUSE, RTT_LOSSES, ELECTION,
+            ELECTION_INITIAL, ELECTION_BACK_OFF, ELECTION_MAX, ELECTION_DURATION, PROMISE, LEASE,
+            TRUST_CLOCK, STALENESS, PREFERENCE_HOLD, STORAGE, DURABILITY, SEGMENT, TRANSPORT,
+            SecuritySettings.MODE, SecuritySettings.CLIENTS, SecuritySettings.KEY,
+            SecuritySettings.KEYS, THREADING, IDLE, WINDOW, WINDOW_BYTES, MAX_UNCOMMITTED,
+            MAX_COMMAND, MAX_REPLY, MAX_STATE, IN_FLIGHT, UNCOMMITTED, BACKLOG, TOTAL, HEAP, WRITES,
             SESSIONS, SESSION_TIMEOUT, SESSION_WINDOW, SESSION_REPLIES, LOCKS_MAX_TIMEOUT,
             SNAPSHOT_ENTRIES, SNAPSHOT_BYTES, SNAPSHOT_INTERVAL, SNAPSHOT_KEEP, HOLD, HEALTH_DISK,
             HEALTH_PROBE, HEALTH_APPLY, HEALTH_LOOP, HEALTH_QUIET, HEALTH_STAND_AFTER,
             METRICS_ADDRESS, SEED);
+
+    private static final int HELD_INDEX_BITS = 48;
+    private static final long HELD_INDEX_MASK = (1L << HELD_INDEX_BITS) - 1;
 
     private Settings() {
     }
@@ -249,17 +311,45 @@ public final class Settings {
                         + " such as 1204 or 1204,1311; with shards 3/1204 is entry 1204 of shard"
                         + " 3");
             }
-            entries.add(HoldEntriesSettingCodec.parse(entry.strip()));
+            entries.add(heldEntry(entry.strip()));
         }
         return entries;
     }
 
-    /** Returns the given settings, with those of failure detection and security inserted. */
-    private static List<Setting<?>> together(final Setting<?>... settings) {
-        final List<Setting<?>> all = new ArrayList<>(List.of(settings));
-        all.addAll(all.indexOf(ELECTION_TIMEOUT) + 1, DetectionSettings.ALL);
-        all.addAll(all.indexOf(TRANSPORT) + 1, SecuritySettings.ALL);
-        return List.copyOf(all);
+    /** Packs an entry: its index, and above that its shard plus one, or 0 if it names none. */
+    private static long heldEntry(final String text) {
+        final int slash = text.indexOf('/');
+        final long index = Long.parseLong(text.substring(slash + 1));
+        return slash < 0 ? index
+                : Long.parseLong(text.substring(0, slash)) + 1 << HELD_INDEX_BITS | index;
+    }
+
+    /**
+     * Returns the {@code hold-entries} indexes that belong to one shard.
+     *
+     * @throws ConfigException if an entry names no shard
+     */
+    public static List<Long> heldOfShard(final List<Long> held, final int shard) {
+        for (final long entry : held) {
+            if (entry >>> HELD_INDEX_BITS == 0) {
+                throw new ConfigException("hold-entries = " + entry + " names no shard; write shard"
+                        + " and entry, such as " + shard + "/" + entry);
+            }
+        }
+        return held.stream().filter(entry -> entry >>> HELD_INDEX_BITS == shard + 1)
+                .map(entry -> entry & HELD_INDEX_MASK).toList();
+    }
+
+    /** Throws if {@code hold-entries} names a shard. For a member without shards. */
+    public static void requireHeldWithoutShard(final List<Long> held) {
+        for (final long entry : held) {
+            if (entry >>> HELD_INDEX_BITS != 0) {
+                throw new ConfigException("hold-entries = " + ((entry >>> HELD_INDEX_BITS) - 1)
+                        + "/" + (entry & HELD_INDEX_MASK)
+                        + " names a shard, and this node has none; write "
+                        + (entry & HELD_INDEX_MASK) + " alone");
+            }
+        }
     }
 
     /** A range of durations, in nanoseconds. */
@@ -281,6 +371,28 @@ public final class Settings {
         public String toString() {
             return Units.duration(minNs) + ".." + Units.duration(maxNs);
         }
+    }
+
+    /** Reads the value of a setting. */
+    public interface Values {
+        <T> T get(Setting<T> setting);
+    }
+
+    /** Reads the settings of failure detection and elections. */
+    public static Detection detection(final Values values) {
+        final long initialNs = values.get(ELECTION_INITIAL);
+        final long maxNs = values.get(ELECTION_MAX);
+        if (maxNs < initialNs) {
+            throw new ConfigException("election.max = " + Units.duration(maxNs)
+                    + " must not be below election.initial = " + Units.duration(initialNs));
+        }
+        return new Detection(
+                new DetectorSettings(values.get(DETECTOR), values.get(CHECK_INTERVAL),
+                        values.get(CHECK_TIMEOUT), values.get(CHECK_RETRIES).intValue(),
+                        values.get(PHI_THRESHOLD), values.get(PHI_PAUSE),
+                        values.get(RTT_LOSSES).intValue()),
+                new ElectionSettings(values.get(ELECTION), initialNs,
+                        values.get(ELECTION_BACK_OFF), maxNs, values.get(ELECTION_DURATION)));
     }
 
     /** Throws unless the key exists; the message names the most similar key. */

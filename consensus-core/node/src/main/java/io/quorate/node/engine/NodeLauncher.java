@@ -14,10 +14,9 @@ import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.NodeParts;
 import io.quorate.node.Threading;
-import io.quorate.node.config.HoldEntriesSettingCodec;
-import io.quorate.node.config.LostHistoryMarker;
+import io.quorate.node.config.MemberDirectory;
 import io.quorate.node.config.SecuritySettings;
-import io.quorate.node.config.ShardCountFile;
+import io.quorate.node.config.Settings;
 import io.quorate.node.status.NodeEventLogger;
 import io.quorate.port.Durability;
 import io.quorate.port.Liveness;
@@ -54,7 +53,7 @@ final class NodeLauncher {
     /** Starts the node. If that fails, it closes what it has opened. */
     NodeRunner launch(final StateMachine stateMachine, final ErrorHandler onFailure) {
         requireOneGroup();
-        LostHistoryMarker.requireNone(config.disk().directory());
+        MemberDirectory.requireNoLostHistory(config.disk().directory());
         if (keepsTransport()) {
             TransportNameFile.require(config.disk().directory(), config.wire().transport());
         }
@@ -90,8 +89,8 @@ final class NodeLauncher {
             throw new ConfigException("shards = " + config.shards() + " asks for as many groups;"
                     + " launch them by ShardedNode, or remove the line");
         }
-        HoldEntriesSettingCodec.requireWithoutShard(config.limits().held());
-        ShardCountFile.require(config.disk().directory(), 1);
+        Settings.requireHeldWithoutShard(config.limits().held());
+        MemberDirectory.requireShards(config.disk().directory(), 1);
     }
 
     private NodeRunner start(final Transport transport, final Storage storage,
@@ -157,7 +156,8 @@ final class NodeLauncher {
             final ErrorHandler onFailure) {
         final MemberThread member = new MemberThread(config, parts.groupOf(config), agent);
         final NodeRunner runner = new NodeRunner(agent, counters, member, events, reason -> {
-            Uninterrupted.run(() -> LostHistoryMarker.onFailure(config.disk().directory(), reason));
+            Uninterrupted.run(
+                    () -> MemberDirectory.markIfHistoryLost(config.disk().directory(), reason));
             onFailure.onError(reason);
         });
         if (config.threading() != Threading.INLINE) {

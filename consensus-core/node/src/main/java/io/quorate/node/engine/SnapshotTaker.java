@@ -2,8 +2,8 @@ package io.quorate.node.engine;
 
 import io.quorate.port.SnapshotStore;
 import io.quorate.port.SnapshotView;
-import io.quorate.port.SnapshotWriter;
 import io.quorate.port.SnapshotWriter.State;
+import io.quorate.port.SnapshotWriter;
 import io.quorate.raft.Compaction;
 import io.quorate.raft.Raft;
 import io.quorate.wire.SnapshotBlock;

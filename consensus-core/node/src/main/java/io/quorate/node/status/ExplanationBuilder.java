@@ -9,10 +9,10 @@ import static io.quorate.node.Explanation.Subject.OVERLOAD;
 import static io.quorate.node.Explanation.Subject.READS;
 
 import io.quorate.node.ClusterHealth;
-import io.quorate.node.Explanation;
 import io.quorate.node.Explanation.Detail;
 import io.quorate.node.Explanation.Finding;
 import io.quorate.node.Explanation.Subject;
+import io.quorate.node.Explanation;
 import io.quorate.node.Health;
 import io.quorate.raft.ChangeState;
 import io.quorate.raft.ClusterFounding.Answer;

@@ -1,8 +1,8 @@
 package io.quorate.node.status;
 
 import io.quorate.node.Breaker;
-import io.quorate.node.Metric;
 import io.quorate.node.Metric.Kind;
+import io.quorate.node.Metric;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.status.MetricsSampler.DurationMetric;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeConfigBuilder;
-import io.quorate.node.config.ShardCountFile;
+import io.quorate.node.config.MemberDirectory;
 import io.quorate.port.Durability;
 import io.quorate.port.StorageFactory;
 import io.quorate.shard.ShardConfig;
@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Settings that name no storage: Chronicle was the default once, and its directories keep it. */
-class DefaultStorageChooserTest {
+class DefaultStorageTest {
     @TempDir
     private Path directory;
 
@@ -41,7 +41,7 @@ class DefaultStorageChooserTest {
 
     @Test
     void aDirectoryWithShardsKeepsIt() {
-        ShardCountFile.found(directory, 2);
+        MemberDirectory.foundWithShards(directory, 2);
         makeChronicle(directory.resolve("shard-0"));
 
         assertEquals("chronicle", ShardConfig.of(settings(2).build(), 1).disk().storage());

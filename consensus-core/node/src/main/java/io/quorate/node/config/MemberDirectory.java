@@ -1,0 +1,198 @@
+package io.quorate.node.config;
+
+import io.quorate.DurableFiles;
+import io.quorate.FileErrorMessages;
+import io.quorate.Uninterrupted;
+import io.quorate.node.Adapters;
+import io.quorate.node.ConfigException;
+import io.quorate.raft.LostHistoryException;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+
+/** What a member's directory says about the member, before its storage is opened. */
+public final class MemberDirectory {
+    /** The most shards that a cluster may have. */
+    public static final int SHARDS_MAX = 1024;
+    /** The storage of a new directory. */
+    static final String DEFAULT_STORAGE = "mapped";
+
+    /** A file that every member's directory contains. */
+    private static final String HARD_STATE = "hard-state";
+    /** Holds the number of shards in decimal. A member without shards has no such file. */
+    private static final String SHARDS = "shards";
+    /** Marks a directory until a backup is restored into it completely. */
+    private static final String UNFINISHED_RESTORE = "unfinished-restore";
+    /**
+     * Marks a history that the cluster has given up. Without it the member would answer local reads
+     * from that history after each restart, until it hears of the leader again.
+     */
+    private static final String LOST_HISTORY = "lost-history";
+
+    private MemberDirectory() {
+    }
+
+    /** The path that the value of {@code directory} names. */
+    public static Path toPath(final String text) {
+        try {
+            return Path.of(text);
+        } catch (final InvalidPathException e) {
+            throw new ConfigException("directory = " + text + " is no path; name the place for"
+                    + " this node's files, and for letters beyond ASCII set LC_ALL=C.UTF-8", e);
+        }
+    }
+
+    /** Whether a member has used this directory. */
+    public static boolean holdsMember(final Path directory) {
+        return Files.exists(directory.resolve(HARD_STATE)) || hasShards(directory);
+    }
+
+    /**
+     * Returns the name of the storage that the directory holds, or the default for a new directory.
+     *
+     * @param directory null if the settings name none
+     */
+    public static String storageOf(final Path directory) {
+        if (directory == null || !holdsMember(directory)) {
+            return DEFAULT_STORAGE;
+        }
+        final String name = Adapters.storage(DEFAULT_STORAGE).nameIn(hasShards(directory)
+                ? ofShard(directory, 0) : directory);
+        return name == null ? DEFAULT_STORAGE : name;
+    }
+
+    // ---- shards ---------------------------------------------------------------------------------
+
+    /**
+     * Throws if the directory holds a member that was founded with a different number of shards.
+     *
+     * @param directory null for a member that keeps no files
+     * @throws ConfigException if it was founded with another number, or is being restored
+     */
+    public static void requireShards(final Path directory, final int shards) {
+        requireNoRestore(directory);
+        final int founded = directory == null ? 0 : shardsOf(directory);
+        if (founded != 0 && founded != shards) {
+            throw new ConfigException("shards = " + shards + ", but the member in " + directory
+                    + " was founded with shards = " + founded + "; this number never changes, so"
+                    + " set shards = " + founded);
+        }
+    }
+
+    /**
+     * Checks the shard count as {@link #requireShards} does, and stores it if the directory is new.
+     */
+    public static void foundWithShards(final Path directory, final int shards) {
+        requireShards(directory, shards);
+        if (directory != null && shardsOf(directory) == 0) {
+            Uninterrupted.run(() -> storeShards(directory, shards));
+        }
+    }
+
+    /** Durably stores the shard count, without checking an existing one. */
+    public static void storeShards(final Path directory, final int shards) {
+        try {
+            DurableFiles.createDirectories(directory);
+            DurableFiles.publish(
+                    Files.writeString(directory.resolve(SHARDS + ".new"), shards + "\n"),
+                    directory.resolve(SHARDS));
+        } catch (final IOException e) {
+            throw new ConfigException("cannot store the number of shards in "
+                    + directory.resolve(SHARDS) + " (" + FileErrorMessages.describe(e)
+                    + "); make the directory writable", e);
+        }
+    }
+
+    /** The directory of a shard, within that of its member. */
+    public static Path ofShard(final Path directory, final int shard) {
+        return directory.resolve("shard-" + shard);
+    }
+
+    /** Whether a member with shards was founded there. */
+    static boolean hasShards(final Path directory) {
+        return Files.exists(directory.resolve(SHARDS));
+    }
+
+    /** Returns the shard count that the directory was founded with; 0 if it holds no member. */
+    private static int shardsOf(final Path directory) {
+        final Path file = directory.resolve(SHARDS);
+        if (!Files.exists(file)) {
+            return holdsMember(directory) ? 1 : 0;
+        }
+        try {
+            return Integer.parseInt(Files.readString(file).strip());
+        } catch (final IOException e) {
+            throw new UncheckedIOException("cannot read " + file + " ("
+                    + FileErrorMessages.describe(e)
+                    + "); check the disk and the permissions", e);
+        } catch (final NumberFormatException e) {
+            throw new ConfigException(file + " must hold the number of shards, and does not; put"
+                    + " back what was in it, which all members have", e);
+        }
+    }
+
+    // ---- an unfinished restore ------------------------------------------------------------------
+
+    /** The file that marks a directory while a backup is restored into it. */
+    public static Path restoreMarker(final Path directory) {
+        return directory.resolve(UNFINISHED_RESTORE);
+    }
+
+    /**
+     * Throws if the directory holds an unfinished restore, so that no member starts on it.
+     *
+     * @param directory null for a member that keeps no files
+     * @throws ConfigException if the directory has the mark
+     */
+    static void requireNoRestore(final Path directory) {
+        if (directory != null && Files.exists(restoreMarker(directory))) {
+            throw new ConfigException(directory + " holds a back-up that is not restored"
+                    + " completely; wait for the restore, or give the same command again, after"
+                    + " moving away any directory that it calls not empty");
+        }
+    }
+
+    // ---- a lost history -------------------------------------------------------------------------
+
+    /**
+     * Marks the directory if its member has stopped because its history was given up.
+     *
+     * @param directory null for a member that keeps no files
+     */
+    public static void markIfHistoryLost(final Path directory, final Throwable reason) {
+        if (directory != null && reason instanceof LostHistoryException) {
+            try {
+                DurableFiles.publish(Files.writeString(directory.resolve(LOST_HISTORY + ".new"),
+                        reason.getMessage()), directory.resolve(LOST_HISTORY));
+            } catch (final IOException e) {
+                reason.addSuppressed(e);
+            }
+        }
+    }
+
+    /**
+     * Throws if the directory holds a history that was given up.
+     *
+     * @param directory null for a member that keeps no files
+     */
+    public static void requireNoLostHistory(final Path directory) {
+        if (directory != null && Files.exists(directory.resolve(LOST_HISTORY))) {
+            throw new ConfigException(directory + " holds committed entries that its cluster has"
+                    + " given up, when it began a new history after \"quorate recover\"; keep the"
+                    + " directory if you need those writes, and replace this member's disk as"
+                    + " docs/OPERATIONS.md tells");
+        }
+    }
+
+    /** Removes the mark, as an operator makes this member's history that of the cluster. */
+    public static void clearLostHistory(final Path directory) {
+        try {
+            Files.deleteIfExists(directory.resolve(LOST_HISTORY));
+        } catch (final IOException e) {
+            throw new ConfigException("cannot remove " + directory.resolve(LOST_HISTORY) + " ("
+                    + FileErrorMessages.describe(e) + "); remove it before you start", e);
+        }
+    }
+}
