@@ -13,6 +13,7 @@ import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.Outcome;
 import io.quorate.node.engine.ResponseRouter.RemoteReplyBatch;
+import io.quorate.node.engine.ResponseRouter.ReplyOutbox;
 import io.quorate.raft.Role;
 import io.quorate.transport.loopback.LoopbackNetwork;
 import io.quorate.wire.ClientReplies;

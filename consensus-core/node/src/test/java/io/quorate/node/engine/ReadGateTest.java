@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.InlineCluster;
+import io.quorate.node.engine.PendingReads.ReadGate;
 import io.quorate.raft.Reads;
 import io.quorate.raft.Role;
 import org.junit.jupiter.api.Test;

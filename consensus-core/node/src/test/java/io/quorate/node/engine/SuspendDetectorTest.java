@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.Clocks;
+import io.quorate.node.engine.PendingReads.ReadGate;
 import io.quorate.node.engine.PendingReads.SuspendDetector;
 import io.quorate.port.Storage;
 import io.quorate.raft.Raft;

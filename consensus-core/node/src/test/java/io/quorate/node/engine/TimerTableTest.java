@@ -3,6 +3,7 @@ package io.quorate.node.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.checkpoint.RecordKind;
+import io.quorate.node.engine.StateMachineTimers.TimerTable;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;
