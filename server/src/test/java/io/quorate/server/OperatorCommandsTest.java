@@ -29,7 +29,7 @@ class OperatorCommandsTest {
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(1);
 
     private final long cluster = ThreadLocalRandom.current().nextLong(1, 1L << 42);
-    private final List<Integer> ports = FreePorts.find(4);
+    private final List<Integer> ports = FreePorts.find(3);
     private final Map<Integer, RaftNode> nodes = new HashMap<>();
 
     @TempDir
@@ -46,19 +46,13 @@ class OperatorCommandsTest {
 
     /** Starts a member on an empty storage; its file lists the members up to {@code listed}. */
     private void launch(final int self, final int listed) {
-        launch(self, listed, 0);
-    }
-
-    /** The same in a second cluster, whose addresses are those of the ids plus {@code offset}. */
-    private void launch(final int self, final int listed, final int offset) {
         final NodeConfigBuilder config = NodeConfig.builder().cluster(cluster).self(self)
                 .storage("memory", Durability.MEMORY).transport("aeron-udp").bootstrap(true)
                 .electionTimeout(ELECTION_TIMEOUT, ELECTION_TIMEOUT.multipliedBy(2));
         for (int id = 1; id <= listed; id++) {
-            config.member(id, address(id + offset));
+            config.member(id, address(id));
         }
-        nodes.put(self + offset,
-                RaftNode.launch(config.build(), new KeyValueMachine(1 << 10, 256)));
+        nodes.put(self, RaftNode.launch(config.build(), new KeyValueMachine(1 << 10, 256)));
     }
 
     private Path file(final int... ids) throws IOException {
@@ -108,15 +102,15 @@ class OperatorCommandsTest {
     }
 
     @Test
-    void anEmptyProcessAtTheFilesAddressOfTheLeaderDoesNotHideTheLeader() throws IOException {
-        launch(1, 1);
-        launch(2, 2);
-        assertSays("0 ", "observer", client(file(1), "members add 2 " + address(2) + " observer"));
-        launch(1, 2, 2);
-        final Path file = file(2);
-        Files.writeString(file, Files.readString(file) + "member.1 = " + address(3) + "\n");
+    void aLeaderThatAnOutdatedLogListsAsAnObserverIsFound() throws IOException {
+        List.of(1, 2, 3).forEach(id -> launch(id, 3));
+        awaitLeader();
+        for (final String change : List.of("demote 2", "remove 1", "promote 2", "remove 3")) {
+            assertSays("0 ", "voter", client(file(1, 2, 3), "members " + change));
+        }
+        nodes.remove(3).close();
 
-        assertSays("0 ", "2       voter", client(file, "members promote 2"));
+        assertSays("0 ", "2       voter", client(file(1), "members promote 2"));
     }
 
     @Test
