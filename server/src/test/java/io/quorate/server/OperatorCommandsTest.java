@@ -1,6 +1,7 @@
 package io.quorate.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.kv.KeyValueMachine;
@@ -46,10 +47,14 @@ class OperatorCommandsTest {
 
     /** Starts a member on an empty storage; its file lists the members up to {@code listed}. */
     private void launch(final int self, final int listed) {
+        launch(self, 1, listed);
+    }
+
+    private void launch(final int self, final int firstListed, final int listed) {
         final NodeConfigBuilder config = NodeConfig.builder().cluster(cluster).self(self)
                 .storage("memory", Durability.MEMORY).transport("aeron-udp").bootstrap(true)
                 .electionTimeout(ELECTION_TIMEOUT, ELECTION_TIMEOUT.multipliedBy(2));
-        for (int id = 1; id <= listed; id++) {
+        for (int id = firstListed; id <= listed; id++) {
             config.member(id, address(id));
         }
         nodes.put(self, RaftNode.launch(config.build(), new KeyValueMachine(1 << 10, 256)));
@@ -111,6 +116,37 @@ class OperatorCommandsTest {
         nodes.remove(3).close();
 
         assertSays("0 ", "2       voter", client(file(1), "members promote 2"));
+    }
+
+    /** Starts a cluster of one member, with the same {@code cluster.id} as all others here. */
+    private void launchAlone(final int self) throws IOException {
+        launch(self, self, self);
+        assertSays("0 ", "ok", client(file(self), "put key value --timeout 1m"));
+    }
+
+    @Test
+    void aFileThatLeadsToTwoClustersAlikeIsRefusedAndChangesNeither() throws IOException {
+        launchAlone(1);
+        launchAlone(3);
+
+        for (final String verb : List.of("members", "members add 2 " + address(2))) {
+            assertSays("2 ", "one has member 1 at " + address(1) + ", another has member 3 at "
+                    + address(3), client(file(1, 3), verb));
+        }
+        nodes.values().forEach(
+                node -> assertEquals(1, node.membership().configuration().members().size()));
+    }
+
+    @Test
+    void aFileMeansTheClusterThatMostOfItsAddressesAnswerFor() throws IOException {
+        launchAlone(1);
+        List.of(2, 3).forEach(id -> launch(id, 2, 3));
+        assertSays("0 ", "ok", client(file(2, 3), "put key value --timeout 1m"));
+
+        final String said = client(file(1, 2, 3), "members");
+
+        assertSays("0 ", address(3), said);
+        assertFalse(said.contains(address(1)), said);
     }
 
     @Test

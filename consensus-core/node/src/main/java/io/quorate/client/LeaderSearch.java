@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.Internal;
+import io.quorate.node.ConfigException;
 import io.quorate.node.MemberStatus;
 import io.quorate.node.MembershipView;
 import io.quorate.port.TransportFactory.Peer;
@@ -10,6 +11,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +26,8 @@ import java.util.stream.Collectors;
  * file, and is not believed.
  *
  * <p>An operator's file may be outdated. One client is not enough then, because it trusts the first
- * cluster that answers, and any process that answers at a member's address.
+ * cluster that answers, and any process that answers at a member's address. The file means the
+ * cluster that most of its addresses answer for, or else the only one that answers.
  */
 @Internal
 public final class LeaderSearch implements AutoCloseable {
@@ -32,6 +35,8 @@ public final class LeaderSearch implements AutoCloseable {
     private static final long REPEAT_NS = TimeUnit.MILLISECONDS.toNanos(100);
     /** How long a leader is looked for if another member's answer will do. */
     private static final long BRIEF_NS = TimeUnit.SECONDS.toNanos(3);
+    /** How long after the first answer the silent addresses may still name another cluster. */
+    private static final long STRAGGLERS_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** One address, and what was last said there. */
     private static final class Asked {
@@ -50,11 +55,22 @@ public final class LeaderSearch implements AutoCloseable {
 
     /** The view is null if the member's log names no members. */
     private record Answer(MemberStatus status, MembershipView view) {
+        /** The identity of the member's cluster; 0 if its log has none. */
+        long cluster() {
+            return view == null ? 0 : view.configuration().clusterIdentity();
+        }
+
+        /** Whether the member has a log, and that log names no other cluster. */
+        boolean isOf(final long identity) {
+            return view != null && (identity == 0 || cluster() == 0 || cluster() == identity);
+        }
     }
 
     private final Function<Peer, QuorateClient> connect;
     private final Duration timeout;
     private final Map<Peer, Asked> asked = new LinkedHashMap<>();
+    private final List<Asked> inFile;
+    private long cluster;                                // the identity that the file means, or 0
 
     /**
      * Connects to the listed members.
@@ -67,7 +83,8 @@ public final class LeaderSearch implements AutoCloseable {
         this.connect = connect;
         this.timeout = timeout;
         listed.forEach(this::add);
-        if (asked.values().stream().allMatch(member -> member.client == null)) {
+        inFile = List.copyOf(asked.values());
+        if (inFile.stream().allMatch(member -> member.client == null)) {
             throw asked.get(listed.get(0)).unusable;
         }
     }
@@ -89,6 +106,7 @@ public final class LeaderSearch implements AutoCloseable {
      * includes their storage, so a client that starts with them cannot reach another cluster.
      *
      * @throws NoLeaderException if no leader was found in time; the message says who was asked
+     * @throws ConfigException   if the file leads to several clusters, and favours none
      */
     public List<Peer> leaderAndFollowers() {
         return agreeingWith(search(Long.MAX_VALUE));
@@ -104,19 +122,60 @@ public final class LeaderSearch implements AutoCloseable {
 
     private MembershipView search(final long leaderOnlyNs) {
         final long beganNs = System.nanoTime();
-        while (System.nanoTime() - beganNs < timeout.toNanos()) {
+        long firstAnswerNs = beganNs;
+        boolean isLast = false;
+        while (!isLast) {
             List.copyOf(asked.values()).forEach(this::askAgain);
-            final Optional<Answer> best = best();
-            if (best.isPresent() && (best.get().status.role() == Role.LEADER
-                    || System.nanoTime() - beganNs > leaderOnlyNs)) {
-                return best.get().view;
-            }
             LockSupport.parkNanos(PAUSE_NS);
+            final long nowNs = System.nanoTime();
+            isLast = nowNs - beganNs >= timeout.toNanos();
+            if (inFile.stream().allMatch(member -> member.answer == null)) {
+                firstAnswerNs = nowNs;
+            } else if (chooseCluster(isLast || nowNs - firstAnswerNs > STRAGGLERS_NS)) {
+                final Optional<Answer> best = best();
+                if (best.isPresent() && (best.get().status.role() == Role.LEADER
+                        || nowNs - beganNs > leaderOnlyNs)) {
+                    return best.get().view;
+                }
+            }
         }
         throw new NoLeaderException("no leader was found"
                 + " in time, and nothing was done; " + asked.values().stream()
-                        .map(LeaderSearch::words).collect(Collectors.joining("; "))
+                        .map(this::words).collect(Collectors.joining("; "))
                 + ". A majority of the members must run: see \"status\"");
+    }
+
+    /** Decides which cluster the file means; returns false while a late answer may change that. */
+    private boolean chooseCluster(final boolean isWaitOver) {
+        final List<Answer> answers =
+                inFile.stream().map(member -> member.answer).filter(Objects::nonNull).toList();
+        final Map<Long, Long> addresses = answers.stream().filter(answer -> answer.view != null)
+                .collect(Collectors.groupingBy(Answer::cluster, Collectors.counting()));
+        for (final Map.Entry<Long, Long> named : addresses.entrySet()) {
+            if (2 * named.getValue() > inFile.size()) {
+                cluster = named.getKey();
+                return true;
+            }
+        }
+        addresses.remove(0L);
+        if (addresses.size() > 1 && isWaitOver) {
+            throw severalClusters();
+        }
+        cluster = addresses.keySet().stream().findAny().orElse(0L);
+        return addresses.size() <= 1 && (isWaitOver
+                || answers.size() == inFile.stream().filter(m -> m.client != null).count());
+    }
+
+    private ConfigException severalClusters() {
+        final Map<Long, String> groups = inFile.stream()
+                .filter(member -> member.answer != null && member.answer.cluster() != 0)
+                .collect(Collectors.groupingBy(member -> member.answer.cluster(),
+                        LinkedHashMap::new,
+                        Collectors.mapping(LeaderSearch::name, Collectors.joining(" and "))));
+        return new ConfigException("the file lists members of " + groups.size() + " clusters with"
+                + " the same cluster.id, and nothing was done: one has "
+                + String.join(", another has ", groups.values())
+                + "; correct or remove the addresses that are not of your cluster");
     }
 
     private void askAgain(final Asked member) {
@@ -145,7 +204,7 @@ public final class LeaderSearch implements AutoCloseable {
      */
     private Optional<Answer> best() {
         return asked.values().stream().map(member -> member.answer)
-                .filter(answer -> answer != null && answer.view != null)
+                .filter(answer -> answer != null && answer.isOf(cluster))
                 .max(Comparator.<Answer>comparingLong(answer ->
                         answer.status.role() == Role.LEADER ? answer.status.term() : 0)
                         .thenComparingLong(answer -> answer.view.index()));
@@ -156,7 +215,7 @@ public final class LeaderSearch implements AutoCloseable {
         final Map<Integer, Peer> byId = new TreeMap<>();
         for (final Asked member : asked.values()) {
             final Answer answer = member.answer;
-            if (answer != null && answer.view != null
+            if (answer != null && answer.isOf(cluster)
                     && answer.view.configuration().members().equals(view.configuration().members())
                     && (answer.status.role() == Role.LEADER
                             || !byId.containsKey(member.peer.id()))) {
@@ -168,25 +227,36 @@ public final class LeaderSearch implements AutoCloseable {
 
     /**
      * Returns the members of {@code view}, each with the address at which it answered, or else the
-     * one from the file or log.
+     * one from the file or log. A member is left out if only another cluster answers for it.
      */
     public List<Peer> addresses(final MembershipView view) {
         final Map<Integer, Peer> byId = new TreeMap<>();
         agreeingWith(view).forEach(peer -> byId.put(peer.id(), peer));
-        asked.values().stream().filter(member -> member.client != null)
+        asked.values().stream().filter(member -> member.client != null && !isForeign(member))
                 .forEach(member -> byId.putIfAbsent(member.peer.id(), member.peer));
         return view.configuration().members().stream().map(member ->
-                byId.getOrDefault(member.id(), new Peer(member.id(), member.address()))).toList();
+                byId.getOrDefault(member.id(), new Peer(member.id(), member.address())))
+                .filter(peer -> !asked.containsKey(peer) || !isForeign(asked.get(peer))).toList();
     }
 
-    private static String words(final Asked member) {
+    private boolean isForeign(final Asked member) {
+        final Answer answer = member.answer;
+        return answer != null && answer.view != null && !answer.isOf(cluster);
+    }
+
+    private static String name(final Asked member) {
+        return "member " + member.peer.id() + " at " + member.peer.address();
+    }
+
+    private String words(final Asked member) {
         final Answer answer = member.answer;
         final String said = member.client == null ? member.unusable.getMessage()
                 : answer == null ? "does not answer"
                 : answer.view == null ? "has no log of a cluster"
+                : isForeign(member) ? "belongs to another cluster"
                 : answer.status.leaderId() == 0 ? "knows no leader"
                 : "follows member " + answer.status.leaderId();
-        return "member " + member.peer.id() + " at " + member.peer.address() + " " + said;
+        return name(member) + " " + said;
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.quorate.client.AdminClient;
 import io.quorate.client.ClientException;
 import io.quorate.client.LeaderSearch;
 import io.quorate.client.QuorateClient;
+import io.quorate.node.ConfigException;
 import io.quorate.node.MemberStatus;
 import io.quorate.node.MembershipView;
 import io.quorate.port.TransportFactory.Peer;
@@ -155,6 +156,8 @@ public final class ClusterAccess {
             return use.apply(search);
         } catch (final ClientException e) {
             throw CommandFailedException.of(e);
+        } catch (final ConfigException e) {
+            throw new BadInputException(cluster.file() + ": " + e.getMessage(), e);
         }
     }
 
