@@ -6,10 +6,10 @@ import io.quorate.liveness.LinkRehearsal;
 import io.quorate.node.ClusterConfig;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
+import io.quorate.node.ProcessReport;
 import io.quorate.node.Threading;
 import io.quorate.node.config.ConfigFileReader;
 import io.quorate.node.config.Settings;
-import io.quorate.node.status.ProcessReportCollector;
 import io.quorate.port.StorageException;
 import io.quorate.port.TransportException;
 import io.quorate.server.cli.RedactedSettings;
@@ -89,7 +89,7 @@ public final class NodeCommand extends Verb {
         } catch (final ConfigException | StorageException e) {
             throw new BadInputException(e.getMessage(), e);
         }
-        ProcessReportCollector.keepSettings(RedactedSettings.of(file));
+        ProcessReport.keepSettings(RedactedSettings.of(file));
         final boolean isMemberThere = config.disk().holdsMember();
         introduce(config);
         final Optional<MonitoringServer> monitoring =

@@ -1,6 +1,6 @@
 package io.quorate.server;
 
-import io.quorate.node.status.ProcessReportCollector;
+import io.quorate.node.ProcessReport;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.time.Instant;
@@ -70,7 +70,7 @@ final class NodeLog extends Handler {
             final String text) {
         final String line = TIME.format(time.atZone(zone)) + " " + level + " "
                 + text.stripTrailing().replace("\n", "\n    ");
-        ProcessReportCollector.keepLogLine(line);
+        ProcessReport.keepLogLine(line);
         to.println(line);
         to.flush();
     }

@@ -8,7 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.Quorate;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
-import io.quorate.node.status.ProcessReportCollector;
+import io.quorate.node.ProcessReport;
 import io.quorate.server.cli.RedactedSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -158,8 +158,8 @@ class ScriptedClientTest {
     @Test
     void aReportHasEachMemberThatAnswersAndNoSecret() throws IOException {
         final Path zip = directory.resolve("report.zip");
-        ProcessReportCollector.keepLogLine("x".repeat(20_000));
-        ProcessReportCollector.keepLogLine("the newest line");
+        ProcessReport.keepLogLine("x".repeat(20_000));
+        ProcessReport.keepLogLine("the newest line");
 
         assertEquals(0, client("report " + zip).code());
 

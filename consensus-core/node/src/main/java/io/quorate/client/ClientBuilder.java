@@ -7,7 +7,6 @@ import io.quorate.node.ConfigException;
 import io.quorate.node.Link;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.RaftNode;
-import io.quorate.node.config.SecuritySettings;
 import io.quorate.port.ClientTransport;
 import io.quorate.port.Liveness;
 import io.quorate.port.LivenessFactory;
@@ -249,7 +248,7 @@ public final class ClientBuilder {
             final ClientTransport opened = factory.openClient(wire);
             if (keyring.isOn() && !opened.isSealing()) {
                 opened.close();
-                throw SecuritySettings.notSealing(transport, keyring);
+                throw Adapters.notSealing(transport, keyring);
             }
             final Channel channel = new NetworkChannel(opened, processes, keyring, clusterId,
                     new KnownMembers(peers, isLearning && opened.canChangeMembers()),

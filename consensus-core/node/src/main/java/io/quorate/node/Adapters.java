@@ -4,6 +4,7 @@ import io.quorate.Internal;
 import io.quorate.port.LivenessFactory;
 import io.quorate.port.StorageFactory;
 import io.quorate.port.TransportFactory;
+import io.quorate.security.Keyring;
 import java.util.List;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
@@ -34,6 +35,13 @@ public final class Adapters {
      */
     public static TransportFactory transport(final String name) {
         return find(TransportFactory.class, TransportFactory::names, "transport", name);
+    }
+
+    /** Creates the error for a transport that cannot use the configured keys. */
+    public static ConfigException notSealing(final String transport, final Keyring keyring) {
+        return new ConfigException("transport = " + transport + " neither authenticates nor"
+                + " encrypts, as security = " + keyring.members().label() + " demands; choose"
+                + " aeron-udp, or set security = off");
     }
 
     /**

@@ -2,7 +2,6 @@ package io.quorate.node;
 
 import io.quorate.Internal;
 import io.quorate.node.config.MemberDirectory;
-import io.quorate.node.config.SecuritySettings;
 import io.quorate.node.config.Setting;
 import io.quorate.node.config.Settings.Range;
 import io.quorate.node.config.Settings;
@@ -217,7 +216,7 @@ public final class NodeConfigBuilder {
                 values.get(Settings.THREADING), values.get(Settings.IDLE),
                 values.given(Settings.SEED, ThreadLocalRandom.current().nextLong()),
                 values.get(Settings.SHARDS).intValue(),
-                keyring != null ? keyring : SecuritySettings.read(settings));
+                keyring != null ? keyring : Settings.keyring(settings));
     }
 
     private List<Peer> peers() {

@@ -10,7 +10,7 @@ import io.quorate.locks.protocol.CoordinatorRequest;
 import io.quorate.locks.protocol.CoordinatorResponse;
 import io.quorate.locks.protocol.Opcode;
 import io.quorate.locks.protocol.ResponseStatus;
-import io.quorate.node.engine.LoggedQueries;
+import io.quorate.port.LoggedQueries;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;

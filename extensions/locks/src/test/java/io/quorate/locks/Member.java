@@ -3,7 +3,7 @@ package io.quorate.locks;
 import io.quorate.locks.protocol.CoordinatorRequest;
 import io.quorate.locks.protocol.CoordinatorResponse;
 import io.quorate.locks.protocol.Opcode;
-import io.quorate.node.engine.LoggedQueries;
+import io.quorate.port.LoggedQueries;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Timers;

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.client.QuorateClient;
 import io.quorate.node.ProcessReport;
-import io.quorate.node.status.ProcessReportCollector;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.server.BadInputException;
 import io.quorate.server.cli.CommandOutput;
@@ -61,7 +60,7 @@ public final class BugReportCommand extends ClientVerb {
                 .filter(member -> !status.silent().contains(member.id())).toList();
         final List<Integer> shards = IntStream.range(0, cluster.shards()).boxed().toList();
         files.put("client.txt", Version.line() + "\n" + Instant.now() + "\n"
-                + ProcessReportCollector.report().platform() + "\n\n"
+                + ProcessReport.ofThisProcess().platform() + "\n\n"
                 + RedactedSettings.of(client().file()));
         files.put("status.txt", printed(status::print));
         files.put("explain.txt", ExplainCommand.text(

@@ -1,18 +1,15 @@
 package io.quorate.node.config;
 
 import io.quorate.node.ConfigException;
-import io.quorate.node.NodeConfig;
-import io.quorate.port.Transport;
 import io.quorate.security.KeyException;
 import io.quorate.security.Keyring;
 import io.quorate.security.SecurityMode;
-import io.quorate.security.TrustedKey;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
 
 /** The settings of keys and rights. */
-public final class SecuritySettings {
+final class SecuritySettings {
     static final Setting<SecurityMode> MODE = Setting.choice("security", SecurityMode.values(),
             SecurityMode::label, "off", "Whether connections are authenticated and encrypted:"
                     + " never, where both sides have keys, or always. See docs/SECURITY.md.");
@@ -40,13 +37,8 @@ public final class SecuritySettings {
         }
     }
 
-    /**
-     * Loads the keyring from the files that the settings name; reads none with
-     * {@code security = off}.
-     *
-     * @param given the text of each key that was set
-     */
-    public static Keyring read(final Map<String, String> given) {
+    /** See {@link Settings#keyring}. */
+    static Keyring read(final Map<String, String> given) {
         final SecurityMode mode = MODE.parse(given.getOrDefault(MODE.key(), MODE.defaultText()));
         try {
             final Keyring keyring = mode == SecurityMode.OFF ? off(given)
@@ -61,32 +53,6 @@ public final class SecuritySettings {
     private static Keyring off(final Map<String, String> given) {
         final boolean namesKeys = given.containsKey(KEY.key()) || given.containsKey(KEYS.key());
         return namesKeys && !given.containsKey(MODE.key()) ? Keyring.ofUnusedKeys() : Keyring.OFF;
-    }
-
-    /** Creates the error for a transport that cannot use the configured keys. */
-    public static ConfigException notSealing(final String transport, final Keyring keyring) {
-        return new ConfigException("transport = " + transport + " neither authenticates nor"
-                + " encrypts, as security = " + keyring.members().label() + " demands; choose"
-                + " aeron-udp, or set security = off");
-    }
-
-    /** With security on, throws unless the transport encrypts and this member's key is listed. */
-    public static void requireUsable(final NodeConfig config, final Transport transport) {
-        final Keyring keyring = config.keyring();
-        if (!keyring.isOn()) {
-            return;
-        }
-        if (!transport.isSealing()) {
-            throw notSealing(config.wire().transport(), keyring);
-        }
-        final TrustedKey own = keyring.list().find(keyring.own().publicKey());
-        if (own == null || own.memberId() != config.memberId()) {
-            throw new ConfigException("the list of " + KEYS.key() + " does not have this member's"
-                    + " key as member " + config.memberId() + "; correct " + KEY.key() + ", or "
-                    + (own == null ? "add" : "replace the line of " + own.name() + " by") + " `"
-                    + TrustedKey.member(keyring.own().publicKey(), "member" + config.memberId(),
-                            config.memberId()) + "`");
-        }
     }
 
     private static Path path(final Setting<String> setting, final Map<String, String> given,

@@ -10,9 +10,11 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.Threading;
 import io.quorate.node.Units;
 import io.quorate.port.Durability;
+import io.quorate.security.Keyring;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -292,6 +294,16 @@ public final class Settings {
     private static final long HELD_INDEX_MASK = (1L << HELD_INDEX_BITS) - 1;
 
     private Settings() {
+    }
+
+    /**
+     * Loads the keyring from the files that the settings name; reads none with
+     * {@code security = off}.
+     *
+     * @param given the text of each key that was set
+     */
+    public static Keyring keyring(final Map<String, String> given) {
+        return SecuritySettings.read(given);
     }
 
     private static String address(final String text) {

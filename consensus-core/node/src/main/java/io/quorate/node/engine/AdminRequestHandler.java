@@ -12,6 +12,7 @@ import io.quorate.node.NodeConfigBuilder;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.Outcome;
+import io.quorate.node.ProcessReport;
 import io.quorate.node.addresses.PeerAddresses;
 import io.quorate.node.engine.AdminTask.ForcedBootstrapTask;
 import io.quorate.node.engine.AdminTask.LeadershipTransferTask;
@@ -19,7 +20,6 @@ import io.quorate.node.engine.AdminTask.MembershipChangeTask;
 import io.quorate.node.engine.AdminTask.SkipEntryTask;
 import io.quorate.node.engine.AdminTask.UpgradeTask;
 import io.quorate.node.status.ExtendedStatusCodec;
-import io.quorate.node.status.ProcessReportCollector;
 import io.quorate.port.LogStorage;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
@@ -177,7 +177,7 @@ final class AdminRequestHandler {
             case ExtendedStatusCodec.COUNTERS_LEVEL ->
                 whole(request, 0, ExtendedStatusCodec.encodeCounters(counters::get));
             case ExtendedStatusCodec.REPORT_LEVEL ->
-                whole(request, 0, ExtendedStatusCodec.encode(ProcessReportCollector.report()));
+                whole(request, 0, ExtendedStatusCodec.encode(ProcessReport.ofThisProcess()));
             case ExtendedStatusCodec.SECURITY_LEVEL ->
                 whole(request, 0, ExtendedStatusCodec.encode(pipeline.guard.status()));
             default -> status();

@@ -5,6 +5,7 @@ import io.quorate.Idle;
 import io.quorate.JvmFlags;
 import io.quorate.Uninterrupted;
 import io.quorate.linux.BareMetalDetector;
+import io.quorate.node.Adapters;
 import io.quorate.node.ConfigException;
 import io.quorate.node.FileProbe;
 import io.quorate.node.HeapGauge;
@@ -15,7 +16,6 @@ import io.quorate.node.NodeCounters;
 import io.quorate.node.NodeParts;
 import io.quorate.node.Threading;
 import io.quorate.node.config.MemberDirectory;
-import io.quorate.node.config.SecuritySettings;
 import io.quorate.node.config.Settings;
 import io.quorate.node.status.NodeEventLogger;
 import io.quorate.port.Durability;
@@ -27,6 +27,8 @@ import io.quorate.port.StorageFactory;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory;
 import io.quorate.raft.RaftConfig;
+import io.quorate.security.Keyring;
+import io.quorate.security.TrustedKey;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
@@ -62,7 +64,7 @@ final class NodeLauncher {
         final TransportFactory transports = parts.transportOf(config);
         final Transport transport = transports.open(config.transportSettings());
         try {
-            SecuritySettings.requireUsable(config, transport);
+            requireUsableKeys(transport);
             return start(transport, storages.open(config.storageSettings()), stateMachine,
                     onFailure);
         } catch (final OutOfMemoryError e) {
@@ -82,6 +84,25 @@ final class NodeLauncher {
      */
     private boolean keepsTransport() {
         return config.members().size() > 1 && config.disk().holdsMember();
+    }
+
+    /** With security on, throws unless the transport encrypts and this member's key is listed. */
+    private void requireUsableKeys(final Transport transport) {
+        final Keyring keyring = config.keyring();
+        if (!keyring.isOn()) {
+            return;
+        }
+        if (!transport.isSealing()) {
+            throw Adapters.notSealing(config.wire().transport(), keyring);
+        }
+        final TrustedKey own = keyring.list().find(keyring.own().publicKey());
+        if (own == null || own.memberId() != config.memberId()) {
+            throw new ConfigException("the list of security.keys does not have this member's"
+                    + " key as member " + config.memberId() + "; correct security.key, or "
+                    + (own == null ? "add" : "replace the line of " + own.name() + " by") + " `"
+                    + TrustedKey.member(keyring.own().publicKey(), "member" + config.memberId(),
+                            config.memberId()) + "`");
+        }
     }
 
     private void requireOneGroup() {

@@ -6,6 +6,7 @@ import io.quorate.node.ReadLevel;
 import io.quorate.node.engine.ForwardedRequests.ForwardedWriteCodec;
 import io.quorate.node.status.CounterValues;
 import io.quorate.port.ClientHandler;
+import io.quorate.port.LoggedQueries;
 import io.quorate.port.SenderListener;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Role;

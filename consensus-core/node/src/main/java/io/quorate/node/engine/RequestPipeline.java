@@ -5,6 +5,7 @@ import io.quorate.node.IngressConfig;
 import io.quorate.node.engine.AdmissionControl.UnappliedBytes;
 import io.quorate.node.status.CounterValues;
 import io.quorate.port.CommandValidator;
+import io.quorate.port.LoggedQueries;
 import io.quorate.port.OperatorCommands;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Transport;

@@ -1,9 +1,9 @@
 package io.quorate.sim.faults;
 
-import io.quorate.node.engine.LoggedQueries;
 import io.quorate.port.CommandValidator;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.GrowingStateMachine;
+import io.quorate.port.LoggedQueries;
 import io.quorate.port.SenderListener;
 import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotView;
