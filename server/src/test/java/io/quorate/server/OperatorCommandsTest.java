@@ -129,7 +129,8 @@ class OperatorCommandsTest {
         launchAlone(1);
         launchAlone(3);
 
-        for (final String verb : List.of("members", "members add 2 " + address(2))) {
+        for (final String verb : List.of("members", "members add 2 " + address(2), "transfer",
+                "backup save " + directory.resolve("backup"))) {
             assertSays("2 ", "one has member 1 at " + address(1) + ", another has member 3 at "
                     + address(3), client(file(1, 3), verb));
         }
@@ -147,6 +148,17 @@ class OperatorCommandsTest {
 
         assertSays("0 ", address(3), said);
         assertFalse(said.contains(address(1)), said);
+    }
+
+    @Test
+    void aLeaderThatRemovesItselfReportsSuccessThoughTheFileNamesNoOther() throws IOException {
+        List.of(1, 2).forEach(id -> launch(id, 2));
+        final int leader = awaitLeader();
+
+        final String said = client(file(leader), "members remove " + leader);
+
+        assertSays("0 ", address(3 - leader), said);
+        assertFalse(said.contains(address(leader)), said);
     }
 
     @Test

@@ -71,6 +71,7 @@ public final class LeaderSearch implements AutoCloseable {
     private final Map<Peer, Asked> asked = new LinkedHashMap<>();
     private final List<Asked> inFile;
     private long cluster;                                // the identity that the file means, or 0
+    private boolean wantsAll;
 
     /**
      * Connects to the listed members.
@@ -149,12 +150,14 @@ public final class LeaderSearch implements AutoCloseable {
     private boolean chooseCluster(final boolean isWaitOver) {
         final List<Answer> answers =
                 inFile.stream().map(member -> member.answer).filter(Objects::nonNull).toList();
+        final boolean isComplete = isWaitOver
+                || answers.size() == inFile.stream().filter(m -> m.client != null).count();
         final Map<Long, Long> addresses = answers.stream().filter(answer -> answer.view != null)
                 .collect(Collectors.groupingBy(Answer::cluster, Collectors.counting()));
         for (final Map.Entry<Long, Long> named : addresses.entrySet()) {
             if (2 * named.getValue() > inFile.size()) {
                 cluster = named.getKey();
-                return true;
+                return isComplete || !wantsAll;
             }
         }
         addresses.remove(0L);
@@ -162,8 +165,7 @@ public final class LeaderSearch implements AutoCloseable {
             throw severalClusters();
         }
         cluster = addresses.keySet().stream().findAny().orElse(0L);
-        return addresses.size() <= 1 && (isWaitOver
-                || answers.size() == inFile.stream().filter(m -> m.client != null).count());
+        return addresses.size() <= 1 && isComplete;
     }
 
     private ConfigException severalClusters() {
@@ -226,17 +228,22 @@ public final class LeaderSearch implements AutoCloseable {
     }
 
     /**
-     * Returns the members of {@code view}, each with the address at which it answered, or else the
-     * one from the file or log. A member is left out if only another cluster answers for it.
+     * Returns the members that have answered for the file's cluster, with or without a leader. A
+     * client that starts with them cannot reach another cluster. It waits for a silent address a
+     * little, because the log's address of that member may be of no use here.
      */
-    public List<Peer> addresses(final MembershipView view) {
+    public List<Peer> allThatAnswer() {
+        wantsAll = true;
+        final MembershipView view = newestView();
         final Map<Integer, Peer> byId = new TreeMap<>();
         agreeingWith(view).forEach(peer -> byId.put(peer.id(), peer));
-        asked.values().stream().filter(member -> member.client != null && !isForeign(member))
-                .forEach(member -> byId.putIfAbsent(member.peer.id(), member.peer));
-        return view.configuration().members().stream().map(member ->
-                byId.getOrDefault(member.id(), new Peer(member.id(), member.address())))
-                .filter(peer -> !asked.containsKey(peer) || !isForeign(asked.get(peer))).toList();
+        for (final Asked member : asked.values()) {
+            if (member.answer != null && member.answer.isOf(cluster)
+                    && view.configuration().member(member.peer.id()) != null) {
+                byId.putIfAbsent(member.peer.id(), member.peer);
+            }
+        }
+        return List.copyOf(byId.values());
     }
 
     private boolean isForeign(final Asked member) {

@@ -1,5 +1,8 @@
 package io.quorate.server.admin;
 
+import io.quorate.client.AdminClient;
+import io.quorate.client.ClientException;
+import io.quorate.node.MembershipView;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
 import io.quorate.server.BadInputException;
@@ -20,6 +23,7 @@ abstract class MembershipChangeCommand extends ClientVerb {
     int id;
 
     private boolean isChanged;
+    private MembershipView after;                // of the first shard
 
     /** Returns the wanted membership; {@code members} itself if no change is needed. */
     abstract MembershipChange wanted(MembershipChange members);
@@ -43,12 +47,16 @@ abstract class MembershipChangeCommand extends ClientVerb {
     @Override
     protected final void run(final ClusterAccess cluster, final CommandOutput out) {
         if (cluster.shards() > 1) {
-            cluster.eachShard(out, shard -> order(shard) ? "done" : "as wanted before");
+            cluster.eachLeader(out, shard -> order(shard) ? "done" : "as wanted before");
         } else {
             order(cluster);
         }
         out.set("changed", isChanged);
-        MembersCommand.print(cluster.membership(), out);
+        if (after == null) {
+            out.note("the members cannot be shown now; see \"members\"");
+        } else {
+            MembersCommand.print(after, out);
+        }
         if (!isChanged) {
             out.note("nothing was changed: " + whyUnchanged());
         }
@@ -62,15 +70,32 @@ abstract class MembershipChangeCommand extends ClientVerb {
      * Makes the membership change in one group, with retries; returns whether a change was sent.
      */
     private boolean order(final ClusterAccess group) {
-        final boolean isSent = group.administer(admin -> admin.change(members -> {
-            try {
-                return wanted(members);
-            } catch (final IllegalArgumentException e) {
-                throw new BadInputException(e.getMessage(), e);
+        final boolean isSent = group.administer(admin -> {
+            final boolean isNeeded = admin.change(this::wantedOrRefused);
+            if (group.shardNumber() == 0) {
+                after = membersAfterChange(admin);
             }
-        }));
+            return isNeeded;
+        });
         isChanged |= isSent;
         return isSent;
+    }
+
+    private MembershipChange wantedOrRefused(final MembershipChange members) {
+        try {
+            return wanted(members);
+        } catch (final IllegalArgumentException e) {
+            throw new BadInputException(e.getMessage(), e);
+        }
+    }
+
+    /** Returns null if no leader answers. The change is done by now, so that is no failure. */
+    private static MembershipView membersAfterChange(final AdminClient admin) {
+        try {
+            return admin.findLeader();
+        } catch (final ClientException e) {
+            return null;
+        }
     }
 
     /** {@code members add}. */

@@ -30,7 +30,7 @@ public final class UpgradeCommand extends ClientVerb {
         // The clients of all shards use one media driver, which ends with the last of them.
         final QuorateClient keepsDriver = cluster.connect(cluster.members(0));
         try (keepsDriver) {
-            cluster.eachShard(out, shard -> {
+            cluster.eachLeader(out, shard -> {
                 shard.askLeader(QuorateClient::upgrade);
                 return cluster.shards() == 1 ? "the cluster is upgraded" : "upgraded";
             });

@@ -37,13 +37,16 @@ public final class ClusterAccess {
     private final RemoteCluster cluster;
     private final Duration timeout;
     private final int shard;
+    private final List<Peer> searched;           // where a search for the leader begins
 
     /** @throws BadInputException if the file names no cluster; the message says why */
     public ClusterAccess(final Path file, final Duration timeout) {
-        this(RemoteCluster.of(file), timeout, 0);
+        this(RemoteCluster.of(file), timeout, 0, null);
     }
 
-    private ClusterAccess(final RemoteCluster cluster, final Duration timeout, final int shard) {
+    private ClusterAccess(final RemoteCluster cluster, final Duration timeout, final int shard,
+            final List<Peer> searched) {
+        this.searched = searched == null ? cluster.members() : searched;
         this.cluster = cluster;
         this.timeout = timeout;
         this.shard = shard;
@@ -53,7 +56,8 @@ public final class ClusterAccess {
      * Returns this access, with extra time for handshakes if the cluster file turns security on.
      */
     public ClusterAccess withTimeForHandshakes() {
-        return hasKeys() ? new ClusterAccess(cluster, timeout.plus(HANDSHAKES), shard) : this;
+        return hasKeys() ? new ClusterAccess(cluster, timeout.plus(HANDSHAKES), shard, searched)
+                : this;
     }
 
     /** Whether the file turns security on. */
@@ -81,7 +85,7 @@ public final class ClusterAccess {
 
     /** Access to another shard, counted from 0. */
     public ClusterAccess shard(final int other) {
-        return new ClusterAccess(cluster, timeout, other);
+        return new ClusterAccess(cluster, timeout, other, searched);
     }
 
     /** Access to the shard that has this key. */
@@ -112,6 +116,13 @@ public final class ClusterAccess {
                                 + " done, run the command again for the others");
             }
         }
+    }
+
+    /** The same for actions of leaders. It finds out only once which addresses are of use. */
+    public void eachLeader(final CommandOutput out, final Function<ClusterAccess, String> action) {
+        new ClusterAccess(cluster, timeout, 0,
+                shards() == 1 ? searched : search(LeaderSearch::allThatAnswer))
+                .eachShard(out, action);
     }
 
     /** Returns member {@code id} from the cluster file, or all its members if {@code id} is 0. */
@@ -152,7 +163,7 @@ public final class ClusterAccess {
 
     private <T> T search(final Function<LeaderSearch, T> use) {
         try (LeaderSearch search =
-                new LeaderSearch(cluster.members(), member -> connect(List.of(member)), timeout)) {
+                new LeaderSearch(searched, member -> connect(List.of(member)), timeout)) {
             return use.apply(search);
         } catch (final ClientException e) {
             throw CommandFailedException.of(e);
@@ -201,11 +212,12 @@ public final class ClusterAccess {
     }
 
     /**
-     * Connects a client of all shards to the members listed in the log. The shards share
+     * Connects a client of all shards to the members that the search has found. The shards share
      * connections.
      */
     public ShardedClient connectToAllShards() {
-        return search(found -> cluster.connectToAll(found.addresses(found.newestView()), timeout));
+        return search(found -> cluster.connectToAll(
+                shards() == 1 ? found.leaderAndFollowers() : found.allThatAnswer(), timeout));
     }
 
     /** How long a call is tried. */
