@@ -1,6 +1,6 @@
 # Three members of Quorate as a StatefulSet: a store of keys and values, as ./quorate node runs it.
 #
-#   kubectl apply -f deploy/kubernetes.yaml     # "image" below names what deploy/Dockerfile makes
+#   kubectl apply -f deploy/kubernetes.yaml     # "image" below is what server/deploy/Dockerfile makes
 #   kubectl exec quorate-0 -- /opt/quorate/bin/quorate status /etc/quorate/cluster.properties
 #
 # A client is given cluster.properties too. It speaks to each member at port 9001, and is answered
