@@ -236,11 +236,23 @@ final class ScenarioCommand extends Verb {
                 times > 1 ? "--repeat=" + times : "").filter(text -> !text.isEmpty()).toList();
     }
 
+    private void requireHealth(final ScenarioRun run) {
+        final String advice = "\"quorate status " + where.cluster + "\" shows which is not";
+        if (!run.awaitHealth(
+                () -> say("waiting up to 3 min for all members to be healthy; " + advice))) {
+            throw new BadInputException("nothing was done, because not all members of "
+                    + where.cluster + " are healthy; " + advice);
+        }
+    }
+
     private int run(final Scenario scenario, final ClusterUnderTest target) {
         final List<ScenarioOutcome> all = new ArrayList<>();
         final SplittableRandom random = new SplittableRandom(seed);
         for (int time = 0; time < times; time++) {
             final ScenarioRun run = new ScenarioRun(scenario, target);
+            if (where.cluster != null && time == 0) {
+                requireHealth(run);
+            }
             final ScenarioOutcome outcome =
                     times == 1 ? run.run() : run.runAsTrial(random, where.cluster == null);
             all.add(outcome);

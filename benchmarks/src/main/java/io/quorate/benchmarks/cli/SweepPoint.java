@@ -53,8 +53,7 @@ record SweepPoint(int nodes, int heartbeatMs, int timeoutMinMs, int timeoutMaxMs
     VirtualClusterSettings virtual() {
         return VirtualClusterSettings
                 .of(nodes, timeoutMinMs, timeoutMaxMs, VirtualClusterSettings.Wire.of(DELAY_MS))
-                .heartbeatMs(checks.isOn() ? heartbeatMs
-                        : ElectionModel.of(params()).orElseThrow().heartbeat())
+                .heartbeatMs(checks.isOn() ? heartbeatMs : ElectionModel.heartbeatOf(params()))
                 .detection(RigConfig.of(detectorParams()).detection());
     }
 

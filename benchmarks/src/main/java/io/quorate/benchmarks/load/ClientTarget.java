@@ -109,7 +109,9 @@ public class ClientTarget implements LoadTarget {
         final int workCount = client.doWork();
         if (failure != null) {
             throw new IllegalStateException("a request was answered " + failure
-                    + " while it was measured; " + this);
+                    + " while it was measured" + (failure == Outcome.REFUSED
+                            ? ", as for a key without the right write; " : "; ")
+                    + this);
         }
         if (shortSleeps == null) {
             client.idle(workCount);

@@ -38,8 +38,8 @@ final class GetLoadTarget extends ClientTarget {
         try {
             new AdminClient(client, () -> client.idle(client.doWork())).findLeader();
         } catch (final ClientException e) {
-            throw new IllegalStateException("member=0 asks for the leader, so the cluster's file"
-                    + " must list it: " + e.getMessage(), e);
+            throw new IllegalStateException("member=0 asks for the leader, and none was found: "
+                    + e.getMessage() + ". If there is one, list it in the cluster's file", e);
         }
     }
 

@@ -109,17 +109,19 @@ public final class ScenarioFileParser {
             scenario.config();
         } catch (final ConfigException e) {
             final String key = settings.keySet().stream()
-                    .filter(each -> isSoundWithout(scenario, each)).findFirst().orElse("");
+                    .filter(each -> isPartOf(e, scenario, each)).findFirst().orElse("");
             throw cluster.wrongAt(key, e.getMessage());
         }
     }
 
-    private static boolean isSoundWithout(final Scenario scenario, final String key) {
+    /** Whether the conflict goes away or changes when that key has its default. */
+    private static boolean isPartOf(final ConfigException conflict, final Scenario scenario,
+            final String key) {
         try {
             scenario.configWithout(key);
             return true;
-        } catch (final ConfigException e) {
-            return false;
+        } catch (final ConfigException other) {
+            return !other.getMessage().equals(conflict.getMessage());
         }
     }
 

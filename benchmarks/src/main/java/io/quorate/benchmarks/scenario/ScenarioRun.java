@@ -16,6 +16,7 @@ public final class ScenarioRun {
      * How long to wait: on a busy host three processes need more than a minute to elect a leader.
      */
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(3);
+    private static final long PROGRESS_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long DRAIN_NS = 30_000_000_000L;
 
     private final Scenario scenario;
@@ -66,6 +67,24 @@ public final class ScenarioRun {
             traffic.shift(random);
             until(schedule.drawWaitNs(random), () -> false);
         });
+    }
+
+    /**
+     * Waits until all members of a cluster that runs elsewhere are healthy. If it returns false,
+     * this run is over.
+     *
+     * @param onSlow runs if that takes more than a few seconds
+     */
+    public boolean awaitHealth(final Runnable onSlow) {
+        if (until(PROGRESS_NS, log::isReady)) {
+            return true;
+        }
+        onSlow.run();
+        if (until(PATIENCE_NS, log::isReady)) {
+            return true;
+        }
+        traffic.close();
+        return false;
     }
 
     private void awaitReady(final BooleanSupplier also) {

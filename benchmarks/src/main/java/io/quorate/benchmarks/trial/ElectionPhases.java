@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.ToIntFunction;
-import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
@@ -43,21 +42,46 @@ public record ElectionPhases(long faultNs, long lastHeardNs, long suspectedNs, l
      */
     public static Optional<ElectionPhases> of(final List<ElectionEvent> events, final long faultNs,
             final long endNs) {
-        return lastElected(events, endNs).map(elected -> {
-            final ToLongFunction<Kind> firstNs = kind -> first(events, kind, elected)
-                    .orElseThrow(() -> new IllegalStateException(
-                            "no whole election since the fault: " + events));
-            final long established = Math.min(endNs, firstNs.applyAsLong(Kind.ESTABLISHED));
-            final long heard = Math.min(established, firstNs.applyAsLong(Kind.HEARS_LEADER));
-            final long won = Math.min(heard, elected.atNs());
-            final long stood = Math.min(won, firstNs.applyAsLong(Kind.STANDS));
-            final long suspected =
-                    Math.max(faultNs, Math.min(stood, firstSuspicionNs(events).orElse(stood)));
-            final long rounds =
-                    all(events, Kind.STANDS).filter(each -> each.term() <= elected.term()).count();
-            return new ElectionPhases(faultNs, lastHeard(events, elected.member()), suspected,
-                    stood, won, heard, established, (int) rounds);
-        });
+        return lastElected(events, endNs).map(elected -> of(events, faultNs, elected,
+                Math.min(endNs, required(events, Kind.ESTABLISHED, elected))));
+    }
+
+    /**
+     * Returns the phases of the first election whose winner was heard, whatever followed it. If
+     * that leader lost its term before it committed, the next one's commit ends the last phase.
+     *
+     * @param events all events since the fault, in order, up to a commit of some leader
+     */
+    public static Optional<ElectionPhases> ofFirst(final List<ElectionEvent> events,
+            final long faultNs) {
+        return all(events, Kind.ELECTED)
+                .filter(elected -> first(events, Kind.HEARS_LEADER, elected).isPresent())
+                .findFirst()
+                .map(elected -> of(events, faultNs, elected, all(events, Kind.ESTABLISHED)
+                        .filter(event -> event.term() >= elected.term()).findFirst()
+                        .orElseThrow(() -> notWhole(events)).atNs()));
+    }
+
+    private static ElectionPhases of(final List<ElectionEvent> events, final long faultNs,
+            final ElectionEvent elected, final long established) {
+        final long heard = Math.min(established, required(events, Kind.HEARS_LEADER, elected));
+        final long won = Math.min(heard, elected.atNs());
+        final long stood = Math.min(won, required(events, Kind.STANDS, elected));
+        final long suspected =
+                Math.max(faultNs, Math.min(stood, firstSuspicionNs(events).orElse(stood)));
+        final long rounds =
+                all(events, Kind.STANDS).filter(each -> each.term() <= elected.term()).count();
+        return new ElectionPhases(faultNs, lastHeard(events, elected.member()), suspected, stood,
+                won, heard, established, (int) rounds);
+    }
+
+    private static long required(final List<ElectionEvent> events, final Kind kind,
+            final ElectionEvent elected) {
+        return first(events, kind, elected).orElseThrow(() -> notWhole(events));
+    }
+
+    private static IllegalStateException notWhole(final List<ElectionEvent> events) {
+        return new IllegalStateException("no whole election since the fault: " + events);
     }
 
     /**

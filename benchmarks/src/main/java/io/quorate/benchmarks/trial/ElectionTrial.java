@@ -97,7 +97,7 @@ public final class ElectionTrial implements RepeatableTrial {
     public Result recover() {
         rig.awaitLeader();
         final List<ElectionEvent> events = rig.eventsSince(faultNs);
-        final Map<Measure, Long> times = ElectionPhases.of(events, faultNs, System.nanoTime())
+        final Map<Measure, Long> times = ElectionPhases.ofFirst(events, faultNs)
                 .map(ElectionPhases::times).orElse(Map.of());
         final TrialEvents moments = new TrialEvents(faultNs);
         if (cause == Cause.CRASH) {

@@ -73,6 +73,7 @@ class ScenarioFileParserTest {
         "heartbaet = '20ms'                      | line 4: heartbaet is not a known key",
         "heartbeat = '20'                        | line 4: heartbeat = 20 must be a whole number",
         "heartbeat = '2s'                        | line 4: heartbeat = 2s must be shorter than",
+        "heartbeat = '2s'~election-timeout = '10ms..20ms' | line 5: heartbeat = 2s must be shorter",
         "observers = 11                          | line 4: observers must be a whole number from 0",
         "touched-heap = '1MiB'                   | line 4: touched-heap must be whole MiB, 16MiB",
         "touched-heap = '20000KiB'               | line 4: touched-heap must be whole MiB, 16MiB",

@@ -28,6 +28,32 @@ class ElectionPhasesTest {
                 ElectionPhases.of(events, 0, 70).orElseThrow());
     }
 
+    @Test
+    void aNeedlessElectionAfterTheFirstDoesNotLengthenIt() {
+        oneRound();
+        secondElection();
+
+        assertEquals(new ElectionPhases(0, ElectionPhases.UNHEARD, 60, 61, 63, 64, 65, 1),
+                ElectionPhases.ofFirst(events, 0).orElseThrow());
+    }
+
+    @Test
+    void anElectionEndsWhenItsWinnerIsHeardEvenIfOnlyTheNextOneCommits() {
+        oneRound();
+        events.remove(events.size() - 1);
+        secondElection();
+
+        assertEquals(new ElectionPhases(0, ElectionPhases.UNHEARD, 60, 61, 63, 64, 133, 1),
+                ElectionPhases.ofFirst(events, 0).orElseThrow());
+    }
+
+    private void secondElection() {
+        event(130, Kind.STANDS, 3, 3, 0);
+        event(131, Kind.ELECTED, 3, 3, 3);
+        event(132, Kind.HEARS_LEADER, 2, 3, 3);
+        event(133, Kind.ESTABLISHED, 3, 3, 3);
+    }
+
     private void oneRound() {
         event(60, Kind.SUSPECTS, 2, 1, 0);
         event(61, Kind.STANDS, 2, 2, 0);

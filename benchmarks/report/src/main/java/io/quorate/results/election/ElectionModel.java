@@ -26,13 +26,15 @@ public record ElectionModel(int nodes, int survivors, double timeoutMin, double 
     public static final double LOOPBACK_MS = 0.05;
 
     private static final int SAMPLE = 20_000;
+    private static final double SPLIT_VOTE_MAX = 0.999;
     private static final Set<String> SILENCES = Set.of("crash", "pause", "partition", "one-way");
     private static final Map<String, String> BY_SILENCE = Map.of(
             "detector", "election-timeout", "election", "random", "evidence", "timeout");
 
     /**
      * Returns the election model for a benchmark's {@code params}; empty unless the leader's
-     * failure is detected by a timeout.
+     * failure is detected by a timeout. It is also empty if nearly all votes would split, as with
+     * equal timeouts: the noise of the host decides such an election, and the model has none.
      *
      * <p>The thesis counts the vote's round trip alone. A measured election also waits for the
      * old leader's last message, the pre-vote's round trip and the new leader's first message, so
@@ -45,12 +47,18 @@ public record ElectionModel(int nodes, int survivors, double timeoutMin, double 
             return Optional.empty();
         }
         final int nodes = Integer.parseInt(params.getOrDefault("nodes", "3"));
-        final double heartbeat = Double.parseDouble(params.getOrDefault("heartbeatMs", "0"));
-        final double rate = Double.parseDouble(params.getOrDefault("rate", "0"));
         final double roundTrip = Double.parseDouble(params.getOrDefault("roundTripMs", "0"));
         return Optional.of(new ElectionModel(nodes, nodes - 1, Double.parseDouble(min),
-                Double.parseDouble(max), rate > 0 ? Math.min(heartbeat, 1_000 / rate) : heartbeat,
-                LOOPBACK_MS + roundTrip / 2, 2 * roundTrip));
+                Double.parseDouble(max), heartbeatOf(params), LOOPBACK_MS + roundTrip / 2,
+                2 * roundTrip))
+                .filter(model -> model.splitVote() < SPLIT_VOTE_MAX);
+    }
+
+    /** The milliseconds between a leader's messages: under load, each command is one. */
+    public static double heartbeatOf(final Map<String, String> params) {
+        final double heartbeat = Double.parseDouble(params.getOrDefault("heartbeatMs", "0"));
+        final double rate = Double.parseDouble(params.getOrDefault("rate", "0"));
+        return rate > 0 ? Math.min(heartbeat, 1_000 / rate) : heartbeat;
     }
 
     private static boolean isTimed(final Map<String, String> params) {

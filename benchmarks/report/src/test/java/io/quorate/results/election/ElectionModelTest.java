@@ -58,4 +58,12 @@ class ElectionModelTest {
         assertEquals(model.expected(), Arrays.stream(sample).average().orElseThrow(),
                 model.expected() / 30);
     }
+
+    @ParameterizedTest
+    @CsvSource({"50, 0, false", "51, 0, true", "60, 30, false", "100, 30, true"})
+    void thereIsNoModelWhereEveryVoteWouldSplit(final String max, final String roundTrip,
+            final boolean hasModel) {
+        assertEquals(hasModel, ElectionModel.of(Map.of("electionTimeoutMinMs", "50",
+                "electionTimeoutMaxMs", max, "roundTripMs", roundTrip)).isPresent());
+    }
 }
