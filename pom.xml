@@ -82,6 +82,8 @@
     <excluded.tags>long</excluded.tags>
     <quorate.long>false</quorate.long>
     <test.jvms>2</test.jvms>
+    <!-- Flags for the compilers of test JVMs. Modules whose tests need the optimizing one ignore them. -->
+    <test.jit/>
     <error-prone.excluded>generated-sources|src/test</error-prone.excluded>
 
     <!-- "mvn verify" looks at the format; "mvn -Pfix" mends it. -->
@@ -464,7 +466,7 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>${jvm.flags}</argLine>
+            <argLine>${jvm.flags} ${test.jit}</argLine>
             <!-- Many tests wait for timeouts and disks: a second JVM works meanwhile. -->
             <forkCount>${test.jvms}</forkCount>
             <excludedGroups>${excluded.tags}</excludedGroups>

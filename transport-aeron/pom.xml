@@ -80,6 +80,10 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- Without test.jit: Aeron allocates nothing only once it is fully compiled. -->
+          <argLine>${jvm.flags}</argLine>
+        </configuration>
         <executions>
           <execution>
             <id>default-test</id>

@@ -151,7 +151,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${jvm.flags} -Djava.util.concurrent.ForkJoinPool.common.parallelism=2</argLine>
+          <argLine>${jvm.flags} ${test.jit} -Djava.util.concurrent.ForkJoinPool.common.parallelism=2</argLine>
           <systemPropertyVariables>
             <!-- The tests of other modules may run JMH meanwhile. -->
             <jmh.ignoreLock>true</jmh.ignoreLock>

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.quorate.linux.SeccompCallCheck;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -34,9 +35,11 @@ class CompilerThreadsTest {
 
         final Path self = Path.of("/proc/thread-self/stat");
         assertEquals(0, nice(self));
+        final String name = ManagementFactory.getRuntimeMXBean().getInputArguments()
+                .contains("-XX:TieredStopAtLevel=1") ? "(C1 Compiler" : "(C2 Compiler";
         try (Stream<Path> threads = Files.list(Path.of("/proc/self/task"))) {
             final List<Path> compilers = threads.map(thread -> thread.resolve("stat"))
-                    .filter(thread -> text(thread).contains("(C2 Compiler")).toList();
+                    .filter(thread -> text(thread).contains(name)).toList();
             assertFalse(compilers.isEmpty());
             assertTrue(compilers.stream().allMatch(thread -> nice(thread) > 0));
         }
