@@ -111,6 +111,8 @@ public class DeployedFailoverBenchmark {
     /** Prints the resources that an idle member uses, and stops the cluster. */
     @TearDown(Level.Trial)
     public void stop() {
+        System.out.println("the trials are done; measuring the idle members takes about two more"
+                + " minutes");
         kills.awaitRest();
         final ProcessCpuTime idle = idleTime();
         System.out.printf(Locale.ROOT, "without load the busiest of %d members takes %.1f %% of a"
