@@ -43,6 +43,11 @@ public final class AdminClient {
         agent = client.agent;
     }
 
+    /** Returns the members in the log of whichever member answers. */
+    public MembershipView members() {
+        return await(client.members());
+    }
+
     /** Takes the client to the leader, and returns the members in the leader's log. */
     public MembershipView findLeader() {
         return QuorateClient.membersIn(await(askLeader()));

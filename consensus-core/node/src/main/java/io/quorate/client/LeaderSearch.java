@@ -130,6 +130,7 @@ public final class LeaderSearch implements AutoCloseable {
             LockSupport.parkNanos(PAUSE_NS);
             final long nowNs = System.nanoTime();
             isLast = nowNs - beganNs >= timeout.toNanos();
+            List.copyOf(asked.values()).forEach(this::followLog);
             if (inFile.stream().allMatch(member -> member.answer == null)) {
                 firstAnswerNs = nowNs;
             } else if (chooseCluster(isLast || nowNs - firstAnswerNs > STRAGGLERS_NS)) {
@@ -143,15 +144,18 @@ public final class LeaderSearch implements AutoCloseable {
         throw new NoLeaderException("no leader was found"
                 + " in time, and nothing was done; " + asked.values().stream()
                         .map(this::words).collect(Collectors.joining("; "))
-                + ". A majority of the members must run: see \"status\"");
+                + ". A majority of the members must run: see \"status\""
+                + (asked.values().stream().anyMatch(member -> member.answer != null) ? ""
+                        : ". If they do, check their addresses and cluster.id; with security,"
+                                + " check that they and this client list each other's keys"));
     }
 
     /** Decides which cluster the file means; returns false while a late answer may change that. */
     private boolean chooseCluster(final boolean isWaitOver) {
         final List<Answer> answers =
                 inFile.stream().map(member -> member.answer).filter(Objects::nonNull).toList();
-        final boolean isComplete = isWaitOver
-                || answers.size() == inFile.stream().filter(m -> m.client != null).count();
+        final boolean isComplete = isWaitOver || (wantsAll ? asked.values() : inFile).stream()
+                .allMatch(member -> member.client == null || member.answer != null);
         final Map<Long, Long> addresses = answers.stream().filter(answer -> answer.view != null)
                 .collect(Collectors.groupingBy(Answer::cluster, Collectors.counting()));
         for (final Map.Entry<Long, Long> named : addresses.entrySet()) {
@@ -180,12 +184,15 @@ public final class LeaderSearch implements AutoCloseable {
                 + "; correct or remove the addresses that are not of your cluster");
     }
 
-    private void askAgain(final Asked member) {
+    private void followLog(final Asked member) {
         final Answer last = member.answer;
-        if (last != null && last.view != null && last.status.role() != Role.LEADER) {
+        if (last != null && last.view != null && (wantsAll || last.status.role() != Role.LEADER)) {
             last.view.configuration().members()
                     .forEach(named -> add(new Peer(named.id(), named.address())));
         }
+    }
+
+    private void askAgain(final Asked member) {
         if (member.client != null && member.call.isDone()
                 && System.nanoTime() - member.callNs >= REPEAT_NS) {
             member.callNs = System.nanoTime();

@@ -53,7 +53,7 @@ public final class BackupSaveCommand extends ClientVerb {
                 .reportingTo(new BackupInfoPrinter(out, System::nanoTime));
         try {
             BackupInfoPrinter.print("saved", cluster.shards() == 1
-                    ? cluster.askLeader(client ->
+                    ? cluster.askAnyLeader(client ->
                             CompletableFuture.completedFuture(backup.save(client)))
                     : saveShards(backup, cluster), out);
         } catch (final ClientException e) {

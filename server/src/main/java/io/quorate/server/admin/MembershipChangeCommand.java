@@ -89,10 +89,10 @@ abstract class MembershipChangeCommand extends ClientVerb {
         }
     }
 
-    /** Returns null if no leader answers. The change is done by now, so that is no failure. */
+    /** Returns null if no member answers. The change is done by now, so that is no failure. */
     private static MembershipView membersAfterChange(final AdminClient admin) {
         try {
-            return admin.findLeader();
+            return admin.members();
         } catch (final ClientException e) {
             return null;
         }

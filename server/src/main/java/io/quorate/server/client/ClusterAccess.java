@@ -150,6 +150,11 @@ public final class ClusterAccess {
         return search(found -> ask(connectThrough(found.leaderAndFollowers()), question));
     }
 
+    /** The same for a long call, which must survive the leader. It may wait for a silent member. */
+    public <T> T askAnyLeader(final Function<QuorateClient, CompletableFuture<T>> question) {
+        return search(found -> ask(connectThrough(found.allThatAnswer()), question));
+    }
+
     /** Runs an operator's request through a client that is closed afterwards. */
     public <T> T administer(final Function<AdminClient, T> request) {
         return askLeader(client ->
