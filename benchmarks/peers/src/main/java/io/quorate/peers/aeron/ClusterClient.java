@@ -27,6 +27,7 @@ final class ClusterClient implements AutoCloseable {
     private final AgentInvoker driverInvoker;            // null: its driver has a thread
     private final AeronThreadingLayout layout;
     private final AeronCluster cluster;
+    private final LateAnswerFilter order = new LateAnswerFilter();
     private LongConsumer onAnswer = number -> {};
     private long keptAliveNs = System.nanoTime();
 
@@ -55,7 +56,7 @@ final class ClusterClient implements AutoCloseable {
                 .mapToObj(node -> node + "=" + endpoints.get(node * AeronMember.PORTS))
                 .collect(Collectors.joining(","));
         final EgressListener listener = (session, timestamp, buffer, offset, length, header) ->
-                onAnswer.accept(buffer.getLong(offset));
+                order.pass(header.sessionId(), buffer.getLong(offset), onAnswer);
         cluster = AeronCluster.connect(new AeronCluster.Context()
                 .aeron(Aeron.connect(aeron))
                 .ownsAeronClient(true)
