@@ -1,5 +1,6 @@
 package io.quorate.peers;
 
+import io.quorate.results.run.PeerSeries;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -26,8 +27,6 @@ public final class CostProfiler implements InternalProfiler {
     static final String OUTSTANDING = "load.outstanding";
     /** The share of the machine's processors that other work took. */
     static final String OTHERS = "noise.others";
-    /** The share of one processor that JIT compilers took. */
-    static final String COMPILERS = "noise.compilers";
 
     private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -47,8 +46,14 @@ public final class CostProfiler implements InternalProfiler {
             show(BYTES, used.allocatedBytes() / commands, "B/op");
         }
         show(OUTSTANDING, latencyNs.getMean() * commands / used.clockNs(), "ops");
+        showNoise(used);
+    }
+
+    /** Shows what has competed with a measurement for the processors. */
+    static void showNoise(final ResourceUsage used) {
         show(OTHERS, used.othersShare(), "share");
-        show(COMPILERS, Math.max(0, (double) used.compilerNs() / used.clockNs()), "share");
+        show(PeerSeries.COMPILERS, Math.max(0, (double) used.compilerNs() / used.clockNs()),
+                "share");
     }
 
     /** Waits until nothing of the load is left to do, and measures what a node takes then. */

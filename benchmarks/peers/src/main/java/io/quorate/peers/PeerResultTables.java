@@ -25,7 +25,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +39,6 @@ import java.util.stream.Stream;
  */
 record PeerResultTables(PeerComparisonPlan plan, PeerResults results) {
     private static final double QUIET = 0.05;            // of the processors
-    private static final double COMPILING = 0.1;         // of one processor
     private static final double NANOS_PER_MICRO = 1e3;
 
     /** Formats a whole run, and writes its picture and the table of layouts into its folder. */
@@ -189,11 +187,9 @@ record PeerResultTables(PeerComparisonPlan plan, PeerResults results) {
 
     /** Reports forks whose JIT compilers began again after the warm-up. They count all the same. */
     private String compilers(final PeerKind kind) {
-        final double[] shares = results.costs(CostProfiler.COMPILERS, Map.of("peer", kind.label()));
-        final long busy = Arrays.stream(shares).filter(share -> share > COMPILING).count();
-        return busy == 0 ? "" : kind + ": JIT compilers took more than "
-                + FigureFormat.percent(COMPILING) + " of a processor in " + busy + " of "
-                + shares.length + " measurements\n";
+        return PeerSeries.compilersNote(kind.toString(),
+                results.costs(PeerSeries.COMPILERS, Map.of("peer", kind.label())))
+                .map(note -> note + "\n").orElse("");
     }
 
     /**

@@ -26,8 +26,8 @@ import org.openjdk.jmh.infra.IterationParams;
 
 /**
  * How does a key-value store serve a workload of YCSB? JMH's score is the throughput of a closed
- * loop. After it, the same cluster gets each of the {@code rates} for as long, and their latencies
- * are recorded. A cluster for each rate would spend most of the run on warming up.
+ * loop. After it, the same cluster gets each of the {@code rates} for a third as long, and their
+ * latencies are recorded. A cluster for each rate would spend most of the run on warming up.
  */
 @BenchmarkQuestion("How does another system serve YCSB's mixes of reads and updates?")
 @BenchmarkMode(Mode.Throughput)
@@ -35,6 +35,9 @@ import org.openjdk.jmh.infra.IterationParams;
 public class PeerWorkloadBenchmark extends PeerBenchmarkBase {
     /** Separates the {@link #rates}, because JMH splits a parameter at its commas. */
     static final String THEN = "-";
+
+    /** The closed loop lasts this many times as long as a rate, because it gives the headline. */
+    static final int PEAK_FACTOR = 3;
 
     private static final long SLICE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -55,6 +58,7 @@ public class PeerWorkloadBenchmark extends PeerBenchmarkBase {
     private MultiProcessPeer<?> processes;
     private WorkloadLoad load;
     private RunningMembers members;
+    private ResourceUsage before;
     private long term;
 
     @Setup(Level.Trial)
@@ -87,6 +91,7 @@ public class PeerWorkloadBenchmark extends PeerBenchmarkBase {
         }
         members = new RunningMembers(cluster.nodeProcesses());
         term = processes.term();
+        before = ResourceUsage.of(cluster);
     }
 
     @Benchmark
@@ -97,11 +102,13 @@ public class PeerWorkloadBenchmark extends PeerBenchmarkBase {
 
     @TearDown(Level.Iteration)
     public void offerRates(final IterationParams iteration) {
+        CostProfiler.showNoise(ResourceUsage.of(cluster).since(before));
+        load.offer(rates().get(0), 4 * SLICE_NS);        // snapshots and write-back outlast a peak
         try (RunPart part = RunPart.ofThisJvm()) {
             for (final int rate : rates()) {
                 load.offer(rate, SLICE_NS);              // lets the load before it fade
                 record(part, rate, load.offer(rate, Math.max(load.forTailNs(rate),
-                        iteration.getTime().convertTo(TimeUnit.NANOSECONDS))));
+                        iteration.getTime().convertTo(TimeUnit.NANOSECONDS) / PEAK_FACTOR)));
             }
         }
         members.requireAllRan();

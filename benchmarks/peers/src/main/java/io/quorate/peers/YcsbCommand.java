@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -64,7 +65,8 @@ final class YcsbCommand extends DeployedComparison {
     private int records;
 
     @Option(names = "--seconds", paramLabel = "S", defaultValue = "2",
-            description = "How long a fork measures each load. Default: ${DEFAULT-VALUE}.")
+            description = "How long a fork measures each rate. The highest throughput gets three"
+            + " times as long. Default: ${DEFAULT-VALUE}.")
     private double seconds;
 
     private List<Workload> workloads;
@@ -83,6 +85,7 @@ final class YcsbCommand extends DeployedComparison {
                 "clients", Integer.toString(clients), "records", Integer.toString(records)));
         systems.forEach(each -> settings.put(WorkloadTables.READS + each.kind(), each.reads()));
         final List<BenchmarkCase> cases = new ArrayList<>();
+        final double peakSeconds = PeerWorkloadBenchmark.PEAK_FACTOR * seconds;
         for (final Workload workload : workloads) {
             systems.forEach(system -> cases.add(PeerRun.caseOf(new JmhStage(
                     system.label() + ", workload " + workload,
@@ -90,7 +93,8 @@ final class YcsbCommand extends DeployedComparison {
                     params(system, Map.of("workload", workload, "clients", clients,
                             "records", records,
                             "rates", rising.replace(",", PeerWorkloadBenchmark.THEN))),
-                    forks, 0, 1, seconds), WARM_UP_SECONDS + (rates.size() + 1) * (seconds + 1))));
+                    forks, 0, 1, peakSeconds),
+                    WARM_UP_SECONDS + peakSeconds + (rates.size() + 1) * (seconds + 1))));
         }
         return measure(cases, settings, List.of(), YcsbCommand::tables);
     }
@@ -129,6 +133,7 @@ final class YcsbCommand extends DeployedComparison {
             }
         }
         return text + "\nBrackets hold 95 % intervals. \"overloaded\" means that the system fell"
-                + " behind the rate in at least one fork.\n" + tables.guarantees() + "\n";
+                + " behind the rate in at least one fork.\n" + tables.guarantees() + "\n"
+                + tables.notes().stream().map(note -> note + "\n").collect(Collectors.joining());
     }
 }

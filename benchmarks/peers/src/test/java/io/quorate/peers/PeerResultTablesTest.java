@@ -129,8 +129,8 @@ class PeerResultTablesTest {
         assertShown("noise: other work took less than 5 % of the processors\n");
 
         costs.add(new JmhJson.Secondary(fork, CostProfiler.OTHERS, 0.4));
-        costs.add(new JmhJson.Secondary(fork, CostProfiler.COMPILERS, 0.01));
-        costs.add(new JmhJson.Secondary(fork, CostProfiler.COMPILERS, 0.3));
+        costs.add(new JmhJson.Secondary(fork, PeerSeries.COMPILERS, 0.01));
+        costs.add(new JmhJson.Secondary(fork, PeerSeries.COMPILERS, 0.3));
         assertShown("noise: other work took 2 % of the processors at the median and up to 40 %: ",
                 "quorate: JIT compilers took more than 10 % of a processor in 1 of 2 measurements");
     }

@@ -14,6 +14,7 @@ import io.quorate.results.run.PeerSeries.Statistic;
 import io.quorate.results.run.RecordedRun;
 import java.nio.file.Files;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -72,8 +73,10 @@ final class ResultsPage {
         return toHome + PublishCommand.RECORDED + run.path().getFileName();
     }
 
+    /** Prefers a run without fsync, because the summary is taken from such a run. */
     private Optional<ComparedSystems> newest(final String name) {
-        return ComparedSystems.standard(name, newestFirst).stream().findFirst();
+        return ComparedSystems.standard(name, newestFirst).stream()
+                .min(Comparator.comparing(each -> each.setting("durability").equals("fsync")));
     }
 
     private void summary() {
@@ -99,6 +102,7 @@ final class ResultsPage {
                 + " read sees every write that was answered before it began, which costs a round of"
                 + " messages. " + ComparedSystems.describe(systems.setting("durability")));
         add(tables.peaks().markdown());
+        tables.notes().forEach(this::add);
         for (final Workload workload : tables.workloads()) {
             picture(systems.run(), tables.plot(workload).id(), tables.plot(workload).title());
         }

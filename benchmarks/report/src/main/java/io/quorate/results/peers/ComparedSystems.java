@@ -13,6 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /**
@@ -124,10 +125,10 @@ public record ComparedSystems(RecordedRun run, List<Map<String, String>> failed,
                 && series.params().entrySet().containsAll(params.entrySet())).findFirst();
     }
 
-    /** Returns a secondary metric of JMH, summed over the forks that have these parameters. */
-    double sum(final String metric, final Map<String, String> params) {
+    /** Returns a secondary metric of JMH, from each fork that has these parameters. */
+    DoubleStream scores(final String metric, final Map<String, String> params) {
         return secondaries.stream().filter(each -> each.name().equals(metric)
                 && each.params().entrySet().containsAll(params.entrySet()))
-                .mapToDouble(JmhJson.Secondary::score).sum();
+                .mapToDouble(JmhJson.Secondary::score);
     }
 }

@@ -139,9 +139,9 @@ public record FailoverTable(ComparedSystems systems) {
             return ComparedSystems.ERROR;
         }
         final Map<String, String> forks = Map.of(ComparedSystems.PEER, peer);
-        final long seconds = Math.round(systems.sum(LOADED, forks));
+        final long seconds = Math.round(systems.scores(LOADED, forks).sum());
         return seconds == 0 ? "-"
-                : Math.round(systems.sum(NEEDLESS, forks)) + " in " + seconds + " s";
+                : Math.round(systems.scores(NEEDLESS, forks).sum()) + " in " + seconds + " s";
     }
 
     private TextTable byFault() {

@@ -2,6 +2,7 @@ package io.quorate.results.peers;
 
 import io.quorate.results.TextTable;
 import io.quorate.results.page.Plot;
+import io.quorate.results.run.PeerSeries;
 import io.quorate.results.run.PeerSeries.Figure;
 import io.quorate.results.run.Series;
 import io.quorate.results.stats.FigureFormat;
@@ -99,6 +100,14 @@ public record WorkloadTables(ComparedSystems systems) {
     public String guarantees() {
         return systems.peers().stream().map(peer -> ComparedSystems.title(peer) + "'s reads are "
                 + systems.setting(READS + peer) + ".").collect(Collectors.joining(" "));
+    }
+
+    /** Names the systems whose highest throughput was measured while they still warmed up. */
+    public List<String> notes() {
+        return systems.peers().stream().flatMap(peer -> PeerSeries.compilersNote(
+                ComparedSystems.title(peer),
+                systems.scores(PeerSeries.COMPILERS, Map.of(ComparedSystems.PEER, peer)).toArray())
+                .map(note -> note + " of the highest throughput.").stream()).toList();
     }
 
     /** Returns a system's operations a second in a closed loop. */

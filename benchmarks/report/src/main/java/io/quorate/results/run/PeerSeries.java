@@ -1,6 +1,8 @@
 package io.quorate.results.run;
 
+import io.quorate.results.stats.FigureFormat;
 import io.quorate.results.stats.Interval;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +26,12 @@ public final class PeerSeries {
     /** Followed by a rate: JMH's secondary metric that is 1 in a fork that has missed it. */
     public static final String MISSED = "missed.";
 
+    /** JMH's secondary metric with the share of one processor that JIT compilers took. */
+    public static final String COMPILERS = "noise.compilers";
+
     public static final String FORMER_FAILOVER = "io.quorate.peers.Failover";
 
+    private static final double COMPILING = 0.1;         // of one processor
     private static final String LAYOUT = "layout";
     private static final Map<String, String> FORMER_NAMES = Map.of(
             "io.quorate.peers.Commits", COMMITS, FORMER_FAILOVER, FAILOVER);
@@ -143,5 +149,17 @@ public final class PeerSeries {
     private Stream<Series> find(final String benchmark, final Map<String, String> params) {
         return all.stream().filter(series -> series.benchmark().equals(benchmark)
                 && series.params().entrySet().containsAll(params.entrySet()));
+    }
+
+    /**
+     * Says how many measurements of a system ran while JIT compilers were at work, if any did.
+     *
+     * @param shares the values of {@link #COMPILERS}
+     */
+    public static Optional<String> compilersNote(final String system, final double[] shares) {
+        final long busy = Arrays.stream(shares).filter(share -> share > COMPILING).count();
+        return busy == 0 ? Optional.empty() : Optional.of(system + ": JIT compilers took more than "
+                + FigureFormat.percent(COMPILING) + " of a processor in " + busy + " of "
+                + shares.length + " measurements");
     }
 }

@@ -88,7 +88,8 @@ class SideBySideTest {
         Files.writeString(run.jmhFile(0), """
                 [{"benchmark": "%s", "mode": "thrpt", "params": {"peer": "etcd", "workload": "C"},
                   "primaryMetric": {"scoreUnit": "ops/s", "rawData": [[150], [250]]},
-                  "secondaryMetrics": {"missed.100": {"score": 0}, "missed.200": {"score": 0.5}}}]
+                  "secondaryMetrics": {"missed.100": {"score": 0}, "missed.200": {"score": 0.5},
+                    "noise.compilers": {"score": 0.3}}}]
                 """.formatted(WorkloadTables.BENCHMARK));
         reads(100, 200);
         reads(100, 200);
@@ -101,6 +102,8 @@ class SideBySideTest {
         assertEquals(1, tables.systems().run().series().stream()
                 .filter(series -> series.params().containsKey("rate")).count());
         assertEquals(1, tables.plot(Workload.C).panels().get(0).curves().get("etcd").size());
+        assertEquals(List.of("etcd: JIT compilers took more than 10 % of a processor in 1 of 1"
+                + " measurements of the highest throughput."), tables.notes());
     }
 
     @Test
