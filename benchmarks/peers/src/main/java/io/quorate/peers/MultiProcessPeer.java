@@ -45,8 +45,11 @@ public abstract class MultiProcessPeer<N extends PeerNodeProcess> extends Locall
 
     @Override
     public final boolean isComplete() {
-        return returning < 0
-                || nodes.get(returning).isAlive() && nodes.get(returning).applied() >= toCatchUp;
+        if (returning < 0) {
+            return true;
+        }
+        final N node = nodes.get(returning);
+        return node.isAlive() && node.applied() >= toCatchUp && node.isReadyToLead();
     }
 
     @Override

@@ -19,6 +19,11 @@ public interface PeerNodeProcess extends PeerNode {
         return applied();
     }
 
+    /** Returns false while the node holds back from elections because of an earlier fault. */
+    default boolean isReadyToLead() {
+        return true;
+    }
+
     @Override
     default void start() {
         process().start();

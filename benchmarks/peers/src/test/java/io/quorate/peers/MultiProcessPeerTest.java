@@ -20,6 +20,7 @@ class MultiProcessPeerTest {
     /** A node that does nothing; its process waits to be killed. */
     static final class Idle extends ChildProcess implements PeerNodeProcess {
         private long applied;
+        private boolean isReadyToLead = true;
 
         Idle(final Path log) {
             super("idle", java(List.of(), Idle.class, List.of()), log);
@@ -39,6 +40,11 @@ class MultiProcessPeerTest {
         @Override
         public boolean isLeader() {
             return isAlive();
+        }
+
+        @Override
+        public boolean isReadyToLead() {
+            return isReadyToLead;
         }
 
         @Override
@@ -79,7 +85,7 @@ class MultiProcessPeerTest {
     }
 
     @Test
-    void aNodeIsBackOnceItHasCaughtUp() {
+    void aNodeIsBackOnceItHasCaughtUpAndWouldLeadAgain() {
         try (IdlePeer peer = new IdlePeer()) {
             assertTrue(peer.isComplete());
 
@@ -89,6 +95,10 @@ class MultiProcessPeerTest {
             assertFalse(peer.isComplete());
 
             peer.nodes.get(1).applied = 7;
+            peer.nodes.get(1).isReadyToLead = false;
+            assertFalse(peer.isComplete());
+
+            peer.nodes.get(1).isReadyToLead = true;
             assertTrue(peer.isComplete());
         }
     }

@@ -170,6 +170,12 @@ public final class QuorateMultiProcessPeer
             return isAlive() && process.leads();
         }
 
+        /** A member that was paused twice within {@code health.quiet} is unhealthy for so long. */
+        @Override
+        public boolean isReadyToLead() {
+            return process.counter(NodeCounter.HEALTH) == 0;
+        }
+
         @Override
         public long term() {
             return process.counter(NodeCounter.TERM);
