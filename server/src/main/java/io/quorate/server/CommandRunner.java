@@ -6,7 +6,9 @@ import io.quorate.server.cli.RawArguments;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.function.UnaryOperator;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
 import picocli.CommandLine;
 
@@ -43,6 +45,10 @@ public final class CommandRunner {
         }
         return takingArgumentsAsTyped(commands).setOut(out).setErr(err)
                 .setUsageHelpWidth(HELP_WIDTH)
+                .setExecutionStrategy(parsed -> {
+                    refuseEmptyLists(parsed);
+                    return new CommandLine.RunLast().execute(parsed);
+                })
                 .setExecutionExceptionHandler((failure, command, parsed) -> report(failure))
                 .setParameterExceptionHandler((wrong, words) -> {
                     err.println("quorate: " + Printable.message(reason(wrong)) + "; \""
@@ -51,6 +57,17 @@ public final class CommandRunner {
                     return ExitCode.BAD_INPUT;
                 })
                 .execute(recovered);
+    }
+
+    /** A list of nothing but commas would else look like an option that was not given. */
+    private static void refuseEmptyLists(final ParseResult parsed) {
+        for (final OptionSpec option : parsed.matchedOptions()) {
+            if (!option.splitRegex().isEmpty() && option.stringValues().isEmpty()) {
+                throw new ParameterException(parsed.commandSpec().commandLine(),
+                        option.longestName() + " has no value between its commas");
+            }
+        }
+        parsed.subcommands().forEach(CommandRunner::refuseEmptyLists);
     }
 
     /** If an element of a list is not text, picocli itself only calls it unmatched. */

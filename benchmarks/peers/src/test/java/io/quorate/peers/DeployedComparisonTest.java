@@ -46,6 +46,8 @@ class DeployedComparisonTest extends PeersCommandLine {
     @CsvSource(delimiter = '|', value = {
         "peers --forks 2 failover                 | --forks has no effect before \"failover\"",
         "peers failover --only ratis              | --only: \"failover\" cannot measure 'ratis'",
+        "peers failover --faults ,                | --faults has no value between its commas",
+        "peers --only ,                           | --only has no value between its commas",
         "peers failover --faults fire             | --faults: there is no fault 'fire'",
         "peers failover --timeout 100             | a heartbeat of 50 ms and a timeout of 100",
         "peers failover --timeout 350             | a heartbeat of 50 ms and a timeout of 350",
