@@ -31,7 +31,7 @@ import picocli.CommandLine.Option;
         Each system runs as three processes. Its client sends a write every 2 ms. The time runs from
         the fault until a new leader has answered a write that was sent after it. Short timeouts
         always win that race, so the table also counts the elections that each system holds without
-        a fault while it is fully loaded. The whole table takes about an hour.
+        a fault while it is fully loaded. The whole table takes about 70 minutes.
         """,
         footer = """
 
