@@ -85,7 +85,7 @@ class DroppedSettingsTest {
         "run DeployedCommits -p window=0 --resume; window=0 does not fit",
         "compare wan wan --effect 0 --resume; the smallest effect of interest",
         "compare nodes=3 durability=fsync --resume; only with --allow-different",
-        "experiment --heartbeats , --resume; --heartbeats must be 1 to 1000",
+        "experiment --heartbeats , --resume; --heartbeats has no value between its commas",
         "experiment --short -p rate=0 --resume; rate=0 does not fit"})
     void aCommandThatCannotWorkIsRefusedBeforeAnyFork(final String typed, final String reason) {
         final String said = said(typed);
