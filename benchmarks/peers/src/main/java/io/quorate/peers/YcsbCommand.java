@@ -102,13 +102,13 @@ final class YcsbCommand extends DeployedComparison {
     @Override
     void requireValid() {
         workloads = workloadNames.stream().map(YcsbCommand::workload).distinct().sorted().toList();
-        if (rates.isEmpty() || rates.stream().anyMatch(r -> r < RATE_MIN || r > RATE_MAX)) {
+        if (rates.stream().anyMatch(r -> r < RATE_MIN || r > RATE_MAX)) {
             throw new BadInputException("--rates must be " + RATE_MIN + " to " + RATE_MAX
                     + " operations a second, not " + rates);
         }
-        if (workloadNames.isEmpty() || clients < 1 || clients > CLIENTS_MAX || records < 1
+        if (clients < 1 || clients > CLIENTS_MAX || records < 1
                 || records > RECORDS_MAX || !(seconds >= 1 && seconds <= 300)) {
-            throw new BadInputException("name a workload, 1 to " + CLIENTS_MAX + " --clients, 1 to "
+            throw new BadInputException("give 1 to " + CLIENTS_MAX + " --clients, 1 to "
                     + RECORDS_MAX + " --records, and 1 to 300 --seconds");
         }
     }

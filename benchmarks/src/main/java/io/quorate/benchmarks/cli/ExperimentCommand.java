@@ -187,8 +187,7 @@ final class ExperimentCommand extends Verb {
         ExperimentGrid {
             heartbeatsMs = heartbeatsMs.stream().distinct().toList();
             checksMs = checksMs.stream().distinct().toList();
-            if (heartbeatsMs.isEmpty() || checksMs.isEmpty()
-                    || heartbeatsMs.stream().anyMatch(ms -> ms < 1 || ms > INTERVAL_MS_MAX)
+            if (heartbeatsMs.stream().anyMatch(ms -> ms < 1 || ms > INTERVAL_MS_MAX)
                     || checksMs.stream().anyMatch(ms -> ms < 0 || ms > INTERVAL_MS_MAX)) {
                 throw new BadInputException(
                         "--heartbeats must be 1 to 1000, and --checks 0 to 1000");
