@@ -41,6 +41,7 @@ import picocli.CommandLine.Parameters;
 final class PublishCommand extends Verb {
     /** Where the recorded runs lie, from the project's directory. */
     static final String RECORDED = "results/recorded/";
+    private static final String RESULTS = "docs/RESULTS.md";
     private static final String BEGIN = "<!-- figures of results/recorded, by quorate publish -->";
     private static final String END = "<!-- end of figures -->";
 
@@ -51,6 +52,7 @@ final class PublishCommand extends Verb {
     public Integer call() throws IOException {
         final Path home = Path.of(System.getProperty("quorate.home", ""));
         final Path recorded = Files.createDirectories(home.resolve(RECORDED));
+        final List<String> names = new ArrayList<>();
         for (final Path run : runs) {
             final RecordedRun finished = RecordedRun.open(run);
             final Path to = recorded.resolve(finished.path().getFileName());
@@ -59,12 +61,22 @@ final class PublishCommand extends Verb {
                         + " over");
             }
             RedactedRunCopy.copy(finished, to, home);
+            names.add(to.getFileName().toString());
             out().println("recorded " + to);
         }
-        for (final Map.Entry<Path, String> page : pages(home).entrySet()) {
-            AtomicFileWriter.replace(page.getKey(), page.getValue());
-            out().println("figures in " + page.getKey());
+        final SortedMap<Path, String> pages = pages(home);
+        for (final Map.Entry<Path, String> page : pages.entrySet()) {
+            final Path file = page.getKey();
+            if (!Files.exists(file) || !Files.readString(file).equals(page.getValue())) {
+                AtomicFileWriter.replace(file, page.getValue());
+                out().println("figures in " + file);
+            }
         }
+        names.stream().filter(name -> !pages.get(home.resolve(RESULTS)).contains(name))
+                .forEach(name -> out().println(name + " is not shown in " + RESULTS + ", which has"
+                        + " only the fullest run of each kind of 'peers' and of 'experiment'. Its"
+                        + " tables are in its own README.md."));
+        out().println("The pages match the recorded runs.");
         out().flush();
         return ExitCode.OK;
     }
@@ -79,7 +91,7 @@ final class PublishCommand extends Verb {
         final SortedMap<Path, String> pages = new TreeMap<>();
         final List<RecordedRun> opened = newestFirst.stream().map(RunSummary::run).toList();
         put(pages, home.resolve("README.md"), ResultsPage.summary(opened, ""));
-        pages.put(home.resolve("docs/RESULTS.md"), ResultsPage.of(opened));
+        pages.put(home.resolve(RESULTS), ResultsPage.of(opened));
         put(pages, home.resolve("docs/authors/RESULTS.md"), newestFirst.stream()
                 .map(run -> "- [" + run.name() + "](../../" + RECORDED + run.name() + ")\n")
                 .collect(Collectors.joining()));
