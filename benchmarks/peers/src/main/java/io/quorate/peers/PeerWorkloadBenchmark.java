@@ -26,7 +26,7 @@ import org.openjdk.jmh.infra.IterationParams;
 
 /**
  * How does a key-value store serve a workload of YCSB? JMH's score is the throughput of a closed
- * loop. After it, the same cluster gets each of the {@code rates} for a third as long, and their
+ * loop. After it, the same cluster gets each of the {@code rates} for a fifth as long, and their
  * latencies are recorded. A cluster for each rate would spend most of the run on warming up.
  */
 @BenchmarkQuestion("How does another system serve YCSB's mixes of reads and updates?")
@@ -37,7 +37,7 @@ public class PeerWorkloadBenchmark extends PeerBenchmarkBase {
     static final String THEN = "-";
 
     /** The closed loop lasts this many times as long as a rate, because it gives the headline. */
-    static final int PEAK_FACTOR = 3;
+    static final int PEAK_FACTOR = 5;
 
     private static final long SLICE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 

@@ -3,6 +3,7 @@ package io.quorate.peers;
 import io.quorate.benchmarks.rig.SafetyViolation;
 import io.quorate.results.peers.WorkloadTables.Operation;
 import io.quorate.results.peers.WorkloadTables.Workload;
+import io.quorate.results.peers.WorkloadTables;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -22,11 +23,7 @@ import org.HdrHistogram.Histogram;
 final class WorkloadLoad {
     /** The length of YCSB's record: ten fields of 100 bytes, here written and read whole. */
     static final int VALUE_BYTES = 1_000;
-    /** Operations under way in the closed loop, over all clients. */
-    static final int WINDOW = 256;
 
-    /** Operations under way in an open loop. Any beyond that are late, and their wait counts. */
-    private static final int OUTSTANDING_MAX = 1_024;
     /** A rate is missed if a backlog of this share of the time has built up: 1 % too slow. */
     private static final double BACKLOG = 0.0075;
     private static final int FOR_TAIL = 360;             // a p99 needs 299, and arrivals are random
@@ -35,8 +32,7 @@ final class WorkloadLoad {
     private final Workload workload;
     private final ZipfianKeys keys;
     private final SplittableRandom random;
-    private final Window closed = new Window(WINDOW);
-    private final Window open = new Window(OUTSTANDING_MAX);
+    private final Semaphore room = new Semaphore(WorkloadTables.OUTSTANDING);
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
     private Latencies reads = new Latencies(0);
     private Latencies updates = new Latencies(0);
@@ -56,27 +52,28 @@ final class WorkloadLoad {
     /** Stores the first value of each key. */
     void insertAll() {
         for (int key = 0; key < keys.keys(); key++) {
-            closed.enter(1);
+            enter(1);
             follow(clients.get(key % clients.size()).insert(name(key), value(key)), updates,
-                    System.nanoTime(), closed);
+                    System.nanoTime());
         }
         drain();
     }
 
     /** Begins one more operation of the closed loop, as soon as another has ended. */
     void next() {
-        begin(System.nanoTime(), closed);
+        begin(System.nanoTime());
     }
 
     /** Waits for all operations that are under way. */
     void drain() {
-        closed.drain();
-        open.drain();
+        enter(WorkloadTables.OUTSTANDING);
+        room.release(WorkloadTables.OUTSTANDING);
     }
 
     /**
      * Offers operations at random moments, {@code rate} a second on average, whatever becomes of
-     * earlier ones. Each latency counts from when its operation was due.
+     * earlier ones. Each latency counts from when its operation was due, also if the operation had
+     * to wait for room.
      */
     Offered offer(final int rate, final long forNs) {
         drain();
@@ -91,7 +88,7 @@ final class WorkloadLoad {
                     leftNs = dueNs - System.nanoTime()) {
                 LockSupport.parkNanos(leftNs);
             }
-            begin(dueNs, open);
+            begin(dueNs);
         }
         drain();
         return new Offered(Map.of(Operation.READ, reads.all, Operation.UPDATE, updates.all),
@@ -105,20 +102,19 @@ final class WorkloadLoad {
         return TimeUnit.SECONDS.toNanos(100 * FOR_TAIL) / percent / rate;
     }
 
-    private void begin(final long dueNs, final Window window) {
-        window.enter(1);
+    private void begin(final long dueNs) {
+        enter(1);
         final KeyValueClient client = clients.get(random.nextInt(clients.size()));
         final int key = keys.next(random);
         if (random.nextInt(100) < workload.readPercent()) {
-            follow(client.read(name(key)).thenAccept(value -> requireOf(key, value)), reads, dueNs,
-                    window);
+            follow(client.read(name(key)).thenAccept(value -> requireOf(key, value)), reads, dueNs);
         } else {
-            follow(client.update(name(key), value(key)), updates, dueNs, window);
+            follow(client.update(name(key), value(key)), updates, dueNs);
         }
     }
 
     private void follow(final CompletableFuture<?> operation, final Latencies latencies,
-            final long dueNs, final Window window) {
+            final long dueNs) {
         final var unused = operation.whenComplete((result, error) -> {
             if (error == null) {
                 latencies.record(dueNs, System.nanoTime() - dueNs);
@@ -126,8 +122,26 @@ final class WorkloadLoad {
                 failure.compareAndSet(null,
                         error instanceof CompletionException ? error.getCause() : error);
             }
-            window.room.release();
+            room.release();
         });
+    }
+
+    /** Waits until so many more operations may be under way. */
+    private void enter(final int operations) {
+        try {
+            if (!room.tryAcquire(operations, ConditionWaiter.SECONDS, TimeUnit.SECONDS)) {
+                throw new IllegalStateException(WorkloadTables.OUTSTANDING - room.availablePermits()
+                        + " operations have no answer after " + ConditionWaiter.SECONDS + " s");
+            }
+        } catch (final InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("the load was interrupted", e);
+        }
+        final Throwable error = failure.get();
+        if (error != null) {
+            throw error instanceof SafetyViolation violation ? violation
+                    : new IllegalStateException("an operation has failed: " + error, error);
+        }
     }
 
     private static String name(final int key) {
@@ -170,39 +184,6 @@ final class WorkloadLoad {
         /** Returns the wait that no late operation has escaped. A stall that passes leaves none. */
         synchronized long backlogNs() {
             return shortestLateNs == Long.MAX_VALUE ? 0 : shortestLateNs - shortestNs;
-        }
-    }
-
-    /** Limits the operations that are under way. */
-    private final class Window {
-        private final int size;
-        private final Semaphore room;
-
-        Window(final int size) {
-            this.size = size;
-            room = new Semaphore(size);
-        }
-
-        void enter(final int operations) {
-            try {
-                if (!room.tryAcquire(operations, ConditionWaiter.SECONDS, TimeUnit.SECONDS)) {
-                    throw new IllegalStateException(size - room.availablePermits()
-                            + " operations have no answer after " + ConditionWaiter.SECONDS + " s");
-                }
-            } catch (final InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new IllegalStateException("the load was interrupted", e);
-            }
-            final Throwable error = failure.get();
-            if (error != null) {
-                throw error instanceof SafetyViolation violation ? violation
-                        : new IllegalStateException("an operation has failed: " + error, error);
-            }
-        }
-
-        void drain() {
-            enter(size);
-            room.release(size);
         }
     }
 }

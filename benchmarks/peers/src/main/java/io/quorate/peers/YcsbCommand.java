@@ -24,8 +24,8 @@ import picocli.CommandLine.Option;
 
         Each system runs as three processes. Many clients read and update records of 1,000 random
         bytes, and a few keys are much hotter than the others (Zipfian). Each fork first measures
-        the highest throughput, and then the latency at each offered rate. A latency counts from the
-        moment at which its operation was due. All of it takes about an hour.
+        the throughput with 1,024 operations outstanding, and then the latency at each offered rate.
+        A latency counts from the moment at which its operation was due. It takes about an hour.
         """,
         footer = """
 
@@ -65,8 +65,8 @@ final class YcsbCommand extends DeployedComparison {
     private int records;
 
     @Option(names = "--seconds", paramLabel = "S", defaultValue = "2",
-            description = "How long a fork measures each rate. The highest throughput gets three"
-            + " times as long. Default: ${DEFAULT-VALUE}.")
+            description = "How long a fork measures each rate. The throughput gets five times"
+            + " as long. Default: ${DEFAULT-VALUE}.")
     private double seconds;
 
     private List<Workload> workloads;
@@ -122,7 +122,8 @@ final class YcsbCommand extends DeployedComparison {
     private static String tables(final ComparedSystems systems) {
         final WorkloadTables tables = new WorkloadTables(systems);
         final StringBuilder text = new StringBuilder("\nOperations a second with "
-                + WorkloadLoad.WINDOW + " outstanding (higher is better):\n" + tables.peaks());
+                + WorkloadTables.OUTSTANDING + " outstanding (higher is better):\n"
+                + tables.peaks());
         for (final Workload workload : tables.workloads()) {
             text.append("\nWorkload " + workload.title() + ": latency in ms (lower is better):\n"
                     + tables.latencies(workload));

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes {@code docs/RESULTS.md} from the recorded runs. Each section shows the newest full run of
@@ -57,8 +58,10 @@ final class ResultsPage {
                         .collect(Collectors.joining(" or on "))
                 + ". " + ComparedSystems.describe("page-cache") + sources.stream()
                         .filter(each -> each.run().info().name().equals(WorkloadTables.RUN))
-                        .findFirst().map(each -> " " + new WorkloadTables(each).guarantees())
-                        .orElse("")
+                        .findFirst().map(WorkloadTables::new).stream()
+                        .flatMap(tables -> Stream.concat(Stream.of(tables.guarantees()),
+                                tables.notes().stream()))
+                        .map(sentences -> " " + sentences).collect(Collectors.joining())
                 + "\n";
     }
 
@@ -98,9 +101,10 @@ final class ResultsPage {
         add("## Latency against load");
         add(systems.setting("clients") + " clients read and update " + systems.setting("records")
                 + " records of 1,000 random bytes, in the mixes of YCSB. The table shows the"
-                + " operations a second with 256 outstanding (higher is better). A linearizable"
-                + " read sees every write that was answered before it began, which costs a round of"
-                + " messages. " + ComparedSystems.describe(systems.setting("durability")));
+                + " operations a second with " + WorkloadTables.OUTSTANDING + " outstanding (higher"
+                + " is better). A linearizable read sees every write that was answered before it"
+                + " began, which costs a round of messages. "
+                + ComparedSystems.describe(systems.setting("durability")));
         add(tables.peaks().markdown());
         tables.notes().forEach(this::add);
         for (final Workload workload : tables.workloads()) {

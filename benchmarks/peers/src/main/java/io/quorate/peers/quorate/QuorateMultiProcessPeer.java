@@ -123,7 +123,8 @@ public final class QuorateMultiProcessPeer
     public String describeSettings() {
         final Path file = cluster.member(1).file();
         return "# member 1; other keys have their defaults\n"
-                + cluster.member(1).host().call(() -> Files.readString(file)) + "\n# the client\n"
+                + cluster.member(1).host().call(() -> Files.readString(file))
+                + "\n# the client; those of YCSB's workloads have transport.client = " + TCP + "\n"
                 + Host.LOOPBACK.call(() -> Files.readString(cluster.remote().file()))
                 + "\n# JVM\n" + String.join(" ", cluster.member(1).jvmFlags());
     }

@@ -55,8 +55,9 @@ public record Headline(String title, String run, String durability, double unit,
     }
 
     private static Headline workload(final Workload workload) {
-        return new Headline("operations a second in YCSB " + workload.title(), WorkloadTables.RUN,
-                "page-cache", 1, true,
+        return new Headline(String.format(Locale.ROOT,
+                "operations a second in YCSB %s, %,d outstanding", workload.title(),
+                WorkloadTables.OUTSTANDING), WorkloadTables.RUN, "page-cache", 1, true,
                 (systems, peer) -> new WorkloadTables(systems).peak(peer, workload));
     }
 

@@ -17,10 +17,15 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Shows a run of {@code quorate peers ycsb}: each system's highest throughput, and its latency
+ * Shows a run of {@code quorate peers ycsb}: each system's throughput, and its latency
  * against the offered load.
  */
 public record WorkloadTables(ComparedSystems systems) {
+    /**
+     * The most operations that are under way, over all clients. More allow longer batches, so the
+     * closed loop must have as many as an offered rate, or that rate could exceed its throughput.
+     */
+    public static final int OUTSTANDING = 1_024;
     /** The name of such runs. */
     public static final String RUN = "ycsb";
     /** JMH's name of the closed loop. */
@@ -102,12 +107,12 @@ public record WorkloadTables(ComparedSystems systems) {
                 + systems.setting(READS + peer) + ".").collect(Collectors.joining(" "));
     }
 
-    /** Names the systems whose highest throughput was measured while they still warmed up. */
+    /** Names the systems whose throughput was measured while they still warmed up. */
     public List<String> notes() {
         return systems.peers().stream().flatMap(peer -> PeerSeries.compilersNote(
                 ComparedSystems.title(peer),
                 systems.scores(PeerSeries.COMPILERS, Map.of(ComparedSystems.PEER, peer)).toArray())
-                .map(note -> note + " of the highest throughput.").stream()).toList();
+                .map(note -> note + " of the throughput.").stream()).toList();
     }
 
     /** Returns a system's operations a second in a closed loop. */
