@@ -110,7 +110,9 @@ final class ResultsPage {
         for (final Workload workload : tables.workloads()) {
             picture(systems.run(), tables.plot(workload).id(), tables.plot(workload).title());
         }
-        add("[The run](" + link("../", systems.run()) + ") has these figures as tables.");
+        add("[The run](" + link("../", systems.run()) + ") has these figures as tables."
+                + " [PERFORMANCE](PERFORMANCE.md#many-clients-on-few-processors) explains why the"
+                + " rates are lower than those of one client's commits.");
         shown.add(systems.run());
     }
 

@@ -193,7 +193,7 @@ final class RunSummary {
                 .allMatch(title ->
                 rates().stream().anyMatch(series -> series.title().equals(title)))) {
             out.println("No bar is of these parameters. Those of commits and the floor are of"
-                    + " --config bars;\ndocs/PERFORMANCE.md tells what was reached.\n");
+                    + " --config bars;\ndocs/authors/GOALS.md lists them.\n");
         }
     }
 
@@ -370,7 +370,7 @@ final class RunSummary {
                 .collect(Collectors.joining(" "));
     }
 
-    /** Holds a run against the bars of docs/PERFORMANCE.md, those that it has all figures for. */
+    /** Holds a run against those goals of docs/authors/GOALS.md that it has all figures for. */
     private static final class PerformanceGoalEvaluator {
         private static final double NANOS_PER_SECOND = 1e9;
 
