@@ -81,6 +81,7 @@ public final class PeersCommand extends Verb {
             description = "These peers alone, separated by commas: quorate,"
             + " aeron-cluster, zookeeper, etcd, ratis, quorate-in-process, sofajraft,"
             + " microraft, quorate-deployed, aeron-cluster-deployed, zookeeper-deployed."
+            + " The last three and etcd run as processes, so only these work with --hosts."
             + " Variants of Quorate run only if named:"
             + " quorate-deployed-no-offload, quorate-deployed-8-processors,"
             + " quorate-deployed-keys, quorate-deployed-driver-thread,"

@@ -87,7 +87,9 @@ final class ResultsPage {
         add("<!-- Written by \"quorate publish\" from results/recorded. Do not edit it. -->");
         add("This page compares Quorate with other systems, each with three members as processes."
                 + " The last section says on which machines, and how you repeat each run."
-                + " [PEERS](PEERS.md) explains the method and how each system is set up.");
+                + " [PEERS](PEERS.md) explains the method and how each system is set up."
+                + " \"p50\" is the median, and \"p99\" the time that 99 % of the operations stay"
+                + " below. \"Outstanding\" counts the operations that are under way at once.");
         add(summary(newestFirst, "../"));
         Headline.SUMMARY.forEach(each -> each.source(newestFirst).ifPresent(this::show));
     }
@@ -173,7 +175,8 @@ final class ResultsPage {
         final TextTable table = Headline.table(rows, newestFirst, run -> link("../", run));
         if (!table.isEmpty()) {
             add("## Commits");
-            add("One client sends commands as fast as they are answered. Unless a row says"
+            add("One client sends commands as fast as they are answered. The command of each run"
+                    + " below names the systems that took part. Unless a row says"
                     + " \"fsync\", a command is answered once a majority has it in the page cache."
                     + " [PERFORMANCE](PERFORMANCE.md) explains what these figures depend on.");
             add(table.markdown());

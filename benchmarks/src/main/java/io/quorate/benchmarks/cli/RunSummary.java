@@ -192,7 +192,7 @@ final class RunSummary {
         } else if (Set.of(PerformanceGoals.COMMIT, PerformanceGoals.FLOOR).stream()
                 .allMatch(title ->
                 rates().stream().anyMatch(series -> series.title().equals(title)))) {
-            out.println("No bar is of these parameters. Those of commits and the floor are of"
+            out.println("No goal applies to these parameters. Those for commits and the floor need"
                     + " --config bars;\ndocs/authors/GOALS.md lists them.\n");
         }
     }

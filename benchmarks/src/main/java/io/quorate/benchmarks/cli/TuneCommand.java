@@ -47,7 +47,8 @@ import picocli.CommandLine.Option;
         stands still for longer. So this samples the host's pauses, and takes the shortest
         timeouts that are likely to cause no more needless elections a day than --needless says.
         The sample is kept and grows; its last 30 days count. Below an hour of samples the answer is
-        provisional, and its timeout begins between 150 ms and 1 s. Ask on each host of a member.
+        provisional, and its timeout begins between 150 ms and 1 s, plus any round trip.
+        Ask on each host of a member.
         With --network or --round-trip the timeouts also clear its round trips, jitter and losses.
         With KEY=V1,V2 it measures a grid instead, and takes the options of quorate sweep.
 

@@ -125,8 +125,8 @@ class RunSummaryTest {
 
         final String lines = String.join("\n", summary());
 
-        assertTrue(lines.contains("No bar is of these parameters."), lines);
-        assertTrue(lines.contains("are of --config bars;"), lines);
+        assertTrue(lines.contains("No goal applies to these parameters."), lines);
+        assertTrue(lines.contains("need --config bars;"), lines);
     }
 
     @Test
@@ -232,7 +232,7 @@ class RunSummaryTest {
                 + "," + result("CommitThroughputBenchmark.commit", at + ", 'seed': '2'", "3.0")
                 + "]");
 
-        assertTrue(summary().toString().contains("No bar is of these parameters"));
+        assertTrue(summary().toString().contains("No goal applies to these parameters"));
     }
 
     @Test

@@ -31,7 +31,9 @@ public final class SweepTable {
                 + " one. Brackets hold 95 % intervals." + agreement(sweep.cells())
                 + (front.isEmpty() && !table.isEmpty()
                         ? "\nNo cell is marked Pareto: that takes a p99, which needs "
-                                + Quantile.needed(0.99) + " elections of each cell." : "");
+                                + Quantile.needed(0.99) + " elections of each cell." : "")
+                + (front.isEmpty() ? "" : "\nPareto marks a cell that no other beats in both p99"
+                        + " and needless elections.");
     }
 
     /** Says how many cells of this machine have the virtual median within their interval. */
