@@ -205,6 +205,13 @@ final class FailoverCommand extends DeployedComparison {
             throw new BadInputException("--set " + typed + ": write the value in the form of "
                     + advised + ", with a unit only if that has one");
         }
+        if (advised.matches("true|false") && !parts[2].matches("true|false")) {
+            throw new BadInputException("--set " + typed + ": the value must be true or false");
+        }
+        if (advised.matches("\\d.*") && !parts[2].matches("0*[1-9].*")) {
+            throw new BadInputException("--set " + typed + ": give a number above zero, in the"
+                    + " form of " + advised);
+        }
         return system.flag(parts[1], parts[2]);
     }
 

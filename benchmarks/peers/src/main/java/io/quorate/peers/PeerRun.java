@@ -51,8 +51,9 @@ record PeerRun(String name, List<String> commandLine, List<BenchmarkCase> cases,
         try (PlanRunner runner = PlanRunner.open(forks, isResumed)) {
             final Path folder = runner.folders().get(0);
             final Map<BenchmarkCase, String> failures = run(runner);
-            final String text =
-                    report.of(runner.soFar().get(0), failures) + repeatedForks(folder, failures);
+            final RecordedRun run = runner.soFar().get(0);
+            final String text = report.of(run, failures) + repeatedForks(folder, failures)
+                    + run.syncWarning().map(note -> "WARNING: " + note + "\n").orElse("");
             out.print(text);
             AtomicFileWriter.replace(folder.resolve("peers.txt"), text);
             if (!failures.isEmpty()) {

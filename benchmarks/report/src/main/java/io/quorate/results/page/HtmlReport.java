@@ -191,7 +191,9 @@ public final class HtmlReport {
     /** The limits of these figures, a sentence each. */
     private static Set<String> caveats(final List<RecordedRun> runs) {
         final Set<String> caveats = new LinkedHashSet<>();
-        caveats.add("All members share one machine: no real network is in any figure.");
+        if (runs.stream().allMatch(run -> run.environment().hosts().isEmpty())) {
+            caveats.add("All members share one machine: no real network is in any figure.");
+        }
         for (final RecordedRun run : runs) {
             final String name = run.info().name();
             NetworkSetup.statedLinks(run).forEach(links ->
@@ -215,6 +217,7 @@ public final class HtmlReport {
             run.trials().stream().filter(trial -> trial.flags().contains(Trial.FAILED)).findFirst()
                     .ifPresent(trial -> caveats.add(name + " has failed trials; they have no time"
                             + " and are in no figure."));
+            run.syncWarning().ifPresent(note -> caveats.add(name + ": " + note + "."));
             RunNotes.untimed(run).ifPresent(note -> caveats.add(name + ": " + note + "."));
         }
         return caveats;

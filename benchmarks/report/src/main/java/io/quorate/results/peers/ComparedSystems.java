@@ -66,13 +66,15 @@ public record ComparedSystems(RecordedRun run, List<Map<String, String>> failed,
 
     /**
      * Returns the runs of that name that can stand for their systems: on hosts with sound links,
-     * and with the same timing for all. Those with the most forks (up to five) and cells come
-     * first, so that a small run does not replace a whole table. Otherwise they keep their order.
+     * with the same timing for all, and with a real disk if they sync. Those with the most forks
+     * (up to five) and cells come first, so that a small run does not replace a whole table.
+     * Otherwise they keep their order.
      */
     public static List<ComparedSystems> standard(final String name, final List<RecordedRun> runs) {
         return runs.stream().filter(run -> run.info().name().equals(name))
                 .filter(run -> NetworkSetup.statedLinks(run).stream()
                         .anyMatch(List.of(Links.HOSTS, Links.SSH)::contains))
+                .filter(run -> run.syncWarning().isEmpty())
                 .map(ComparedSystems::new).filter(each -> each.setting(REPLACED).isEmpty())
                 .sorted(Comparator.comparingInt(each -> -each.weight())).toList();
     }

@@ -118,7 +118,10 @@ public record Headline(String title, String run, String durability, double unit,
     /** Quorate is ahead if {@code first} is the larger figure. */
     private static String verdict(final Figure first, final Figure second) {
         final Interval lead = first.over(second);
-        if (!lead.isBounded() || lead.contains(1)) {
+        if (!lead.isBounded()) {
+            return "not known, because one fork gives no interval";
+        }
+        if (lead.contains(1)) {
             return "not clearly different";
         }
         return lead.estimate() > 1 ? FigureFormat.estimate(lead) + " times as fast"

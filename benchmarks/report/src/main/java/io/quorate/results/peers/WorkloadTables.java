@@ -154,7 +154,8 @@ public record WorkloadTables(ComparedSystems systems) {
                 "YCSB " + workload.title() + ": latency against offered load",
                 "Lower is better. A system has no point at a rate that it fell behind."
                         + " Bars are 95 % intervals. " + guarantees() + " "
-                        + ComparedSystems.describe(systems.setting("durability")),
+                        + ComparedSystems.describe(systems.setting("durability"))
+                        + systems.run().syncWarning().map(note -> " But " + note + ".").orElse(""),
                 "offered operations/s", panels);
     }
 

@@ -60,6 +60,20 @@ public record RecordedRun(Path path, RunInfo info, Environment environment, List
         return quiet.wasWatched() ? quiet.sentence() : "";
     }
 
+    /** Returns a warning, without a full stop, if members synced a log that was only in memory. */
+    public Optional<String> syncWarning() {
+        final boolean hasSynced = Stream.concat(Stream.of(info.settings()),
+                series.stream().map(Series::params))
+                .anyMatch(keys -> "fsync".equals(keys.get("durability")));
+        final boolean isHere = environment.hosts().isEmpty();
+        return (isHere ? Stream.of(environment) : environment.hosts().stream())
+                .map(host -> host.fact("log_directory", "file_system"))
+                .filter(type -> hasSynced && type.matches("tmpfs|ramfs")).findFirst()
+                .map(type -> "the log was on " + type + ", which is memory, so these figures do not"
+                        + " show what a sync costs; name a folder on a disk with "
+                        + (isHere ? "JAVA_TOOL_OPTIONS=-Djava.io.tmpdir=DIR" : "--hosts-dir"));
+    }
+
     /** Every trial, those of the warm-up and failed ones too; none if the run recorded none. */
     public List<Trial> trials() {
         final Path file = path.resolve(RunPart.TRIALS);

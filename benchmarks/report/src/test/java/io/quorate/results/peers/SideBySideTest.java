@@ -21,6 +21,8 @@ import java.util.Map;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The tables of {@code peers failover} and {@code peers ycsb}, from runs that are made up. */
 class SideBySideTest {
@@ -55,6 +57,21 @@ class SideBySideTest {
     private static List<String> cells(final TextTable table, final int row) {
         return List.of(table.markdown().lines().toList().get(row + 2).split(" ?\\| ?", -1)).stream()
                 .filter(cell -> !cell.isEmpty()).toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"fsync, tmpfs, 0", "fsync, ext4, 1", "page-cache, tmpfs, 1"})
+    void aRunThatSyncedToMemoryOnOneHostHasAWarningAndStandsForNoSystem(final String durability,
+            final String fileSystem, final int standing) {
+        final Environment host = new Environment(Map.of("host", Map.of("name", "alpha"),
+                "log_directory", Map.of("file_system", fileSystem)));
+        run = RunFolder.create(results, new RunPlan("peers", List.of("peers"),
+                Map.of("durability", durability, "links", "ssh"), 42, List.of()),
+                Environment.capture(results).withHosts(List.of(host)));
+        final RecordedRun recorded = finish(List.of()).run();
+
+        assertEquals(standing, ComparedSystems.standard("peers", List.of(recorded)).size());
+        assertEquals(standing == 0, recorded.syncWarning().orElse("").contains("--hosts-dir"));
     }
 
     @Test
