@@ -18,7 +18,9 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Hands a comparison to the {@link PlanRunner}, then prints and records its tables. */
 record PeerRun(String name, List<String> commandLine, List<BenchmarkCase> cases,
@@ -53,7 +55,9 @@ record PeerRun(String name, List<String> commandLine, List<BenchmarkCase> cases,
             final Map<BenchmarkCase, String> failures = run(runner);
             final RecordedRun run = runner.soFar().get(0);
             final String text = report.of(run, failures) + repeatedForks(folder, failures)
-                    + run.syncWarning().map(note -> "WARNING: " + note + "\n").orElse("");
+                    + Stream.of(run.syncWarning(), run.environment().sharedKernelWarning())
+                            .flatMap(Optional::stream).map(note -> "WARNING: " + note + "\n")
+                            .collect(Collectors.joining());
             out.print(text);
             AtomicFileWriter.replace(folder.resolve("peers.txt"), text);
             if (!failures.isEmpty()) {

@@ -53,6 +53,8 @@ class DeployedComparisonTest extends PeersCommandLine {
         "peers failover --timeout 350             | a heartbeat of 50 ms and a timeout of 350",
         "peers failover --set zookeeper:tickTime=1s | --set zookeeper:tickTime=1s: write the value",
         "peers failover --set quorate:heartbeat=20  | --set quorate:heartbeat=20: write the value",
+        "peers failover --set etcd:pre-vote=maybe | --set etcd:pre-vote=maybe: the value must be",
+        "peers failover --set quorate:heartbeat=0ms | --set quorate:heartbeat=0ms: give a number",
         "peers failover --trials 0                | --trials must be 1 or more",
         "peers failover --set etcd=3              | --set etcd=3 must have the form",
         "peers failover --set etcd:tick=3         | --set etcd:tick=3: etcd has the settings",

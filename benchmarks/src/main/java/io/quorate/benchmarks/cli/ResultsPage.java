@@ -69,7 +69,8 @@ final class ResultsPage {
         return run.environment().hosts().isEmpty()
                 ? "one machine with " + run.environment().fact("cpu", "logical_count")
                         + " processors, with a network namespace for each process"
-                : "three servers";
+                : run.environment().sharedKernelWarning().isPresent()
+                        ? "three hosts that are not separate machines" : "three servers";
     }
 
     private static String link(final String toHome, final RecordedRun run) {
@@ -129,6 +130,10 @@ final class ResultsPage {
                 + " elections that a system held under full load without any fault. "
                 + ComparedSystems.describe(systems.setting("durability")));
         add(table.medians().markdown());
+        add("After `kill -9`, the kernel closes the leader's connections, so a system can react"
+                + " before its timeout. A paused leader is stopped by SIGSTOP. One that is cut off"
+                + " exchanges no messages with the other members, and one that cannot receive"
+                + " still sends to them.");
         table.notes().forEach(this::add);
         add("The longest failover of each cell, in ms:");
         add(table.longest().markdown());
@@ -149,7 +154,7 @@ final class ResultsPage {
                     + " [TUNING](TUNING.md) explains how to choose a heartbeat.");
         }
         for (final RecordedRun run : runs) {
-            add(network(run).isEmpty() ? "Without any delay between the members:"
+            add(network(run).isEmpty() ? "The links between the members have no delay here."
                     : "On the network `" + network(run) + "`:");
             picture(run, "heartbeat", "Elections, failovers and commits by heartbeat");
             shown.add(run);
@@ -176,7 +181,8 @@ final class ResultsPage {
         if (!table.isEmpty()) {
             add("## Commits");
             add("One client sends commands as fast as they are answered. The command of each run"
-                    + " below names the systems that took part. Unless a row says"
+                    + " below names the systems that took part. Rows with different links come from"
+                    + " different runs, so do not compare them with each other. Unless a row says"
                     + " \"fsync\", a command is answered once a majority has it in the page cache."
                     + " [PERFORMANCE](PERFORMANCE.md) explains what these figures depend on.");
             add(table.markdown());

@@ -15,7 +15,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.stream.Stream;
 
 /**
  * Fits benchmarks to the hosts of {@code --hosts}, and runs the command again once they are
@@ -95,16 +94,8 @@ public final class SshHostLauncher {
 
     /** Returns a note if some of these hosts, or one and this machine, are the same machine. */
     public static List<String> notesOn(final List<Environment> hosts) {
-        if (hosts.isEmpty()) {
-            return List.of();
-        }
-        final List<Environment> all = Stream
-                .concat(Stream.of(Environment.capture(RunRecorder.results())), hosts.stream())
-                .toList();
-        return all.stream().anyMatch(one -> all.stream().filter(one::hasKernelOf).count() > 1)
-                ? List.of("some of the hosts share a kernel with each other or with the client, so"
-                        + " they are not separate machines")
-                : List.of();
+        return hosts.isEmpty() ? List.of() : Environment.capture(RunRecorder.results())
+                .withHosts(hosts).sharedKernelWarning().stream().toList();
     }
 
     /**

@@ -329,7 +329,8 @@ final class TuneCommand extends Verb {
                                     + " most " + FigureFormat.ratio(needlessPerDay) + " needless"
                                     + " elections a day. So short a sample can mislead, above all"
                                     + " on a host that was busy with other work, so tune stays"
-                                    + " near the usual timeouts for now.")
+                                    + " near the usual timeouts for now. If the host was unusually"
+                                    + " busy, start a new sample with --pauses DIR.")
                     + " Settle it with: ./quorate tune --sample 1h --background" + sameOptions());
         } else if (!isMissed && HOURS_PER_DAY * needless.atMost() > needlessPerDay) {
             printProof(hoursToProve(needlessPerDay, HOURS_PER_DAY * byLoss(answer.timeoutMinMs())));

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -121,6 +122,15 @@ public record Environment(Map<String, Map<String, String>> sections) {
             }
         });
         return new Environment(own);
+    }
+
+    /** Returns a warning, without a full stop, if the {@link #hosts} are not separate machines. */
+    public Optional<String> sharedKernelWarning() {
+        final List<Environment> all = Stream.concat(Stream.of(this), hosts().stream()).toList();
+        return all.stream().anyMatch(one -> all.stream().filter(one::hasKernelOf).count() > 1)
+                ? Optional.of("some of the hosts share a kernel with each other or with the client,"
+                        + " so they are not separate machines")
+                : Optional.empty();
     }
 
     /** Returns whether both were captured on one running kernel. */
