@@ -23,6 +23,8 @@ import picocli.CommandLine.Option;
 
 /** What the subcommands of {@code peers} share that compare systems of three processes. */
 abstract class DeployedComparison extends Verb {
+    private static final int FORKS_MAX = 1_000;
+
     @Option(names = "--only", paramLabel = "NAME", split = ",",
             description = "Measures only these systems, separated by commas.")
     private List<String> only = new ArrayList<>();
@@ -82,8 +84,8 @@ abstract class DeployedComparison extends Verb {
             throw new BadInputException(before.get(0).longestName() + " has no effect before \""
                     + spec.name() + "\"; put all options after that word");
         }
-        if (forks < 1) {
-            throw new BadInputException("--forks must be 1 or more, not " + forks);
+        if (forks < 1 || forks > FORKS_MAX) {
+            throw new BadInputException("--forks must be 1 to " + FORKS_MAX + ", not " + forks);
         }
         if (!List.of("page-cache", "fsync").contains(durabilityLabel)) {
             throw new BadInputException("--durability must be page-cache or fsync, not '"

@@ -55,6 +55,7 @@ class DeployedComparisonTest extends PeersCommandLine {
         "peers failover --set quorate:heartbeat=20  | --set quorate:heartbeat=20: write the value",
         "peers failover --set etcd:pre-vote=maybe | --set etcd:pre-vote=maybe: the value must be",
         "peers failover --set quorate:heartbeat=0ms | --set quorate:heartbeat=0ms: give a number",
+        "peers ycsb --forks 2147483647            | --forks must be 1 to 1000",
         "peers failover --trials 0                | --trials must be 1 or more",
         "peers failover --set etcd=3              | --set etcd=3 must have the form",
         "peers failover --set etcd:tick=3         | --set etcd:tick=3: etcd has the settings",

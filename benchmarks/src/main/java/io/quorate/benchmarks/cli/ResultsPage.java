@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Writes {@code docs/RESULTS.md} from the recorded runs. Each section shows the newest full run of
@@ -58,10 +57,11 @@ final class ResultsPage {
                         .collect(Collectors.joining(" or on "))
                 + ". " + ComparedSystems.describe("page-cache") + sources.stream()
                         .filter(each -> each.run().info().name().equals(WorkloadTables.RUN))
-                        .findFirst().map(WorkloadTables::new).stream()
-                        .flatMap(tables -> Stream.concat(Stream.of(tables.guarantees()),
-                                tables.notes().stream()))
-                        .map(sentences -> " " + sentences).collect(Collectors.joining())
+                        .findFirst().map(each -> " " + new WorkloadTables(each).guarantees())
+                        .orElse("")
+                + (sources.stream().allMatch(each -> each.compilerNotes().isEmpty()) ? ""
+                        : " JIT compilers were still at work in some measurements, which the linked"
+                                + " runs count for each system.")
                 + "\n";
     }
 
@@ -147,6 +147,8 @@ final class ResultsPage {
         final Set<String> networks = new HashSet<>();
         final List<RecordedRun> runs = newestFirst.stream()
                 .filter(run -> run.info().name().equals(RunPlotBuilder.EXPERIMENT))
+                .filter(run -> run.syncWarning().isEmpty())
+                .sorted(Comparator.comparingInt(run -> -forksInAll(run)))
                 .filter(run -> networks.add(network(run))).toList();
         if (!runs.isEmpty()) {
             add("## What the heartbeat costs and buys");
@@ -159,6 +161,12 @@ final class ResultsPage {
             picture(run, "heartbeat", "Elections, failovers and commits by heartbeat");
             shown.add(run);
         }
+    }
+
+    /** Measures how full an experiment is, so that a small one does not replace the picture. */
+    private static int forksInAll(final RecordedRun run) {
+        return run.series().stream().mapToInt(series ->
+                Math.min(ComparedSystems.ENOUGH_FORKS, series.observations().forks())).sum();
     }
 
     private static String network(final RecordedRun run) {

@@ -4,6 +4,7 @@ import io.quorate.results.Json;
 import io.quorate.results.Links;
 import io.quorate.results.compare.NetworkSetup;
 import io.quorate.results.run.JmhJson;
+import io.quorate.results.run.PeerSeries;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.Series;
 import java.io.IOException;
@@ -35,7 +36,14 @@ public record ComparedSystems(RecordedRun run, List<Map<String, String>> failed,
     static final String PEER = "peer";
     static final String ERROR = "ERROR";
 
-    private static final int ENOUGH_FORKS = 5;
+    /** More forks than these do not make a run fuller. */
+    public static final int ENOUGH_FORKS = 5;
+
+    private static final int ENOUGH_TRIALS = 30;
+    private static final int ENOUGH_CLIENTS = 16;
+    private static final int ENOUGH_RECORDS = 10_000;
+    /** Without this system, a run of commits would overstate Quorate's lead. */
+    private static final String FASTEST_OTHER = "aeron-cluster-deployed";
 
     /** Reads the run's secondary metrics. */
     public ComparedSystems(final RecordedRun run, final List<Map<String, String>> failed) {
@@ -66,9 +74,8 @@ public record ComparedSystems(RecordedRun run, List<Map<String, String>> failed,
 
     /**
      * Returns the runs of that name that can stand for their systems: on hosts with sound links,
-     * with the same timing for all, and with a real disk if they sync. Those with the most forks
-     * (up to five) and cells come first, so that a small run does not replace a whole table.
-     * Otherwise they keep their order.
+     * with the same timing for all, and with a real disk if they sync. The fullest come first, so
+     * that a small run does not replace a whole table. Equally full ones keep their order.
      */
     public static List<ComparedSystems> standard(final String name, final List<RecordedRun> runs) {
         return runs.stream().filter(run -> run.info().name().equals(name))
@@ -76,14 +83,32 @@ public record ComparedSystems(RecordedRun run, List<Map<String, String>> failed,
                         .anyMatch(List.of(Links.HOSTS, Links.SSH)::contains))
                 .filter(run -> run.syncWarning().isEmpty())
                 .map(ComparedSystems::new).filter(each -> each.setting(REPLACED).isEmpty())
-                .sorted(Comparator.comparingInt(each -> -each.weight())).toList();
+                .sorted(Comparator.comparingDouble(each -> -each.fullness())).toList();
     }
 
-    private int weight() {
-        final int cells = peers().size()
-                * (listed(FailoverTable.FAULTS).size() + listed(WorkloadTables.WORKLOADS).size());
-        final int forks = setting("forks").isEmpty() ? 1 : Integer.parseInt(setting("forks"));
-        return Math.max(1, cells) * Math.min(ENOUGH_FORKS, forks);
+    /** Multiplies the sizes of the run. Each counts only up to the size of a full run. */
+    private double fullness() {
+        final double shared = size("forks", ENOUGH_FORKS)
+                * (peers().contains(FASTEST_OTHER) ? 2 : 1);
+        return shared * switch (run.info().name()) {
+            case FailoverTable.RUN -> peers().size() * listed(FailoverTable.FAULTS).size()
+                    * Math.min(ENOUGH_TRIALS, new FailoverTable(this).trials())
+                    * (scores(FailoverTable.LOADED, Map.of()).sum() > 0 ? 2 : 1);
+            case WorkloadTables.RUN -> peers().size() * listed(WorkloadTables.WORKLOADS).size()
+                    * listed(WorkloadTables.RATES).size() * size("clients", ENOUGH_CLIENTS)
+                    * size("records", ENOUGH_RECORDS);
+            default -> 1;
+        };
+    }
+
+    private double size(final String name, final int enough) {
+        return setting(name).isEmpty() ? 1 : Math.min(enough, Integer.parseInt(setting(name)));
+    }
+
+    /** Returns a note, without a full stop, for each system that was measured while it compiled. */
+    public List<String> compilerNotes() {
+        return peers().stream().flatMap(peer -> PeerSeries.compilersNote(title(peer),
+                scores(PeerSeries.COMPILERS, Map.of(PEER, peer)).toArray()).stream()).toList();
     }
 
     /** Returns the systems' names on the command line. */

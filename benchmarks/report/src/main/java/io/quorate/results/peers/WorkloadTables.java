@@ -3,7 +3,6 @@ package io.quorate.results.peers;
 import io.quorate.results.TextTable;
 import io.quorate.results.page.Plot;
 import io.quorate.results.run.PeerSeries.Figure;
-import io.quorate.results.run.PeerSeries;
 import io.quorate.results.run.Series;
 import io.quorate.results.stats.FigureFormat;
 import io.quorate.results.stats.Interval;
@@ -109,10 +108,7 @@ public record WorkloadTables(ComparedSystems systems) {
 
     /** Names the systems whose throughput was measured while they still warmed up. */
     public List<String> notes() {
-        return systems.peers().stream().flatMap(peer -> PeerSeries.compilersNote(
-                ComparedSystems.title(peer),
-                systems.scores(PeerSeries.COMPILERS, Map.of(ComparedSystems.PEER, peer)).toArray())
-                .map(note -> note + " of the throughput.").stream()).toList();
+        return systems.compilerNotes().stream().map(note -> note + " of the throughput.").toList();
     }
 
     /** Returns a system's operations a second in a closed loop. */

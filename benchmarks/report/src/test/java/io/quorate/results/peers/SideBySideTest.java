@@ -16,6 +16,7 @@ import io.quorate.results.run.Trial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.HdrHistogram.Histogram;
@@ -72,6 +73,39 @@ class SideBySideTest {
 
         assertEquals(standing, ComparedSystems.standard("peers", List.of(recorded)).size());
         assertEquals(standing == 0, recorded.syncWarning().orElse("").contains("--hosts-dir"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ycsb, clients, 1", "ycsb, records, 1", "ycsb, rates, 1000", "ycsb, forks, 4",
+        "peers, peers, 'quorate-deployed,etcd'"})
+    void aNewerRunThatIsSmallerInOneWayComesSecond(final String name, final String setting,
+            final String smaller) {
+        final Map<String, String> settings = new HashMap<>(Map.of("links", "hosts", "forks", "5",
+                "peers", "quorate-deployed,aeron-cluster-deployed", "workloads", "A",
+                "rates", "1000,2000", "clients", "16", "records", "10000"));
+        begin(name, settings);
+        final RecordedRun full = finish(List.of()).run();
+        settings.put(setting, smaller);
+        begin(name, settings);
+        final RecordedRun small = finish(List.of()).run();
+
+        assertEquals(full.path(),
+                ComparedSystems.standard(name, List.of(small, full)).get(0).run().path());
+    }
+
+    @Test
+    void aNewerTableOfFailoversWithFewerTrialsComesSecond() {
+        final Map<String, String> settings =
+                Map.of("links", "hosts", "peers", "etcd", "faults", "pause");
+        begin(FailoverTable.RUN, settings);
+        fork("pause", 600, 610, 620, 630, 640, 650);
+        final RecordedRun full = finish(List.of()).run();
+        begin(FailoverTable.RUN, settings);
+        fork("pause", 600, 610, 620, 630, 640);
+        final RecordedRun small = finish(List.of()).run();
+
+        assertEquals(full.path(), ComparedSystems.standard(FailoverTable.RUN, List.of(small, full))
+                .get(0).run().path());
     }
 
     @Test
