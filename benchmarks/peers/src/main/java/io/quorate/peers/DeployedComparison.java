@@ -30,7 +30,8 @@ abstract class DeployedComparison extends Verb {
     private List<String> only = new ArrayList<>();
 
     @Option(names = "--forks", paramLabel = "N", defaultValue = "5",
-            description = "New clusters for each cell of the table. Default: ${DEFAULT-VALUE}.")
+            description = "New clusters for each cell of the table, at most " + FORKS_MAX
+            + ". Default: ${DEFAULT-VALUE}.")
     int forks;
 
     @Option(names = "--durability", paramLabel = "LEVEL", defaultValue = "page-cache",

@@ -18,6 +18,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -148,7 +149,8 @@ final class ResultsPage {
         final List<RecordedRun> runs = newestFirst.stream()
                 .filter(run -> run.info().name().equals(RunPlotBuilder.EXPERIMENT))
                 .filter(run -> run.syncWarning().isEmpty())
-                .sorted(Comparator.comparingInt(run -> -forksInAll(run)))
+                .sorted(Comparator.comparing(ResultsPage::hasOtherSettings)
+                        .thenComparingInt(run -> -forksInAll(run)))
                 .filter(run -> networks.add(network(run))).toList();
         if (!runs.isEmpty()) {
             add("## What the heartbeat costs and buys");
@@ -161,6 +163,11 @@ final class ResultsPage {
             picture(run, "heartbeat", "Elections, failovers and commits by heartbeat");
             shown.add(run);
         }
+    }
+
+    private static boolean hasOtherSettings(final RecordedRun run) {
+        return !run.info().settings().entrySet()
+                .containsAll(Map.of("durability", "page-cache", "nodes", "3").entrySet());
     }
 
     /** Measures how full an experiment is, so that a small one does not replace the picture. */

@@ -31,6 +31,7 @@ public final class RunNotes {
         untimed(run).ifPresent(notes::add);
         missedTrials(run).ifPresent(notes::add);
         run.syncWarning().ifPresent(notes::add);
+        run.environment().sharedKernelWarning().ifPresent(notes::add);
         return notes.stream().distinct().toList();
     }
 

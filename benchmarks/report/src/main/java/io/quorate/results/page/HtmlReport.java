@@ -218,6 +218,8 @@ public final class HtmlReport {
                     .ifPresent(trial -> caveats.add(name + " has failed trials; they have no time"
                             + " and are in no figure."));
             run.syncWarning().ifPresent(note -> caveats.add(name + ": " + note + "."));
+            run.environment().sharedKernelWarning()
+                    .ifPresent(note -> caveats.add(name + ": " + note + "."));
             RunNotes.untimed(run).ifPresent(note -> caveats.add(name + ": " + note + "."));
         }
         return caveats;

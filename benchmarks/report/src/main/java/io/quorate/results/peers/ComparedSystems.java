@@ -40,6 +40,8 @@ public record ComparedSystems(RecordedRun run, List<Map<String, String>> failed,
     public static final int ENOUGH_FORKS = 5;
 
     private static final int ENOUGH_TRIALS = 30;
+    private static final int ENOUGH_RATES = 6;
+    private static final double ENOUGH_SECONDS = 2;
     private static final int ENOUGH_CLIENTS = 16;
     private static final int ENOUGH_RECORDS = 10_000;
     /** Without this system, a run of commits would overstate Quorate's lead. */
@@ -83,22 +85,33 @@ public record ComparedSystems(RecordedRun run, List<Map<String, String>> failed,
                         .anyMatch(List.of(Links.HOSTS, Links.SSH)::contains))
                 .filter(run -> run.syncWarning().isEmpty())
                 .map(ComparedSystems::new).filter(each -> each.setting(REPLACED).isEmpty())
-                .sorted(Comparator.comparingDouble(each -> -each.fullness())).toList();
+                .sorted(Comparator.comparing(ComparedSystems::lacksQuorate)
+                        .thenComparingDouble(each -> -each.fullness())).toList();
+    }
+
+    private boolean lacksQuorate() {
+        return !peers().contains(Headline.OURS);
     }
 
     /** Multiplies the sizes of the run. Each counts only up to the size of a full run. */
     private double fullness() {
-        final double shared = size("forks", ENOUGH_FORKS)
-                * (peers().contains(FASTEST_OTHER) ? 2 : 1);
-        return shared * switch (run.info().name()) {
-            case FailoverTable.RUN -> peers().size() * listed(FailoverTable.FAULTS).size()
+        final double systems = peers().size();
+        return size("forks", ENOUGH_FORKS) * switch (run.info().name()) {
+            case FailoverTable.RUN -> systems * listed(FailoverTable.FAULTS).size()
                     * Math.min(ENOUGH_TRIALS, new FailoverTable(this).trials())
                     * (scores(FailoverTable.LOADED, Map.of()).sum() > 0 ? 2 : 1);
-            case WorkloadTables.RUN -> peers().size() * listed(WorkloadTables.WORKLOADS).size()
-                    * listed(WorkloadTables.RATES).size() * size("clients", ENOUGH_CLIENTS)
-                    * size("records", ENOUGH_RECORDS);
-            default -> 1;
+            case WorkloadTables.RUN -> systems * listed(WorkloadTables.WORKLOADS).size()
+                    * Math.min(ENOUGH_RATES, listed(WorkloadTables.RATES).size())
+                    * size("clients", ENOUGH_CLIENTS) * size("records", ENOUGH_RECORDS);
+            default -> Math.min(ENOUGH_SECONDS, secondsOfCommits())
+                    * (peers().contains(FASTEST_OTHER) ? 2 : 1);
         };
+    }
+
+    /** A run of commits records its command line with all defaults filled in. */
+    private double secondsOfCommits() {
+        return run.info().commandLine().stream().dropWhile(word -> !word.equals("--seconds"))
+                .skip(1).mapToDouble(Double::parseDouble).findFirst().orElse(ENOUGH_SECONDS);
     }
 
     private double size(final String name, final int enough) {

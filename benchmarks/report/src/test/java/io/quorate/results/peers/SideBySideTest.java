@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -77,7 +78,7 @@ class SideBySideTest {
 
     @ParameterizedTest
     @CsvSource({"ycsb, clients, 1", "ycsb, records, 1", "ycsb, rates, 1000", "ycsb, forks, 4",
-        "peers, peers, 'quorate-deployed,etcd'"})
+        "ycsb, peers, 'etcd,zookeeper-deployed'", "peers, peers, 'quorate-deployed,etcd'"})
     void aNewerRunThatIsSmallerInOneWayComesSecond(final String name, final String setting,
             final String smaller) {
         final Map<String, String> settings = new HashMap<>(Map.of("links", "hosts", "forks", "5",
@@ -94,9 +95,23 @@ class SideBySideTest {
     }
 
     @Test
+    void aNewerRunOfCommitsWithShorterMeasurementsComesSecond() {
+        final List<RecordedRun> runs = Stream.of("0.7", "2.0").map(seconds -> {
+            run = RunFolder.create(results, new RunPlan("peers",
+                    List.of("peers", "--seconds", seconds),
+                    Map.of("links", "hosts", "peers", "quorate-deployed"), 42, List.of()),
+                    Environment.capture(results));
+            return finish(List.of()).run();
+        }).toList();
+
+        assertEquals(runs.get(1).path(),
+                ComparedSystems.standard("peers", runs).get(0).run().path());
+    }
+
+    @Test
     void aNewerTableOfFailoversWithFewerTrialsComesSecond() {
         final Map<String, String> settings =
-                Map.of("links", "hosts", "peers", "etcd", "faults", "pause");
+                Map.of("links", "hosts", "peers", "quorate-deployed,etcd", "faults", "pause");
         begin(FailoverTable.RUN, settings);
         fork("pause", 600, 610, 620, 630, 640, 650);
         final RecordedRun full = finish(List.of()).run();
