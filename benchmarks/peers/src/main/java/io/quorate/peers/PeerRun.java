@@ -18,9 +18,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Hands a comparison to the {@link PlanRunner}, then prints and records its tables. */
 record PeerRun(String name, List<String> commandLine, List<BenchmarkCase> cases,
@@ -55,8 +53,7 @@ record PeerRun(String name, List<String> commandLine, List<BenchmarkCase> cases,
             final Map<BenchmarkCase, String> failures = run(runner);
             final RecordedRun run = runner.soFar().get(0);
             final String text = report.of(run, failures) + repeatedForks(folder, failures)
-                    + Stream.of(run.syncWarning(), run.environment().sharedKernelWarning())
-                            .flatMap(Optional::stream).map(note -> "WARNING: " + note + "\n")
+                    + run.warnings().stream().map(note -> "WARNING: " + note + "\n")
                             .collect(Collectors.joining());
             out.print(text);
             AtomicFileWriter.replace(folder.resolve("peers.txt"), text);

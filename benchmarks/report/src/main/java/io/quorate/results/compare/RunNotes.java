@@ -30,8 +30,7 @@ public final class RunNotes {
         run.trials().stream().flatMap(trial -> formerMethod(trial).stream()).forEach(notes::add);
         untimed(run).ifPresent(notes::add);
         missedTrials(run).ifPresent(notes::add);
-        run.syncWarning().ifPresent(notes::add);
-        run.environment().sharedKernelWarning().ifPresent(notes::add);
+        notes.addAll(run.warnings());
         return notes.stream().distinct().toList();
     }
 

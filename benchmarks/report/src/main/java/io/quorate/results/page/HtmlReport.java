@@ -217,9 +217,7 @@ public final class HtmlReport {
             run.trials().stream().filter(trial -> trial.flags().contains(Trial.FAILED)).findFirst()
                     .ifPresent(trial -> caveats.add(name + " has failed trials; they have no time"
                             + " and are in no figure."));
-            run.syncWarning().ifPresent(note -> caveats.add(name + ": " + note + "."));
-            run.environment().sharedKernelWarning()
-                    .ifPresent(note -> caveats.add(name + ": " + note + "."));
+            run.warnings().forEach(note -> caveats.add(name + ": " + note + "."));
             RunNotes.untimed(run).ifPresent(note -> caveats.add(name + ": " + note + "."));
         }
         return caveats;

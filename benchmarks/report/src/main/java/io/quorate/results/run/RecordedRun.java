@@ -60,6 +60,12 @@ public record RecordedRun(Path path, RunInfo info, Environment environment, List
         return quiet.wasWatched() ? quiet.sentence() : "";
     }
 
+    /** Returns the ways in which the set-up was not what it seems, without full stops. */
+    public List<String> warnings() {
+        return Stream.of(syncWarning(), environment.sharedKernelWarning())
+                .flatMap(Optional::stream).toList();
+    }
+
     /** Returns a warning, without a full stop, if members synced a log that was only in memory. */
     public Optional<String> syncWarning() {
         final boolean hasSynced = Stream.concat(Stream.of(info.settings()),

@@ -108,6 +108,18 @@ class SideBySideTest {
                 ComparedSystems.standard("peers", runs).get(0).run().path());
     }
 
+    @ParameterizedTest
+    @CsvSource({"boot-1, 1", "boot-2, 0"})
+    void twoHostsOnOneKernelGetAWarning(final String secondBoot, final int warnings) {
+        run = RunFolder.create(results, new RunPlan("peers", List.of("peers"), Map.of(), 42,
+                List.of()), Environment.capture(results).withHosts(Stream.of("boot-1", secondBoot)
+                        .map(boot -> new Environment(Map.of("host", Map.of("boot_id", boot))))
+                        .toList()));
+
+        assertEquals(warnings, finish(List.of()).run().warnings().stream()
+                .filter(warning -> warning.contains("not separate machines")).count());
+    }
+
     @Test
     void aNewerTableOfFailoversWithFewerTrialsComesSecond() {
         final Map<String, String> settings =
