@@ -88,7 +88,7 @@ public final class DirectoryLock implements AutoCloseable {
 
     private static StorageException inUse(final Path path) {
         return new StorageException(path + " is in use by another member or process; stop that"
-                + " one, or name another directory");
+                + " member or process, or use another directory");
     }
 
     private static void giveBack(final Object directory) {

@@ -14,7 +14,7 @@ import org.agrona.DirectBuffer;
 public final class JvmFlags {
     private static final String OPENING = "--add-opens=java.base/";
     private static final String CLOSED =
-            "This JVM keeps packages closed that Quorate needs; start java with ";
+            "This JVM has not opened the JDK packages that Quorate needs; start java with ";
     private static final Module JAVA_BASE = Object.class.getModule();
     private static final List<String> FLAGS =
             List.of(Quorate.resource("jvm.flags").split("\\s+"));
@@ -63,8 +63,8 @@ public final class JvmFlags {
             return;
         }
         final String manifest = JvmFlags.class.getModule().isNamed() ? ""
-                : " (in a test: surefire's argLine). With java -jar, this line of the jar's"
-                        + " manifest does instead: Add-Opens: " + needed.stream()
+                : " (in a test: surefire's argLine). With java -jar, you can add this line to the"
+                        + " jar's manifest instead: Add-Opens: " + needed.stream()
                                 .map(name -> "java.base/" + name).collect(Collectors.joining(" "));
         throw new IllegalStateException(CLOSED + String.join(" ", flags) + manifest);
     }

@@ -90,7 +90,7 @@ public final class DiskReserve implements AutoCloseable {
         shrinkTo(0);
         System.getLogger("io.quorate.storage").log(Level.WARNING, "the disk is full: the log in "
                 + directory + " has begun to use its reserve of " + (RESERVE_BYTES >> 20)
-                + " MiB; the member goes on until that is used up, and stops then: make room");
+                + " MiB; the member will stop when the reserve is used up; free some disk space");
     }
 
     /** Whether that many bytes can surely be stored through a mapping. Allocates nothing. */

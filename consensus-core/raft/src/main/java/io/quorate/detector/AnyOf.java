@@ -18,7 +18,7 @@ public final class AnyOf extends DetectorBase {
      */
     public AnyOf(final long nowNs, final FailureDetector... detectors) {
         if (detectors.length == 0) {
-            throw new IllegalArgumentException("AnyOf needs one detector or more");
+            throw new IllegalArgumentException("AnyOf needs at least one detector");
         }
         this.detectors = detectors.clone();
         reset(nowNs);

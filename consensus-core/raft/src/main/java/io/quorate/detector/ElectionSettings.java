@@ -46,8 +46,9 @@ public record ElectionSettings(Kind kind, long initialNs, long backOffNs, long m
     /** Checks the ranges. */
     public ElectionSettings {
         if (initialNs <= 0 || backOffNs < 0 || maxNs < initialNs || durationNs <= 0) {
-            throw new IllegalArgumentException("an election's first wait and duration must be more"
-                    + " than 0, its back-off 0 or more and its longest wait at least the first");
+            throw new IllegalArgumentException("an election's initial wait and duration must be"
+                    + " more than 0, its back-off must be 0 or more, and its maximum wait must be"
+                    + " at least the initial wait");
         }
     }
 

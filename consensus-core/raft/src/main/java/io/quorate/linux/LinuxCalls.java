@@ -137,7 +137,7 @@ public final class LinuxCalls {
         try {
             return (int) function.invokeExact(a, b, c, d, last);
         } catch (final Throwable e) {
-            throw new IllegalStateException("a call of the C library failed", e);
+            throw new IllegalStateException("a call to the C library failed", e);
         }
     }
 }

@@ -32,12 +32,14 @@ public interface SnapshotPart {
      * queries come only after the last of them.
      */
     default void beginRestore() {
-        throw new UnsupportedOperationException(getClass().getName() + " takes no snapshots, and"
-                + " was given one: do not run it beside members whose state machine does");
+        throw new UnsupportedOperationException(getClass().getName() + " does not support"
+                + " snapshots, but received one; do not run it in a cluster with members whose"
+                + " state machine takes snapshots");
     }
 
     /** Takes the next record of a snapshot; it is valid only during the call. */
     default void restore(final DirectBuffer record, final int offset, final int length) {
-        throw new UnsupportedOperationException(getClass().getName() + " takes no snapshots");
+        throw new UnsupportedOperationException(getClass().getName() + " does not support"
+                + " snapshots");
     }
 }

@@ -23,7 +23,8 @@ public interface Timers {
      * @param delayMs milliseconds; at 0 or less it expires soon
      */
     default void scheduleAfter(final long id, final long delayMs) {
-        throw new UnsupportedOperationException(getClass().getName() + " has no scheduleAfter()");
+        throw new UnsupportedOperationException(getClass().getName() + " does not implement"
+                + " scheduleAfter()");
     }
 
     /** Cancels a timer; returns false if there is none of that number. */

@@ -31,8 +31,8 @@ public interface TransportFactory {
      *         transport has no clients
      */
     default ClientTransport openClient(final Settings settings) {
-        throw new TransportException("transport = " + settings.name() + " serves no clients;"
-                + " choose another one");
+        throw new TransportException("transport = " + settings.name() + " does not support clients;"
+                + " choose another transport");
     }
 
     /**

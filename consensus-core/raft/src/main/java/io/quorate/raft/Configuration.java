@@ -82,7 +82,7 @@ public final class Configuration {
             require(id >= 1, "member ids must be 1 or more, not " + id);
             require(priority >= 0, "a priority must be 0 or more, not " + priority);
             require(address.getBytes(StandardCharsets.UTF_8).length <= ADDRESS_MAX,
-                    "an address has at most " + ADDRESS_MAX + " bytes: " + address);
+                    "an address must be at most " + ADDRESS_MAX + " bytes long: " + address);
         }
 
         /** Creates a member with that role and an unknown identity. */
@@ -158,11 +158,11 @@ public final class Configuration {
                 given.stream().sorted(Comparator.comparingInt(Member::id)).toList();
         require(members.stream().map(Member::id).distinct().count() == members.size(),
                 "member ids must differ: " + members.stream().map(Member::id).toList());
-        require(members.size() <= MEMBERS_MAX, "there may be " + MEMBERS_MAX
-                + " members at most, not " + members.size());
+        require(members.size() <= MEMBERS_MAX, "a cluster can have at most " + MEMBERS_MAX
+                + " members, not " + members.size());
         require(voters(members, Member::before).size() <= VOTERS_MAX
                 && voters(members, Member::after).size() <= VOTERS_MAX,
-                "there may be " + VOTERS_MAX + " voters at most");
+                "a cluster can have at most " + VOTERS_MAX + " voters");
         return new Configuration(members, isForced, ClusterIdentity.UNKNOWN, false);
     }
 
@@ -199,8 +199,8 @@ public final class Configuration {
         final boolean hasFloor = (flags & FLOORED) != 0;
         if (members.size() != count || floorAt + (hasFloor ? Long.BYTES : 0) != length
                 || count > MEMBERS_MAX) {
-            throw new IllegalStateException("a configuration entry of " + length + " bytes for "
-                    + count + " members");
+            throw new IllegalStateException("a configuration entry of " + length + " bytes cannot"
+                    + " hold " + count + " members");
         }
         return checked(members, (flags & FORCED) != 0).withClusterIdentity(
                 isIdentified ? payload.getLong(offset + at, LITTLE_ENDIAN)
@@ -212,7 +212,7 @@ public final class Configuration {
     private static Member memberAt(final DirectBuffer payload, final int at, final int limit) {
         final int addressLength = payload.getShort(at + 6, LITTLE_ENDIAN);
         if (addressLength < 0 || MEMBER_LENGTH + addressLength > limit) {
-            throw new IllegalStateException("a configuration entry is cut short");
+            throw new IllegalStateException("a configuration entry is truncated");
         }
         return new Member(payload.getInt(at, LITTLE_ENDIAN),
                 payload.getLong(at + 8, LITTLE_ENDIAN),

@@ -83,12 +83,14 @@ public final class FormatUpgradeAttempt {
 
     private State refuse(final List<Integer> old, final List<Integer> silent) {
         final StringJoiner reasons = new StringJoiner("; ", "the cluster was not upgraded: ",
-                "; start every member with the new build, or remove it, and ask again");
+                "; start each of these members with the new build or remove it, and then try"
+                        + " again");
         if (!old.isEmpty()) {
             reasons.add(named(old) + (old.size() == 1 ? " runs" : " run") + " an old build");
         }
         if (!silent.isEmpty()) {
-            reasons.add(named(silent) + " did not answer, and may not read the new formats");
+            reasons.add(named(silent) + " did not answer, and may be unable to read the new"
+                    + " formats");
         }
         refusal = reasons.toString();
         return State.REFUSED;

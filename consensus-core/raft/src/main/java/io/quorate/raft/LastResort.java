@@ -67,8 +67,8 @@ public final class LastResort {
             require(now.member(id) != null, "member " + id
                     + " is not among the members of this log: " + now);
         }
-        require(survivors.contains(config.self()), "the member whose log this is, " + config.self()
-                + ", must be among the survivors: " + survivors);
+        require(survivors.contains(config.self()), "member " + config.self() + ", which owns this"
+                + " log, must be among the survivors: " + survivors);
         return log;
     }
 

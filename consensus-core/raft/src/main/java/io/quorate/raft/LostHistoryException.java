@@ -13,10 +13,10 @@ public final class LostHistoryException extends RuntimeException {
 
     LostHistoryException(final int memberId, final int leaderId, final long commitIndex,
             final long commitTerm) {
-        super("member " + memberId + " has committed entries, up to entry " + commitIndex
-                + " of term " + commitTerm + ", that its leader, member " + leaderId
-                + ", does not all have: after \"quorate recover\" the cluster has begun a new"
-                + " history without them. Keep this member's directory if you need those writes,"
-                + " and replace its disk as docs/operations/MEMBERS.md tells");
+        super("member " + memberId + " has committed entries up to entry " + commitIndex
+                + " of term " + commitTerm + ", but its leader, member " + leaderId
+                + ", lacks some of them, because the cluster began a new history without them after"
+                + " \"quorate recover\". Keep this member's directory if you need those writes, and"
+                + " replace its disk as docs/operations/MEMBERS.md describes");
     }
 }

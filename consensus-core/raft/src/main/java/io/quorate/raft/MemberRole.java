@@ -16,7 +16,7 @@ public enum MemberRole {
     /** The role with that code. */
     static MemberRole ofCode(final int code) {
         if (code < 0 || code >= ALL.length) {
-            throw new IllegalStateException("a configuration entry names the role " + code);
+            throw new IllegalStateException("a configuration entry has the unknown role " + code);
         }
         return ALL[code];
     }

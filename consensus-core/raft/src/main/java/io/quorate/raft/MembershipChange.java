@@ -85,7 +85,8 @@ public record MembershipChange(long configurationIndex, List<Wanted> members) {
     public static MembershipChange decode(final DirectBuffer body, final int at,
             final int length) {
         if (length < Long.BYTES) {
-            throw new IllegalStateException("a change of members of " + length + " bytes");
+            throw new IllegalStateException("a membership change is too short: " + length
+                    + " bytes");
         }
         return of(Configuration.decode(body, at + Long.BYTES, length - Long.BYTES),
                 body.getLong(at, LITTLE_ENDIAN));
@@ -105,9 +106,10 @@ public record MembershipChange(long configurationIndex, List<Wanted> members) {
             return role(id, role);
         }
         if (isWanted(id)) {
-            throw new IllegalArgumentException("there is a member " + id + " already, at "
-                    + wanted(id).address + "; if it has moved and kept its directory, ask for a"
-                    + " move; if it has a new, empty directory, remove it first, then add it");
+            throw new IllegalArgumentException("member " + id + " already exists, at "
+                    + wanted(id).address + "; if it has moved and kept its directory, move it to"
+                    + " its new address; if it has a new, empty directory, remove it first, then"
+                    + " add it");
         }
         return with(new Wanted(id, role, Configuration.DEFAULT_PRIORITY, address));
     }

@@ -65,8 +65,9 @@ final class RaftLog {
         final long before = storage.firstIndex() - 1;
         if (index < before) {
             throw new IllegalStateException("the newest snapshot ends at entry " + index
-                    + " and the log begins after entry " + before + ": those between are lost;"
-                    + " move this member's directory away and let it rejoin");
+                    + ", but the log begins after entry " + before + ", so the entries in between"
+                    + " are lost; move this member's directory away and let it rejoin as"
+                    + " docs/operations/MEMBERS.md describes");
         }
         if (index == before || index > storage.lastIndex()) {
             return index == before && storage.termBeforeFirst() == term;

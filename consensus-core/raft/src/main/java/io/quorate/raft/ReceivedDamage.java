@@ -54,9 +54,9 @@ public final class ReceivedDamage {
         final String from = " from member " + senderId;
         return switch (kind) {
             case ENTRIES -> "entry " + index + from + " arrived damaged; check that member's disk"
-                    + " if its log names the entry, and else the network";
-            case CHUNK -> "a part of the snapshot of entry " + index + from + " was damaged on"
-                    + " the way; check the network";
+                    + " if it logs damage to this entry, and otherwise check the network";
+            case CHUNK -> "a part of the snapshot of entry " + index + from + " was damaged in"
+                    + " transit; check the network";
             case SNAPSHOT -> "the snapshot of entry " + index + from + " was damaged before it"
                     + " was sent; check that member's disk";
         };

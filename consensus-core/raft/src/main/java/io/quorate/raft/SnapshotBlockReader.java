@@ -47,8 +47,9 @@ public class SnapshotBlockReader {
     }
 
     private IllegalStateException damaged() {
-        return new IllegalStateException(snapshot.name() + " was sound and is damaged now at byte "
-                + position + "; check the disk, and start this member again or let it rejoin");
+        return new IllegalStateException(snapshot.name() + " was intact earlier, but is now damaged"
+                + " at byte " + position + "; check the disk, and then restart this member or let"
+                + " it rejoin as docs/operations/MEMBERS.md describes");
     }
 
     /** Returns the offset in the snapshot at which this block ends. */

@@ -201,8 +201,8 @@ public final class StoredDamage {
         private StorageException damaged() {
             return new StorageException("member " + state.id + " has found damage in "
                     + state.damage.logFinding()
-                    + ", and stops rather than apply it; check its disk,"
-                    + " and let it rejoin as docs/operations/MEMBERS.md tells");
+                    + ", and stops instead of applying damaged data; check its disk,"
+                    + " and let it rejoin as docs/operations/MEMBERS.md describes");
         }
     }
 }

@@ -33,8 +33,8 @@ final class KeyFiles {
     static String readSecret(final Path file) {
         return read(file, Set.of(OTHERS_READ, OTHERS_WRITE), "is a private key that everybody may"
                 + " read or write; run chmod 600 on it (in Kubernetes, give the Secret's volume"
-                + " defaultMode: 0440 and the pod an fsGroup), and make a new one if others have"
-                + " seen it");
+                + " defaultMode: 0440 and the pod an fsGroup), and generate a new key if others"
+                + " have seen this one");
     }
 
     static String readList(final Path file) {
@@ -45,12 +45,14 @@ final class KeyFiles {
     private static String read(final Path file, final Set<PosixFilePermission> forbidden,
             final String otherwise) {
         if (file.toString().contains(KeyTextFormat.PRIVATE)) {
-            throw new KeyException("a private key stands in place of a file's name; name its file");
+            throw new KeyException("a private key was given instead of a file name; give the path"
+                    + " of the key's file");
         }
         try {
             if (Files.exists(file)
                     && (!Files.isRegularFile(file) || Files.size(file) > BYTES_MAX)) {
-                throw new KeyException(file + " is no file of keys; name one");
+                throw new KeyException(file + " is not a key file, because it is too large or not a"
+                        + " regular file; give the path of a key file");
             }
             if (hasPermissions(file)
                     && !Collections.disjoint(Files.getPosixFilePermissions(file), forbidden)) {
@@ -60,7 +62,7 @@ final class KeyFiles {
             return new String(bytes, CharsetDetector.detect(bytes)).replace(BYTE_ORDER_MARK, "");
         } catch (final IOException e) {
             throw new KeyException(FileErrorMessages.describe(FileErrorMessages.naming(file, e))
-                    + "; name a file of keys that this user may read", e);
+                    + "; give the path of a key file that this user can read", e);
         }
     }
 
@@ -79,11 +81,11 @@ final class KeyFiles {
             }
             channel.force(true);
         } catch (final FileAlreadyExistsException e) {
-            throw new KeyException(file + " exists, and a key is never overwritten; name a new"
-                    + " file", e);
+            throw new KeyException(file + " exists, and a key is never overwritten; choose a new"
+                    + " file name", e);
         } catch (final IOException e) {
             throw new KeyException(FileErrorMessages.describe(FileErrorMessages.naming(file, e))
-                    + "; name a file that this user may create", e);
+                    + "; choose a file that this user can create", e);
         }
     }
 

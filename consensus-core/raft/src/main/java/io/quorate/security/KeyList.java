@@ -85,8 +85,8 @@ public final class KeyList {
     private void add(final TrustedKey key) {
         final TrustedKey same = byKey.put(key.key(), key);
         if (same != null) {
-            throw new KeyException("the key of " + key.name() + " is listed for " + same.name()
-                    + " already; keep one line for each key");
+            throw new KeyException("the key of " + key.name() + " is already listed for "
+                    + same.name() + "; keep one line for each key");
         }
         final TrustedKey namesake = byName.put(key.name(), key);
         if (namesake != null && !namesake.rightText().equals(key.rightText())) {

@@ -37,8 +37,8 @@ final class KeyListReloader {
 
     private static KeyList requireMembers(final String what, final KeyList list) {
         if (!list.hasMembers()) {
-            throw new KeyException(what + " has no member's key; add the line that"
-                    + " `quorate keygen FILE member N` prints for each member");
+            throw new KeyException(what + " does not contain a key for any member; add the line"
+                    + " that `quorate keygen FILE member N` prints for each member");
         }
         return list;
     }

@@ -66,9 +66,9 @@ public final class Keyring {
             return this;
         }
         if (mode == SecurityMode.OFF || mode.compareTo(members) > 0) {
-            throw new KeyException("security.clients = " + mode.label() + " does not go with"
-                    + " security = " + members.label() + "; the two may differ only as"
-                    + " security = required and security.clients = accepted");
+            throw new KeyException("security.clients = " + mode.label() + " cannot be combined with"
+                    + " security = " + members.label() + "; the two may differ only if security ="
+                    + " required and security.clients = accepted");
         }
         return new Keyring(members, mode, own, current);
     }

@@ -53,7 +53,8 @@ public final class OwnKey {
         final byte[] secret =
                 lines.size() == 1 ? KeyTextFormat.parse(KeyTextFormat.PRIVATE, lines.get(0)) : null;
         if (secret == null) {
-            throw new KeyException("this is no private key; make one by `quorate keygen FILE`");
+            throw new KeyException("this is not a private key; generate one with"
+                    + " `quorate keygen FILE`");
         }
         return new OwnKey(secret);
     }

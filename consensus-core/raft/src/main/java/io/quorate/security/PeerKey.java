@@ -25,9 +25,8 @@ public final class PeerKey {
         if (bytes == null) {
             throw new KeyException(text.startsWith(KeyTextFormat.PRIVATE)
                     ? "this is a private key; remove it, and use the line that keygen printed"
-                    : "this is no public key; one is " + KeyTextFormat.PUBLIC
-                            + " and 43 characters, as"
-                            + " keygen prints it");
+                    : "this is not a public key; expected " + KeyTextFormat.PUBLIC + " followed by"
+                            + " 43 characters, as keygen prints it");
         }
         return new PeerKey(bytes);
     }

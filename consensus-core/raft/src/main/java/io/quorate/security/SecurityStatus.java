@@ -23,7 +23,7 @@ public record SecurityStatus(SecurityMode members, SecurityMode clients, String 
     public static final SecurityStatus KEYS_UNUSED = new SecurityStatus(SecurityMode.OFF,
             SecurityMode.OFF, "", 0, List.of(), List.of(), "security is not set, so nothing is"
                     + " protected; set security = required as docs/SECURITY.md describes, or"
-                    + " security = off if you mean that");
+                    + " security = off if that is intended");
 
     /** Keeps copies. */
     public SecurityStatus {

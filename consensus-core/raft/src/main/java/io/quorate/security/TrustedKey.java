@@ -20,8 +20,8 @@ public record TrustedKey(PeerKey key, String name, Right right, int memberId) {
     public TrustedKey {
         Objects.requireNonNull(key, "key");
         if (!name.matches("[A-Za-z0-9._@-]{1," + NAME_LENGTH_MAX + "}")) {
-            throw new KeyException("a name has 1 to " + NAME_LENGTH_MAX
-                    + " letters, digits and . _ @ - of ASCII; choose another one");
+            throw new KeyException("a name must have 1 to " + NAME_LENGTH_MAX + " characters, which"
+                    + " may be ASCII letters, digits and . _ @ -; choose another name");
         }
         if (Objects.requireNonNull(right, "right") == Right.MEMBER ? memberId < 1 : memberId != 0) {
             throw wrongRight();

@@ -69,8 +69,8 @@ public final class SnapshotBuilder {
      */
     public void put(final DirectBuffer record, final int offset, final int byteCount) {
         if (byteCount > SnapshotBlock.MAX_BODY_LENGTH / 2) {
-            throw new IllegalArgumentException("a record of a snapshot has "
-                    + SnapshotBlock.MAX_BODY_LENGTH / 2 + " bytes at most, not " + byteCount
+            throw new IllegalArgumentException("a snapshot record must be at most "
+                    + SnapshotBlock.MAX_BODY_LENGTH / 2 + " bytes long, not " + byteCount
                     + "; write it as several records");
         }
         makeRoom(byteCount);

@@ -10,19 +10,19 @@ public enum VoteRefusal {
     /** The candidate's log is less up to date than the voter's (§5.4.1). */
     LOG_BEHIND("has a newer log"),
     /** The voter has voted for another candidate in this term, or knows a newer term (§5.2). */
-    VOTED("has voted for another, or knows a newer term"),
+    VOTED("has voted for another member, or knows a newer term"),
     /** The voter leads, or has recently received a message from a leader (thesis §4.2.3). */
-    HEARS_LEADER("hears a leader"),
+    HEARS_LEADER("still has a leader"),
     /** The voter has promised its leader not to vote for others (thesis §6.4.1). */
-    PROMISED("is bound by a promise"),
+    PROMISED("has promised not to vote for others"),
     /** The voter is not a member yet, by its own log (thesis §4.2.1). */
-    NOT_NAMED("is yet to join, and its log does not name it"),
+    NOT_NAMED("has not joined yet, so its own log does not list it as a member"),
     /** Both logs are empty, and the candidate has not heard from all members yet. */
-    ASKS_FIRST("has an empty log, too, and waits until all members have answered"),
+    ASKS_FIRST("also has an empty log, and waits until all members have answered"),
     /** Both logs are empty and another member has entries: a second cluster must not start. */
-    ANOTHER_HAS_LOG("has an empty log, too, and knows a member that has one"),
+    ANOTHER_HAS_LOG("also has an empty log, but knows a member whose log has entries"),
     /** The voter's log is empty, and it was only asked whether it is. */
-    ONLY_ASKED("has an empty log, too");
+    ONLY_ASKED("also has an empty log");
 
     private static final VoteRefusal[] ALL = values();
 

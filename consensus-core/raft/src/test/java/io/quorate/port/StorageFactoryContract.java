@@ -178,7 +178,7 @@ public abstract class StorageFactoryContract {
         }
         final Path lost = newestSegment();
         Files.move(lost, temp.resolve("lost"));
-        assertRefused(settings(true), lost.getFileName().toString(), "not there", "entry");
+        assertRefused(settings(true), lost.getFileName().toString(), "is missing", "entry");
         Files.move(temp.resolve("lost"), lost);
         factory().open(settings(true)).close();
     }
@@ -243,6 +243,6 @@ public abstract class StorageFactoryContract {
     @Test
     void segmentsThatAreTooShortForAPayloadAreRefused() {
         assertRefused(new StorageFactory.Settings(directory(), CLUSTER, MEMBER, Durability.FSYNC,
-                true, 64 << 10, 1 << 20), "65536", "longer");
+                true, 64 << 10, 1 << 20), "65536", "larger");
     }
 }

@@ -141,8 +141,8 @@ class FormatUpgradeTest {
     @Test
     void anOldBuildIsNamedAndNothingChanges() {
         foundOldAndRestart(leader, second);
-        assertEquals("the cluster was not upgraded: member 3 runs an old build; start every member"
-                + " with the new build, or remove it, and ask again",
+        assertEquals("the cluster was not upgraded: member 3 runs an old build; start each of these"
+                + " members with the new build or remove it, and then try again",
                 attempt(leader, State.REFUSED).refusal());
         assertNothingIsUpgraded();
     }

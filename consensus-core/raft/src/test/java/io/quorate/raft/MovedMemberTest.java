@@ -29,8 +29,9 @@ class MovedMemberTest extends MembershipTestCluster {
         final String said = assertThrows(IllegalArgumentException.class,
                 () -> change(c -> c.move(3, "old:1").add(3, MemberRole.VOTER, "new:1")))
                 .getMessage();
-        assertTrue(said.startsWith("there is a member 3 already, at old:1; "), said);
-        assertTrue(said.contains("ask for a move") && said.contains("remove it first"), said);
+        assertTrue(said.startsWith("member 3 already exists, at old:1; "), said);
+        assertTrue(said.contains("move it to its new address")
+                && said.contains("remove it first"), said);
     }
 
     /** An aborted change leaves a learner behind, and the operator repeats the command. */

@@ -136,7 +136,7 @@ class NewHistoryTest {
 
         final String message = assertThrows(LostHistoryException.class,
                 () -> cluster.run(TIMEOUT_MAX)).getMessage();
-        assertTrue(message.startsWith("member 3 has committed entries, up to entry " + (kept + 10)),
+        assertTrue(message.startsWith("member 3 has committed entries up to entry " + (kept + 10)),
                 message);
         assertTrue(leader.raft().leader.tracker.progress(3).matchIndex() <= kept);
     }

@@ -97,11 +97,11 @@ class KeysTest {
             KEY b member 0         | the right must be
             KEY b member 4294967297| the right must be
             KEY b write 2          | the right must be
-            KEY (member) write     | a name has
+            KEY (member) write     | a name must have
             KEY a write            | a is listed as read and as write
-            KEYx b write           | this is no public key
-            ssh-ed25519 b write    | this is no public key
-            FIRST b write          | the key of b is listed for a already
+            KEYx b write           | this is not a public key
+            ssh-ed25519 b write    | this is not a public key
+            FIRST b write          | the key of b is already listed for a
             """)
     void aWrongLineIsNamedByItsNumber(final String line, final String reason) {
         final String text = ("FIRST a read\n" + line).replaceFirst("(?m)^KEY", OTHER.toString())

@@ -49,7 +49,8 @@ class ListFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"'', has no member's key", "x25519:cut, line 1: this is no public key"})
+    @CsvSource({"'', does not contain a key for any member",
+        "x25519:cut, line 1: this is not a public key"})
     void aWrongFileIsRefusedOnceAndTheOldListStays(final String text, final String reason)
             throws IOException {
         final KeyListReloader current = new KeyListReloader(write(KeyList.of(MEMBER, SHOP)));

@@ -47,7 +47,7 @@ public final class MemoryLog implements GatheringLog {
     public MemoryLog(final int chunkBytes, final int maxPayloadLength) {
         if (EntryFrame.frameLength(maxPayloadLength) > chunkBytes) {
             throw new IllegalArgumentException("a payload of " + maxPayloadLength
-                    + " bytes does not fit a chunk of " + chunkBytes);
+                    + " bytes does not fit into a chunk of " + chunkBytes);
         }
         this.chunkBytes = chunkBytes;
         this.maxPayloadLength = maxPayloadLength;

@@ -26,7 +26,7 @@ public final class MemoryStorageFactory implements StorageFactory {
     @Override
     public Storage open(final Settings settings) {
         if (settings.durability() != Durability.MEMORY) {
-            throw new StorageException("storage = memory cannot promise durability = "
+            throw new StorageException("storage = memory cannot provide durability = "
                     + settings.durability().label() + "; choose durability = memory, or"
                     + " storage = mapped or chronicle");
         }

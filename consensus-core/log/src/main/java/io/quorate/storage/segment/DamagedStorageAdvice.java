@@ -16,22 +16,26 @@ record DamagedStorageAdvice(boolean isAlone, boolean isLossAccepted) {
     /** Returns the advice for lost data, worded as the end of a sentence. */
     String restore() {
         return isAlone
-                ? "bring the directory back from a backup, as no other member has what is lost, or"
-                        + " keep a copy of it and go on with what can be read: " + RECOVER
-                : "move this member's directory away and let it rejoin, so that the others restore"
-                        + " it";
+                ? "restore the directory from a backup, because no other member has the lost data,"
+                        + " or copy the directory and continue with the readable data by running "
+                        + RECOVER
+                : "move this member's directory away and let it rejoin as"
+                        + " docs/operations/MEMBERS.md describes, so that the other members restore"
+                        + " its data";
     }
 
     /** Returns the advice for damage to a file without which nothing can be read. */
     String replace() {
-        return isAlone ? "bring the directory back from a backup"
-                : "move its directory away and let it rejoin as a new one";
+        return isAlone ? "restore the directory from a backup"
+                : "move this member's directory away and let it rejoin as a new member, as"
+                        + " docs/operations/MEMBERS.md describes";
     }
 
     /** Returns the advice for when data may be lost, but no loss is certain. */
     String restoreOrAccept() {
-        return isAlone ? "to go on with what is there, run " + RECOVER
-                : "move the directory away and let the member rejoin as a new one; if no majority"
-                        + " is left to rejoin, go on with what is there: " + RECOVER;
+        return isAlone ? "to continue with the remaining data, run " + RECOVER
+                : "move the directory away and let the member rejoin as a new member, as"
+                        + " docs/operations/MEMBERS.md describes; if the cluster has no majority"
+                        + " left, continue with the remaining data by running " + RECOVER;
     }
 }

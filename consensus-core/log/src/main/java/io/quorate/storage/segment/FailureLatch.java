@@ -11,7 +11,8 @@ import io.quorate.port.StorageException;
 final class FailureLatch {
     /** What an operator must know before the next start. */
     static final String AFTER_IO_ERROR = "After an I/O error with durability = page-cache,"
-            + " replace the disk or run \"quorate recover\", as the kernel may have dropped writes";
+            + " replace the disk or run \"quorate recover\", because the kernel may have dropped"
+            + " writes";
 
     private final String what;
     private volatile Throwable cause;
@@ -50,13 +51,13 @@ final class FailureLatch {
 
     private StorageException exception() {
         if (OsErrorClassifier.isDiskFull(cause)) {
-            return new StorageException("the disk is full: " + what + " found no room (" + cause
-                    + "); make room and start this member again", cause);
+            return new StorageException("the disk is full: there is no space for " + what + " ("
+                    + cause + "); free some disk space and start this member again", cause);
         }
         final String reason = (cause instanceof InternalError
-                ? "the disk is full or fails, and did not take a page of a mapped file: " : "")
+                ? "cannot write a page of a mapped file, because the disk is full or faulty: " : "")
                 + cause;
-        return new StorageException(what + " failed (" + reason + "), so what was written last may"
+        return new StorageException(what + " failed (" + reason + "), so the most recent writes may"
                 + " be lost; check the disk. " + AFTER_IO_ERROR + "; then start this member again",
                 cause);
     }

@@ -73,11 +73,12 @@ final class FileSnapshotStore implements SnapshotStore {
             return isBusy;
         } catch (final IOException e) {
             StorageLogger.warn("a snapshot of entry " + current.lastIndex()
-                    + " was given up, as " + directory.path() + " cannot take it ("
+                    + " was abandoned, because it cannot be written to " + directory.path() + " ("
                     + FileErrorMessages.describe(FileErrorMessages.naming(directory.unfinished(),
                             e))
-                    + "); the log is kept whole meanwhile: make room or check the"
-                    + " disk; it is tried again in " + pauseNs / FIRST_PAUSE_NS + " s");
+                    + "); the log is not compacted until a snapshot succeeds; free some disk space"
+                    + " or check the disk; the next attempt is in " + pauseNs / FIRST_PAUSE_NS
+                    + " s");
             notBeforeNs = System.nanoTime() + pauseNs;
             pauseNs = Math.min(2 * pauseNs, LONGEST_PAUSE_NS);
             current.fail();
@@ -91,7 +92,7 @@ final class FileSnapshotStore implements SnapshotStore {
             old.close();
             Files.deleteIfExists(old.file());
         } catch (final IOException e) {
-            StorageLogger.warn(old.file() + " is of no use any more and cannot be removed ("
+            StorageLogger.warn(old.file() + " is no longer needed, but cannot be removed ("
                     + e + ")");
         }
     }

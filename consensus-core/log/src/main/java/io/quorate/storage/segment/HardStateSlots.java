@@ -122,21 +122,22 @@ final class HardStateSlots implements AutoCloseable {
             return newer(file, "format " + version, HardState.NEWEST_VERSION);
         }
         if (HardState.isOutdated(slots, 0) && HardState.isOutdated(slots, SLOT_BYTES)) {
-            return new StorageException(file + " was written by a version of Quorate that stores"
-                    + " differently; open it with that version, or " + advice.replace());
+            return new StorageException(file + " was written by a version of Quorate that uses a"
+                    + " different storage format; open it with that version, or "
+                    + advice.replace());
         }
         return damaged(file, advice);
     }
 
     private static StorageException damaged(final Path file, final DamagedStorageAdvice advice) {
-        return new StorageException(file + " is damaged in both of its copies, so nobody knows how"
-                + " this member has voted; " + advice.replace());
+        return new StorageException(file + " is damaged in both of its copies, so this member's"
+                + " votes are unknown; " + advice.replace());
     }
 
     private static StorageException newer(final Path file, final String what, final int known) {
         return new StorageException(file + " was written by a newer version of Quorate, with "
-                + what + "; this one reads up to " + known + ": start the member with the newer"
-                + " version");
+                + what + "; this version reads formats up to " + known + "; start the member with"
+                + " the newer version");
     }
 
     /** Takes the state that the next {@link #write} writes. */

@@ -59,8 +59,9 @@ final class LocalizedFileNameMigration {
         final List<Name> segments = list(log);
         final Name abandoned = firstAbandoned(segments);
         if (abandoned != null) {
-            StorageLogger.warn(abandoned.file() + " is named in digits of another locale, and the"
-                    + " log was continued without it; such files are not read: move them away");
+            StorageLogger.warn(abandoned.file() + " has digits of another locale in its name, and"
+                    + " the log has continued without it; such files are ignored, so move them"
+                    + " away");
             return;
         }
         renameAll(list(snapshots));

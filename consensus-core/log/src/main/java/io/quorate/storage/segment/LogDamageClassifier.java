@@ -192,11 +192,11 @@ final class LogDamageClassifier {
         if (isAfterGap()) {
             return new StorageException(recovery.missing(numberBefore, segment.number())
                     + ", so entries " + next + " to " + (Batch.firstIndex(memory, at) - 1)
-                    + " of the log are missing; nothing was changed: put the file back as it was,"
+                    + " of the log are missing; nothing was changed: put the original file back,"
                     + " or " + recovery.advice().restore());
         }
         return new StorageException(segment.file() + " is damaged at byte " + at + ", at entry "
-                + next + " of the log, so entries " + recovery.firstIndex() + " to "
+                + next + " of the log, so only entries " + recovery.firstIndex() + " to "
                 + recovery.lastIndex() + " can be read; nothing was changed: "
                 + recovery.advice().restore());
     }

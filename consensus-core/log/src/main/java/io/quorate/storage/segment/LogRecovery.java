@@ -147,8 +147,8 @@ final class LogRecovery implements AutoCloseable {
                 + failure.getCause().getMessage() + ")";
         try {
             if (!resume(failure.ordinal + 1, 0, sealed.get(failure.ordinal), problem)) {
-                throw new StorageException(problem + ", so its disk fails; nothing was changed:"
-                        + " copy the directory to a sound disk while that is possible, or "
+                throw new StorageException(problem + ", so the disk is failing; nothing was"
+                        + " changed: copy the directory to a healthy disk while you still can, or "
                         + advice.restore(), failure.getCause());
             }
             readSegments();
@@ -437,9 +437,9 @@ final class LogRecovery implements AutoCloseable {
     String missing(final int number, final int nextNumber) {
         final int first = number + 1;
         final int last = nextNumber - 1;
-        return first > last ? segments.fileOf(number) + " has lost its end"
+        return first > last ? segments.fileOf(number) + " is truncated"
                 : segments.fileOf(first) + (first == last ? "" : " or another file up to "
-                        + segments.fileOf(last)) + " is not there";
+                        + segments.fileOf(last)) + " is missing";
     }
 
     DamagedStorageAdvice advice() {

@@ -58,8 +58,8 @@ record RebootCheckByClocks(long monotonicNs, long bootedAtNs) {
             Files.writeString(file, monotonicNs + " " + bootedAtNs + " " + run(hardState, state));
         } catch (final IOException e) {
             StorageLogger.warn(FileErrorMessages.describe(FileErrorMessages.naming(file, e))
-                    + "; without that"
-                    + " file this member refuses its directory after a kill: stop it cleanly");
+                    + "; without that file, this member will refuse to start after it is killed, so"
+                    + " stop it cleanly");
         }
     }
 

@@ -97,9 +97,9 @@ final class SegmentPool implements StorageThread.Task {
                 throw FileErrorMessages.naming(segments.fileOf(nextNumber), e);
             }
             isDiskFull = true;
-            StorageLogger.warn("the disk is full: there is no room for "
-                    + segments.fileOf(nextNumber) + " (" + e.getMessage() + "); the member goes on"
-                    + " until its present file is full, and stops then: make room");
+            StorageLogger.warn("the disk is full: there is no space for "
+                    + segments.fileOf(nextNumber) + " (" + e.getMessage() + "); the member will"
+                    + " stop when its current log file is full; free some disk space");
         }
     }
 

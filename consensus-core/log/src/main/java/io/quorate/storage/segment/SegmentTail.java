@@ -74,8 +74,8 @@ record SegmentTail(SealedSegment segment, int start, boolean endsLog, int end) {
             last = Math.max(last, Batch.lastIndex(segment.memory(), at));
         }
         first = start > 0 || last == 0 ? Math.min(first, keptIndex + 1) : first;
-        return new Loss(segment.file(), first, last, problem() + ", so the rest of it is "
-                + (end > start ? "set aside" : "dropped") + ", with "
+        return new Loss(segment.file(), first, last, problem() + ", so the rest of the file is "
+                + (end > start ? "set aside" : "dropped") + ", including "
                 + (last < first ? "any entries from " + first + " on"
                         : (last == first ? "entry " : "entries " + first + " to ") + last
                                 + " and any later ones"));

@@ -105,7 +105,7 @@ public final class SegmentedStorage {
         return Uninterrupted.onNewThread("quorate-inspect " + settings.directory(), () -> {
             try (directory) {
                 if (directory.isNew()) {
-                    throw refusal("holds no member's storage; correct directory");
+                    throw refusal("does not contain a member's data; check the directory setting");
                 }
                 directory.lockToRead();
                 return inspectLocked();
@@ -119,8 +119,9 @@ public final class SegmentedStorage {
         final HardState state = HardStateSlots.read(directory.hardState(), advice);
         checkOwner(state);
         if (LocalizedFileNameMigration.isPending(directory.log(), directory.snapshots())) {
-            throw refusal("has files that are named in the digits of another locale, and must be"
-                    + " renamed to be read; try to start the member once, which renames them");
+            throw refusal("has files with digits of another locale in their names, which must be"
+                    + " renamed before they can be read; try to start the member once, which"
+                    + " renames them");
         }
         final PageCacheId cache = pageCache.apply(directory);
         try (StorageScan scan = new StorageScan(directory, segments, state,
@@ -165,7 +166,8 @@ public final class SegmentedStorage {
     }
 
     private StorageException unusable(final IOException reason) {
-        final String remedy = OsErrorClassifier.isDiskFull(reason) ? "the disk is full: make room"
+        final String remedy = OsErrorClassifier.isDiskFull(reason)
+                ? "the disk is full: free some disk space"
                 : isSynced() || reason instanceof AccessDeniedException
                         ? "check the disk and the permissions"
                 : "check the disk and the permissions. " + FailureLatch.AFTER_IO_ERROR;
@@ -176,9 +178,10 @@ public final class SegmentedStorage {
 
     private void requireBootstrap(final boolean isNew) {
         if (isNew && !settings.isBootstrap()) {
-            throw new StorageException(settings.directory() + " holds no member's storage; set"
-                    + " bootstrap = true if this is the cluster's first start, else let the"
-                    + " member rejoin as a new one");
+            throw new StorageException(settings.directory() + " does not contain a member's data;"
+                    + " set bootstrap = true if this is the cluster's first start; otherwise let"
+                    + " the member rejoin as a new member with join = true, as"
+                    + " docs/operations/MEMBERS.md describes");
         }
     }
 
@@ -191,11 +194,10 @@ public final class SegmentedStorage {
         final int longest = segments.maxBatchLength() - Batch.HEADER_LENGTH
                 - EntryFrame.HEADER_LENGTH - EntryFrame.ALIGNMENT;
         if (settings.maxPayloadLength() > longest) {
-            throw new StorageException("segments of " + settings.segmentBytes() + " bytes take"
-                    + " payloads of at most " + longest + " bytes with storage = " + name
-                    + ", not of " + settings.maxPayloadLength() + "; choose longer segments, such"
-                    + " as segment = " + StorageFactory.segmentBytesFor(settings.maxPayloadLength())
-                            / 1024 + "KiB");
+            throw new StorageException("segments of " + settings.segmentBytes() + " bytes hold"
+                    + " payloads of at most " + longest + " bytes with storage = " + name + ", not "
+                    + settings.maxPayloadLength() + "; choose larger segments, such as segment = "
+                    + StorageFactory.segmentBytesFor(settings.maxPayloadLength()) / 1024 + "KiB");
         }
     }
 
@@ -295,15 +297,15 @@ public final class SegmentedStorage {
     private void checkOwner(final HardState state) {
         if (state.clusterId != settings.clusterId()) {
             throw refusal("belongs to cluster " + state.clusterId + ", not to "
-                    + settings.clusterId() + "; correct cluster.id or directory");
+                    + settings.clusterId() + "; check the settings cluster.id and directory");
         }
         if (state.memberId != settings.memberId()) {
             throw refusal("belongs to member " + state.memberId + ", not to "
-                    + settings.memberId() + "; correct member.id or directory");
+                    + settings.memberId() + "; check the settings member.id and directory");
         }
         if (!state.storageName().equals(name)) {
-            throw refusal("was made by storage = " + state.storageName() + ", not by " + name
-                    + "; correct storage or directory");
+            throw refusal("was created with storage = " + state.storageName() + ", not " + name
+                    + "; check the settings storage and directory");
         }
     }
 

@@ -47,8 +47,9 @@ public interface Segments extends AutoCloseable {
      * {@link #maxBatchLength}: a leader with a higher {@code max-command} has sent it.
      */
     default OpenSegment createFor(final int number, final int batchLength) throws IOException {
-        throw new IOException("the leader has sent " + batchLength + " bytes at once, and a segment"
-                + " takes " + maxBatchLength() + "; start this member with a longer segment");
+        throw new IOException("the leader has sent " + batchLength + " bytes at once, but a segment"
+                + " holds at most " + maxBatchLength() + "; restart this member with a larger value"
+                + " for segment");
     }
 
     /** Whether {@link #reuse} may return used files. The log is then written in format 2. */

@@ -127,8 +127,8 @@ final class SnapshotDirectory {
             }
         } catch (final IOException e) {
             throw new StorageException(file + " cannot be read (" + FileErrorMessages.describe(e)
-                    + "), so its disk fails, or this user may not read it; nothing was changed:"
-                    + " correct that, or " + advice.restore(), e);
+                    + "), so either the disk is failing or this user lacks permission; nothing was"
+                    + " changed: fix the cause, or " + advice.restore(), e);
         }
     }
 
@@ -157,8 +157,8 @@ final class SnapshotDirectory {
             final long format = start.getLong(SnapshotBlock.HEADER_LENGTH, LITTLE_ENDIAN);
             if (format > SnapshotBlock.FORMAT) {
                 throw new StorageException(file + " was written by a newer version of Quorate, in"
-                        + " format " + format + "; this one reads up to " + SnapshotBlock.FORMAT
-                        + ": start the member with the newer version");
+                        + " format " + format + "; this version reads formats up to "
+                        + SnapshotBlock.FORMAT + "; start the member with the newer version");
             }
         }
     }
@@ -177,7 +177,7 @@ final class SnapshotDirectory {
         }
         if (!damaged.isEmpty()
                 && (advice.isLossAccepted() ? found == 0 : found < damaged.get(0).lastIndex())) {
-            throw refusal("what else is there ends with entry " + found);
+            throw refusal("the remaining data ends with entry " + found);
         }
     }
 
@@ -185,8 +185,8 @@ final class SnapshotDirectory {
         final String what = damaged.isEmpty()
                 ? path + " has no snapshot beyond entry " + lastIndex()
                 : damaged.get(0).file() + " is damaged";
-        return new StorageException(what + ", and " + rest + "; nothing was changed: bring the"
-                + " snapshot back, or " + (advice.isLossAccepted() ? advice.replace()
+        return new StorageException(what + ", and " + rest + "; nothing was changed: put the"
+                + " original snapshot back, or " + (advice.isLossAccepted() ? advice.replace()
                         : advice.restore()));
     }
 

@@ -77,17 +77,19 @@ final class StorageDirectory implements AutoCloseable {
             return true;
         }
         if (!Files.isDirectory(path)) {
-            throw new StorageException(path + " is not a directory; name one for this member");
+            throw new StorageException(path + " is not a directory; choose a directory for this"
+                    + " member");
         }
         if (exists(log()) && !names(log()).isEmpty()) {
-            throw new StorageException(path + " holds a log but no " + HARD_STATE + ", so nobody"
-                    + " knows how this member has voted; " + advice.replace());
+            throw new StorageException(path + " holds a log but no " + HARD_STATE + ", so this"
+                    + " member's votes are unknown; " + advice.replace());
         }
         final Set<String> others = names(path);
         others.removeAll(BEFORE_BEGINNING);
         if (!others.isEmpty()) {
             throw new StorageException(path + " holds " + others.iterator().next() + ", which is"
-                    + " not ours; name an empty directory for this member");
+                    + " not expected in a new member's directory; choose an empty directory for"
+                    + " this member");
         }
         return true;
     }
@@ -102,9 +104,9 @@ final class StorageDirectory implements AutoCloseable {
         } catch (final NoSuchFileException e) {
             return false;
         } catch (final AccessDeniedException e) {
-            throw new StorageException("this user may not look for " + file + ", so nobody knows"
-                    + " what is there; let it enter the directories above, or start the member as"
-                    + " the user that owns them", e);
+            throw new StorageException("cannot check whether " + file + " exists, because"
+                    + " permission is denied; give this user access to its parent directories, or"
+                    + " start the member as the user that owns them", e);
         } catch (final FileSystemException e) {
             if (file.getParent() != null && Files.isRegularFile(file.getParent())) {
                 return false;                // a file stands where a directory should

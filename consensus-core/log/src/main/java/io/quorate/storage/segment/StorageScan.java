@@ -81,8 +81,8 @@ final class StorageScan implements AutoCloseable {
                 : HostBootId.isOfKernel(cache.boot()) ? " before the host was restarted"
                 : ", and neither boot id nor clocks rule out a restart of the host";
         throw new StorageException(directory.path() + " was last used with durability = page-cache"
-                + " and not closed" + since + ", so what this member acknowledged last may be"
-                + " lost; " + advice.restoreOrAccept());
+                + " and not closed" + since + ", so the last writes that this member acknowledged"
+                + " may be lost; " + advice.restoreOrAccept());
     }
 
     /**
@@ -111,11 +111,12 @@ final class StorageScan implements AutoCloseable {
         if (isNewestThere && found >= end) {
             return;
         }
-        throw new StorageException((isNewestThere ? directory.log() + " has lost its end"
-                : segments.fileOf(state.newestSegment) + " is not there")
-                + ": the log ends with entry " + found + (found >= end ? ", and there may be more"
-                        : ", and went to " + end + " at least")
-                + "; nothing was changed: put the file back as it was, or " + advice.restore());
+        throw new StorageException((isNewestThere ? directory.log() + " is truncated"
+                : segments.fileOf(state.newestSegment) + " is missing")
+                + ": the log ends with entry " + found + (found >= end
+                        ? ", but there may have been more entries"
+                        : ", but it had reached at least entry " + end)
+                + "; nothing was changed: put the original file back, or " + advice.restore());
     }
 
     /**
@@ -129,8 +130,8 @@ final class StorageScan implements AutoCloseable {
 
     private void requireSyncedEnd() {
         if (lacksSyncedEnd()) {
-            throw new StorageException(directory.log() + " has lost its end in a sync that failed:"
-                    + " the log ends with entry " + log.lastIndex() + ", and went to "
+            throw new StorageException(directory.log() + " lost its last entries in a failed sync:"
+                    + " the log ends with entry " + log.lastIndex() + ", but it had reached entry "
                     + state.endIndex + " of term " + state.endTerm + "; nothing was changed: "
                     + advice.restoreOrAccept());
         }
@@ -156,8 +157,8 @@ final class StorageScan implements AutoCloseable {
         final List<Loss> losses = losses();
         if (lacksSyncedEnd() && state.endIndex <= lastIndex) {
             losses.add(new Loss(directory.log(), state.endIndex, state.endIndex, "entry "
-                    + state.endIndex + " of term " + state.endTerm + " is gone, and maybe some"
-                    + " before it; the log holds older entries in their place"));
+                    + state.endIndex + " of term " + state.endTerm + " is lost, and possibly some"
+                    + " entries before it; the log holds older entries in their place"));
         }
         final long reachedIndex = losses.stream().mapToLong(Loss::lastIndex)
                 .reduce(Math.max(lastIndex, expectedEnd()), Math::max);

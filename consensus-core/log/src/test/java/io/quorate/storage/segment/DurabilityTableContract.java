@@ -229,7 +229,7 @@ public abstract class DurabilityTableContract {
 
         if (areDropped) {
             Files.write(segment, onDisk);
-            assertRefused(PAGE_CACHE, "ends with entry 30, and went to 40");
+            assertRefused(PAGE_CACHE, "ends with entry 30, but it had reached entry 40");
             host.openDespiteLoss(PAGE_CACHE).close();
         }
         assertOpensWith(areDropped ? LAST : LAST + 10, PAGE_CACHE);
@@ -252,7 +252,7 @@ public abstract class DurabilityTableContract {
 
         if (areDropped) {
             Files.write(segment, onDisk);
-            assertRefused(PAGE_CACHE, "ends with entry 30, and went to 25 of term 2");
+            assertRefused(PAGE_CACHE, "ends with entry 30, but it had reached entry 25 of term 2");
             assertEquals(25, host.inspect().losses().get(0).lastIndex());
         } else {
             storage = host.open(PAGE_CACHE);
@@ -360,7 +360,7 @@ public abstract class DurabilityTableContract {
         host.damage(entry(25).mark(), 0);
         assertRefused(durability, "is damaged at byte");
         host.openDespiteLoss(durability).close();
-        assertWarned("00000001.* set aside, with entries 21 to 30 ");
+        assertWarned("00000001.* set aside, including entries 21 to 30 ");
         assertOpensWith(20, durability);
     }
 

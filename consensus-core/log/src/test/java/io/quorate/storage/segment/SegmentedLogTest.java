@@ -397,7 +397,7 @@ class SegmentedLogTest {
         found.remove(2);
         final StorageException e = assertThrows(StorageException.class,
                 () -> found.recoverReadOnly(IDENTITY));
-        assertTrue(e.getMessage().startsWith("2.log is not there, so entries 11 to 20"),
+        assertTrue(e.getMessage().startsWith("2.log is missing, so entries 11 to 20"),
                 e.getMessage());
     }
 }

@@ -144,13 +144,13 @@ class SegmentedStorageTest {
             disk.remove(lost);
         }
         final String refusal = refusal(Durability.FSYNC, BOOT);
-        assertTrue(refusal.contains(".log is not there"), refusal);
+        assertTrue(refusal.contains(".log is missing"), refusal);
         disk = whole;
         open(Durability.FSYNC, "test", BOOT).close();
         final int last = disk.numbers().get(disk.numbers().size() - 2);
         Arrays.fill(disk.file(last).bytes(), (byte) 0);
         final String second = refusal(Durability.FSYNC, BOOT);
-        assertTrue(second.contains("lost its end"), second);
+        assertTrue(second.contains("is truncated"), second);
         openDespiteLoss(Durability.FSYNC).close();
         open(Durability.FSYNC, "test", BOOT).close();
     }

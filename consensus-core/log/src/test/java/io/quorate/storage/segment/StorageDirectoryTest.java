@@ -46,7 +46,7 @@ class StorageDirectoryTest {
         allowAbove("---------");
         final StorageException refusal =
                 assertThrows(StorageException.class, () -> directory().isNew());
-        assertTrue(refusal.getMessage().contains("may not look"), refusal.getMessage());
+        assertTrue(refusal.getMessage().contains("cannot check whether"), refusal.getMessage());
     }
 
     @Test

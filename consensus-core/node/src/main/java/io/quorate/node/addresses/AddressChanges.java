@@ -145,9 +145,9 @@ final class AddressChanges {
     }
 
     private static String refusal(final Configuration.Member member, final String to) {
-        return "member " + member.id() + " is not moved to " + to + ", as a process with its"
-                + " identity still answers at " + member.address() + "; two copies of one"
-                + " directory must never run: stop the one at " + member.address()
-                + " for good and ask again, or stop the one at " + to;
+        return "cannot move member " + member.id() + " to " + to + ", because a process with its"
+                + " identity still answers at " + member.address() + "; two processes must never"
+                + " run on copies of one directory, so permanently stop the process at "
+                + member.address() + " and try again, or stop the process at " + to;
     }
 }

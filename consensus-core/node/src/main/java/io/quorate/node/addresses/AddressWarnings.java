@@ -72,11 +72,12 @@ final class AddressWarnings {
         final String here = route.candidates().contains(member.ownAddress()) ? member.ownAddress()
                 : member.reachedAt();
         final String there = route.processes.rival().ownAddress();
-        return "two processes are member " + route.id + ": one answers at " + here
+        return "two processes claim to be member " + route.id + ": one answers at " + here
                 + ", and another process with the same identity, a clone or an old copy, "
-                + (there.isEmpty() ? "sends from elsewhere and is ignored; find it and stop it"
-                        : "listens at " + there + " and is ignored; stop it, or stop the first for"
-                                + " good and run: " + move(route.id, there));
+                + (there.isEmpty()
+                        ? "sends from an unknown address and is ignored; find it and stop it"
+                        : "listens at " + there + " and is ignored; stop it, or permanently stop"
+                                + " the first process and run: " + move(route.id, there));
     }
 
     private static boolean isElsewhere(final PeerAddressChooser route) {
@@ -115,10 +116,12 @@ final class AddressWarnings {
     }
 
     private String ofUnreached() {
-        return "no member reaches it at " + addresses.ownAddress() + ", and its log has it at "
+        return "no other member reaches this member at " + addresses.ownAddress() + ", and its log"
+                + " records its address as "
                 + raft.configuration().member(addresses.self()).address() + "; if its directory is"
-                + " a copy of one in use, stop it; if it has moved, put the new address into the"
-                + " others' files, or run: " + move(addresses.self(), addresses.ownAddress());
+                + " a copy of one that is in use, stop this member; if it has moved, put the new"
+                + " address into the other members' configuration files, or run: "
+                + move(addresses.self(), addresses.ownAddress());
     }
 
     private static String move(final int id, final String address) {

@@ -113,12 +113,12 @@ public final class ConfigFileReader {
         static String readPath(final String text) {
             final String path = ValueParser.read(text, true);
             if (path.startsWith("file:")) {
-                throw new IllegalArgumentException("is a URL; write the path alone");
+                throw new IllegalArgumentException("is a URL; write only the path");
             }
             if (File.separatorChar == '/'
                     && (path.indexOf('\\') >= 0 || path.matches("[A-Za-z]:(/.*)?"))) {
-                throw new IllegalArgumentException("is a path of Windows, and this host separates"
-                        + " directories by /; write it so");
+                throw new IllegalArgumentException("is a Windows path; on this host, write a path"
+                        + " with / between directories");
             }
             return path;
         }
@@ -141,12 +141,13 @@ public final class ConfigFileReader {
             if (!literal.equals(meant) && holdsMember(literal)) {
                 if (meant != null && holdsMember(meant)) {
                     throw new IllegalArgumentException("may mean " + absolute(meant) + " or "
-                            + absolute(literal) + ", and a member's files lie in both; put quotes"
-                            + " around the path that is meant, and a comment on a line of its own");
+                            + absolute(literal) + ", and both contain a member's files; put quotes"
+                            + " around the path that you mean, and move any comment to its own"
+                            + " line");
                 }
-                LOGGER.log(Level.WARNING, where + "a member's files lie in a directory of the very"
-                        + " name " + absolute(literal) + ", which is used; rename it, or put quotes"
-                        + " around the name");
+                LOGGER.log(Level.WARNING, where + "using the directory that is literally named "
+                        + absolute(literal) + ", because it contains a member's files; rename it,"
+                        + " or put quotes around the name");
                 return literal;
             }
             if (refusal != null) {

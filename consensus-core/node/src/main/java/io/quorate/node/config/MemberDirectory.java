@@ -39,8 +39,9 @@ public final class MemberDirectory {
         try {
             return Path.of(text);
         } catch (final InvalidPathException e) {
-            throw new ConfigException("directory = " + text + " is no path; name the place for"
-                    + " this node's files, and for letters beyond ASCII set LC_ALL=C.UTF-8", e);
+            throw new ConfigException("directory = " + text + " is not a valid path; choose a"
+                    + " directory for this member's files, and set LC_ALL=C.UTF-8 if its path has"
+                    + " non-ASCII characters", e);
         }
     }
 
@@ -128,8 +129,8 @@ public final class MemberDirectory {
                     + FileErrorMessages.describe(e)
                     + "); check the disk and the permissions", e);
         } catch (final NumberFormatException e) {
-            throw new ConfigException(file + " must hold the number of shards, and does not; put"
-                    + " back what was in it, which all members have", e);
+            throw new ConfigException(file + " does not contain a valid number of shards; restore"
+                    + " its contents, which are the same on all members", e);
         }
     }
 
@@ -148,9 +149,9 @@ public final class MemberDirectory {
      */
     static void requireNoRestore(final Path directory) {
         if (directory != null && Files.exists(restoreMarker(directory))) {
-            throw new ConfigException(directory + " holds a back-up that is not restored"
-                    + " completely; wait for the restore, or give the same command again, after"
-                    + " moving away any directory that it calls not empty");
+            throw new ConfigException(directory + " holds a backup that is not completely restored;"
+                    + " wait for the restore to finish, or run the same restore command again,"
+                    + " after moving away any directory that it reports as not empty");
         }
     }
 
@@ -179,10 +180,10 @@ public final class MemberDirectory {
      */
     public static void requireNoLostHistory(final Path directory) {
         if (directory != null && Files.exists(directory.resolve(LOST_HISTORY))) {
-            throw new ConfigException(directory + " holds committed entries that its cluster has"
-                    + " given up, when it began a new history after \"quorate recover\"; keep the"
+            throw new ConfigException(directory + " holds committed entries that its cluster"
+                    + " discarded when it began a new history after \"quorate recover\"; keep the"
                     + " directory if you need those writes, and replace this member's disk as"
-                    + " docs/operations/MEMBERS.md tells");
+                    + " docs/operations/MEMBERS.md describes");
         }
     }
 

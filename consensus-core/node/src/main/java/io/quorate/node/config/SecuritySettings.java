@@ -35,8 +35,8 @@ final class SecuritySettings {
     /** Throws if a line contains a private key. Call it first, as other errors quote the line. */
     static void requireNoSecret(final SettingLine line) {
         if ((line.key() + line.text()).contains("x25519-private")) {
-            throw new ConfigException("a private key does not belong in a file of settings; name"
-                    + " the key's own file as " + KEY.key());
+            throw new ConfigException("a private key does not belong in a configuration file; set "
+                    + KEY.key() + " to the path of the key's file");
         }
     }
 
@@ -62,13 +62,13 @@ final class SecuritySettings {
             final SecurityMode mode) {
         if (!given.containsKey(setting.key())) {
             throw new ConfigException(setting.key() + " is missing; security = " + mode.label()
-                    + " needs the files that docs/SECURITY.md tells how to make");
+                    + " needs key files; see docs/SECURITY.md for how to create them");
         }
         try {
             return Path.of(setting.parse(given.get(setting.key())));
         } catch (final InvalidPathException e) {
-            throw new ConfigException(setting.key() + " is no path (" + e.getReason()
-                    + "); for letters beyond ASCII set LC_ALL=C.UTF-8");
+            throw new ConfigException(setting.key() + " is not a valid path (" + e.getReason()
+                    + "); set LC_ALL=C.UTF-8 if it has non-ASCII characters");
         }
     }
 }

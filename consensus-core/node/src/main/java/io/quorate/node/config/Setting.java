@@ -91,7 +91,7 @@ public record Setting<T>(String key, String range, String defaultText, String me
             final String meaning) {
         return new Setting<>(key, range, defaultText, meaning, text -> {
             if (text.isEmpty()) {
-                throw new IllegalArgumentException("says nothing; it must be " + range);
+                throw new IllegalArgumentException("is empty; it must be " + range);
             }
             return text;
         });

@@ -341,8 +341,8 @@ public final class Settings {
         }
         if (options.containsKey(TcpSettings.OFFSET) && !link.equals(NodeConfig.Wire.NO_LINK)
                 && TCP_OFFSET.parse(options.get(TcpSettings.OFFSET)) == 0) {
-            throw new ConfigException(TCP_OFFSET.key() + " = 0 names the port of detector.link ="
-                    + " tcp; choose another offset, or set detector.link = none");
+            throw new ConfigException(TCP_OFFSET.key() + " = 0 selects the port that detector.link"
+                    + " = tcp uses; choose another offset, or set detector.link = none");
         }
     }
 
@@ -363,9 +363,8 @@ public final class Settings {
         final List<Long> entries = new ArrayList<>();
         for (final String entry : text.split(",", -1)) {
             if (!entry.strip().matches("(\\d{1,4}/)?[1-9]\\d{0,13}")) {
-                throw new IllegalArgumentException("must be indexes of entries with commas between,"
-                        + " such as 1204 or 1204,1311; with shards 3/1204 is entry 1204 of shard"
-                        + " 3");
+                throw new IllegalArgumentException("must be entry indexes separated by commas, such"
+                        + " as 1204 or 1204,1311; with shards, 3/1204 means entry 1204 of shard 3");
             }
             entries.add(heldEntry(entry.strip()));
         }
@@ -388,8 +387,8 @@ public final class Settings {
     public static List<Long> heldOfShard(final List<Long> held, final int shard) {
         for (final long entry : held) {
             if (entry >>> HELD_INDEX_BITS == 0) {
-                throw new ConfigException("hold-entries = " + entry + " names no shard; write shard"
-                        + " and entry, such as " + shard + "/" + entry);
+                throw new ConfigException("hold-entries = " + entry + " does not name a shard;"
+                        + " write the shard and the entry, such as " + shard + "/" + entry);
             }
         }
         return held.stream().filter(entry -> entry >>> HELD_INDEX_BITS == shard + 1)
@@ -402,8 +401,8 @@ public final class Settings {
             if (entry >>> HELD_INDEX_BITS != 0) {
                 throw new ConfigException("hold-entries = " + ((entry >>> HELD_INDEX_BITS) - 1)
                         + "/" + (entry & HELD_INDEX_MASK)
-                        + " names a shard, and this node has none; write "
-                        + (entry & HELD_INDEX_MASK) + " alone");
+                        + " names a shard, but this member has no shards; write only "
+                        + (entry & HELD_INDEX_MASK));
             }
         }
     }
@@ -480,7 +479,7 @@ public final class Settings {
             }
         }
         return shortest <= Math.max(2, key.length() / 2) ? "did you mean " + nearest + "?"
-                : "remove it, or see docs/CONFIGURATION.md for the keys that there are";
+                : "remove it, or see docs/CONFIGURATION.md for the valid keys";
     }
 
     /** The edit distance between two words. */

@@ -44,7 +44,7 @@ final class ValueParser {
         }
         require(PRINTED_QUOTES.indexOf(text.charAt(0)) < 0
                 && PRINTED_QUOTES.indexOf(text.charAt(text.length() - 1)) < 0,
-                "has quotation marks of a printed text; remove them, or use \"");
+                "has typographic quotes or backticks; remove them, or use \"");
         final char quote = text.charAt(0) == '"' || text.charAt(0) == '\'' ? text.charAt(0) : 0;
         int at = quote == 0 ? 0 : 1;
         final int from = at;
@@ -55,9 +55,9 @@ final class ValueParser {
             requireWholeEnd(at);
             return value.toString().strip();
         }
-        require(at < text.length(), "begins with a quote and has none at its end; add it");
+        require(at < text.length(), "has no closing quote; add one");
         require(at + 1 == text.length() || isComment(at + 1),
-                "goes on behind its closing quote; put quotes around all of it, or none");
+                "has text after its closing quote; quote the whole value, or remove the quotes");
         return value.toString();
     }
 
@@ -78,15 +78,15 @@ final class ValueParser {
             return false;
         }
         require(text.charAt(sign) != ';' && !text.startsWith("//", sign) || sign == 0,
-                "has no comment behind it that is known; begin it with #, or put quotes around the"
-                        + " value if that is part of it");
+                "has a comment in an unsupported style (; or //); begin the comment with #, or put"
+                        + " quotes around the value if that text is part of it");
         if (text.charAt(sign) != '#') {
             return false;
         }
         require(!isPath || sign + 1 == text.length()
                 || SettingLine.isBlank(text.charAt(sign + 1)) || text.charAt(sign + 1) == '#',
-                "may have a comment or a # of its own; put a blank behind the # of a comment, or"
-                        + " quotes around a path that has one");
+                "has a # that could begin a comment or be part of the path; put a space after the #"
+                        + " of a comment, or put quotes around the path");
         return true;
     }
 
@@ -94,7 +94,7 @@ final class ValueParser {
         final char last = end == 0 ? 0 : text.charAt(end - 1);
         final boolean isMeant = end > 1 && text.charAt(end - 2) == '\\';
         require(isMeant || last != '"' && last != '\'',
-                "ends in a quote and begins with none; remove it, or add the other");
+                "has a closing quote but no opening quote; remove it, or add the opening quote");
         require(isMeant || last != ';' && last != ',', "ends in " + last + "; remove it");
     }
 
@@ -114,15 +114,15 @@ final class ValueParser {
         if (letter == '~' && isFirst) {
             final char next = at + 1 < text.length() ? text.charAt(at + 1) : '/';
             require("/\\\"'".indexOf(next) >= 0 || SettingLine.isBlank(next),
-                    "names another user's directory by ~; write that directory out");
+                    "uses ~ for another user's home directory; write the full path instead");
             value.append(System.getProperty("user.home"));
             return at + 1;
         }
         require(letter == '\t' || !Character.isISOControl(letter)
                 && Character.getType(letter) != Character.FORMAT,
-                "holds a character that nobody sees, U+"
+                "contains an invisible character, U+"
                         + String.format(Locale.ROOT, "%04X", (int) letter)
-                        + "; type the value anew");
+                        + "; retype the value");
         value.append(letter);
         return at + 1;
     }
@@ -134,22 +134,22 @@ final class ValueParser {
             return code.end();
         }
         require(at + 1 < text.length() && SIGNS.indexOf(text.charAt(at + 1)) >= 0,
-                "has a single backslash, which means something else in this file; write a"
-                        + " backslash twice, or / in its place");
+                "has a single backslash, which is an escape character in this file; write the"
+                        + " backslash twice, or use / instead");
         value.append(text.charAt(at + 1));
         return at + 2;
     }
 
     private static String valueOf(final Matcher variable) {
         final String name = variable.group(1) != null ? variable.group(1) : variable.group(2);
-        require(name != null, "has " + variable.group() + ", which is not replaced here; write the"
-                + " value out, or a variable of the environment as ${NAME}");
+        require(name != null, "has " + variable.group() + ", which is not expanded here; write the"
+                + " value itself, or refer to an environment variable as ${NAME}");
         final String ofProcess = name.isEmpty() ? null : System.getenv(name);
         final String found = ofProcess != null || name.isEmpty() ? ofProcess
                 : System.getProperty(name);
-        require(found != null && !found.isEmpty(), "names " + variable.group() + ", and this"
-                + " process has no such variable in its environment, or an empty one; set it, or"
-                + " write the value out");
+        require(found != null && !found.isEmpty(), "refers to " + variable.group() + ", but that"
+                + " environment variable is unset or empty in this process; set it, or write the"
+                + " value itself");
         return found;
     }
 

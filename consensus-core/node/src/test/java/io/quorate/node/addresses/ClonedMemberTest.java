@@ -36,14 +36,16 @@ class ClonedMemberTest {
 
     @Test
     void logAndExplanationNameBothProcessesAndTheCommand() {
-        final String shown = "two processes are member 3: one answers at c:1, and another process"
-                + " with the same identity, a clone or an old copy, listens at c:9 and is ignored;"
-                + " stop it, or stop the first for good and run: members move 3 c:9";
+        final String shown = "two processes claim to be member 3: one answers at c:1, and another"
+                + " process with the same identity, a clone or an old copy, listens at c:9 and is"
+                + " ignored; stop it, or permanently stop the first process and run:"
+                + " members move 3 c:9";
         for (final Host other : List.of(cluster.at("a:1"), cluster.at("b:1"))) {
             assertEquals(List.of("sees that " + shown), other.warnings);
             assertTrue(other.node.explain().toString().contains(shown));
         }
-        assertTrue(clone.node.explain().toString().contains("no member reaches it at c:9"));
+        assertTrue(clone.node.explain().toString()
+                .contains("no other member reaches this member at c:9"));
     }
 
     @Test
@@ -57,8 +59,8 @@ class ClonedMemberTest {
     void aMoveToTheCloneIsRefusedNamingBothUntilTheOriginalHasStopped() {
         final ChangeAnswer refused = cluster.change(change -> change.move(3, "c:9"));
         assertEquals(Refusal.STILL_AT_OLD_ADDRESS, refused.code());
-        assertTrue(refused.remedy().startsWith("member 3 is not moved to c:9, as a process with its"
-                + " identity still answers at c:1"), refused.remedy());
+        assertTrue(refused.remedy().startsWith("cannot move member 3 to c:9, because a process with"
+                + " its identity still answers at c:1"), refused.remedy());
         assertEquals(List.of(FILE), cluster.recorded());
 
         cluster.stop("c:1");
