@@ -58,7 +58,7 @@ public final class KeyedRecords {
         final SortedMap<Long, byte[]> records = read(store, checksum);
         sets.forEach(set -> set.restore(records));
         if (!records.isEmpty()) {
-            throw new IllegalStateException("the state machine's store has the records of a"
+            throw new IllegalStateException("the state machine's store contains the records of a"
                     + " Coordinator; launch the member with Coordinator.around(...) as before");
         }
         sets.forEach(RecordSet::track);

@@ -128,8 +128,8 @@ public final class AdminClient {
                     return true;
                 }
                 // The client has followed a refusal to the next leader, which has handed back.
-                pauseOrThrow(beganNs, new IllegalStateException("member " + fromId + " leads"
-                        + " again after each transfer; name the member that shall lead"));
+                pauseOrThrow(beganNs, new IllegalStateException("member " + fromId + " becomes the"
+                        + " leader again after each transfer; specify which member should lead"));
             } catch (final InDoubtException e) {
                 isInDoubt = true;
                 wasLost |= toId != fromId;
@@ -179,8 +179,8 @@ public final class AdminClient {
             } else if (leader.view.index() > leader.status.positions().commit()) {
                 pauseOrThrow(beganNs, new InDoubtException(CallKind.CHANGE, agent.asked));
             } else if (leader.view.configuration().isJoint()) {
-                pauseOrThrow(beganNs, new IllegalStateException("the change has not ended in time,"
-                        + " and goes on; see \"members\""));
+                pauseOrThrow(beganNs, new IllegalStateException("the change of members did not"
+                        + " finish in time and is still in progress; see \"members\""));
             } else {
                 return sent != null;
             }

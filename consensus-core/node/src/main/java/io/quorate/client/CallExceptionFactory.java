@@ -29,9 +29,9 @@ record CallExceptionFactory(CallKind kind, Reply reply, LastAnswerByMember asked
             case UNSUPPORTED -> unsupported();
             case STOPPED -> new ClientException(Outcome.STOPPED,
                     "the client is closed, and the " + kind + " was not executed");
-            case BACK_PRESSURED -> new ClientException(Outcome.BACK_PRESSURED, "too many calls of"
-                    + " this client are unanswered; wait for some, then try the " + kind
-                    + " again; " + asked);
+            case BACK_PRESSURED -> new ClientException(Outcome.BACK_PRESSURED, "this client has too"
+                    + " many unanswered calls; wait for some of them to finish, then try the "
+                    + kind + " again; " + asked);
             default -> new ClientException(reply.outcome(), explanation() + where());
         };
     }
@@ -76,23 +76,24 @@ record CallExceptionFactory(CallKind kind, Reply reply, LastAnswerByMember asked
 
     private ClientException unsupported() {
         return switch (kind) {
-            case READ -> new QueryFailedException(Outcome.UNSUPPORTED, "the state machine answers"
-                    + " no queries; implement StateMachine.query" + where());
-            case CHECK -> new ClientException(Outcome.UNSUPPORTED, "the state machine is no"
+            case READ -> new QueryFailedException(Outcome.UNSUPPORTED, "the state machine does not"
+                    + " support queries; implement StateMachine.query" + where());
+            case CHECK -> new ClientException(Outcome.UNSUPPORTED, "the state machine is not a"
                     + " TypedStateMachine; call it with bytes" + where());
             case COMMAND -> new ClientException(Outcome.UNSUPPORTED, "the cluster has agreed to"
                     + " skip this command, and has not executed it" + where());
             default -> new ClientException(Outcome.UNSUPPORTED,
-                    "the member does not know such a request; update it" + where());
+                    "the member does not support this request; update the member to a newer build"
+                            + where());
         };
     }
 
     private String explanation() {
         return switch (reply.outcome()) {
-            case SESSIONS_FULL -> "the cluster has as many sessions as it may have; close some, or"
-                    + " raise session.max";
+            case SESSIONS_FULL -> "the cluster has reached its limit of sessions; close some"
+                    + " clients, or raise session.max";
             case TOO_LARGE -> reply.bytes().length > 0 ? reply.text() : "the " + kind
-                    + " is longer than the cluster's max-command; send less, or raise it";
+                    + " is longer than the cluster's max-command; send less, or raise max-command";
             default -> "nothing was executed"
                     + (reply.bytes().length == 0 ? "" : ": " + reply.text());
         };

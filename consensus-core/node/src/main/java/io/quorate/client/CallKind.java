@@ -12,16 +12,17 @@ enum CallKind {
     /** Like {@link #MEMBERS}, but the client goes on asking until the leader itself answers. */
     LEADER(ClientRequest.MEMBERS, "request", null),
     SNAPSHOT(ClientRequest.SNAPSHOT, "request for a snapshot", null),
-    BACKUP(ClientRequest.BACKUP, "request for a back-up", null),
+    BACKUP(ClientRequest.BACKUP, "request for a backup", null),
     COMMAND(ClientRequest.COMMAND, "command", "read the state before you submit it again"),
     URGENT(ClientRequest.COMMAND, "command", "submit it again"),
-    CHANGE(ClientRequest.CHANGE, "change of members", "look at the members before you ask again"),
+    CHANGE(ClientRequest.CHANGE, "change of members",
+            "check the list of members before you try again"),
     TRANSFER(ClientRequest.TRANSFER, "transfer of leadership", CallKind.LOOK_AT_STATUS),
-    FOUND(ClientRequest.FOUND, "order to found the cluster", CallKind.LOOK_AT_STATUS),
-    SKIP(ClientRequest.SKIP, "skip of an entry", CallKind.LOOK_AT_STATUS),
-    UPGRADE(ClientRequest.UPGRADE, "upgrade", "ask again, which does no harm");
+    FOUND(ClientRequest.FOUND, "request to found the cluster", CallKind.LOOK_AT_STATUS),
+    SKIP(ClientRequest.SKIP, "request to skip an entry", CallKind.LOOK_AT_STATUS),
+    UPGRADE(ClientRequest.UPGRADE, "upgrade", "it is safe to try again");
 
-    private static final String LOOK_AT_STATUS = "look at the members' status before you ask again";
+    private static final String LOOK_AT_STATUS = "check the members' status before you try again";
 
     /** The kind of its {@link ClientRequest}. */
     final int code;

@@ -168,7 +168,8 @@ final class ClientAgent implements Agent {
         return () -> {
             if (clock.nanoTime() - deadlineNs > 0) {
                 throw new ClientException(Outcome.BACK_PRESSURED, "the command was not sent within"
-                        + " callTimeout, as it waited for earlier ones; try again; " + asked);
+                        + " callTimeout, because it was waiting for earlier commands; try again; "
+                        + asked);
             }
         };
     }
@@ -192,8 +193,8 @@ final class ClientAgent implements Agent {
     /** Runs one duty cycle on the thread of an inline client's owner. */
     int runInline() {
         if (runner != null) {
-            throw new IllegalStateException("this client has a thread of its own; connect it inline"
-                    + " to run it in a loop");
+            throw new IllegalStateException("this client runs on its own thread; connect it with"
+                    + " inline() to run it in your own loop");
         }
         if (isClosed) {
             return 0;

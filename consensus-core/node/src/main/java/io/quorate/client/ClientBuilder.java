@@ -53,8 +53,8 @@ public final class ClientBuilder {
 
     static ClientBuilder of(final NodeConfig config) {
         if (config.shards() != 1) {
-            throw new ConfigException("shards = " + config.shards() + " spreads the keys over as"
-                    + " many groups; connect by ShardedClient");
+            throw new ConfigException("shards = " + config.shards() + " spreads the keys over"
+                    + " several Raft groups; connect with ShardedClient");
         }
         final ClientBuilder builder = new ClientBuilder(config.clusterId())
                 .security(config.keyring());

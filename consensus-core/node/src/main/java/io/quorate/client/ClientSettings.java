@@ -21,12 +21,12 @@ record ClientSettings(long clusterId, Map<Integer, String> members, int window, 
         long responseNs, long pauseNs, long deadNsMin, long deadNsMax, boolean retriesOverload) {
     ClientSettings {
         members = new TreeMap<>(members);
-        require(!members.isEmpty(), "a client needs at least one member to ask; add it by"
+        require(!members.isEmpty(), "a client needs at least one member to ask; add one with"
                 + " member(id, address)");
         require(window >= 1 && window <= 1 << 16, "window must be 1 to 65536, not " + window);
         require(callNs > 0 && responseNs > 0 && pauseNs > 0, "timeouts must be more than 0");
         require(deadNsMin > 0 && deadNsMax >= deadNsMin, "deadTimeout must be more than 0, and its"
-                + " longest not below its shortest: " + Duration.ofNanos(deadNsMin) + " to "
+                + " maximum must not be below its minimum: " + Duration.ofNanos(deadNsMin) + " to "
                 + Duration.ofNanos(deadNsMax));
     }
 

@@ -10,7 +10,7 @@ public final class InDoubtException extends ClientException {
     private static final long serialVersionUID = 1L;
 
     InDoubtException(final CallKind kind, final LastAnswerByMember asked) {
-        super(Outcome.INDETERMINATE, "the " + kind + " may have been executed or not; "
+        super(Outcome.INDETERMINATE, "the " + kind + " may or may not have been executed; "
                 + kind.remedyInDoubt + "; " + asked);
     }
 }

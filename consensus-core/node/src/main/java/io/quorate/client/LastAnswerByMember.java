@@ -34,7 +34,7 @@ final class LastAnswerByMember {
     /** Records that a member has refused a request for now. */
     void refused(final int member, final Outcome refusal) {
         said.put(member, switch (refusal) {
-            case NOT_LEADER -> "does not lead";
+            case NOT_LEADER -> "is not the leader";
             case OVERLOADED, BACK_PRESSURED -> "is overloaded";
             case STOPPED -> "is stopping";
             default -> refusal.toString();
@@ -78,8 +78,8 @@ final class LastAnswerByMember {
         final StringJoiner all = new StringJoiner(", ", "asked: ", "");
         members().keySet().forEach(id -> {
             final String last = id == channel.foreignMember()
-                    ? "is not asked, as it belongs to another cluster with the same cluster.id:"
-                            + " look at its address" : said.getOrDefault(id, "");
+                    ? "is skipped because it belongs to another cluster with the same cluster.id:"
+                            + " check its address" : said.getOrDefault(id, "");
             all.add(name(id) + (last.isEmpty() ? "" : ", which " + last));
         });
         return all.toString();

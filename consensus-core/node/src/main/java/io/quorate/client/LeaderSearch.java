@@ -144,10 +144,11 @@ public final class LeaderSearch implements AutoCloseable {
         throw new NoLeaderException("no leader was found"
                 + " in time, and nothing was done; " + asked.values().stream()
                         .map(this::words).collect(Collectors.joining("; "))
-                + ". A majority of the members must run: see \"status\""
+                + ". A majority of the members must be running: see \"status\""
                 + (asked.values().stream().anyMatch(member -> member.answer != null) ? ""
-                        : ". If they do, check their addresses and cluster.id; with security,"
-                                + " check that they and this client list each other's keys"));
+                        : ". If they are running, check their addresses and cluster.id; with"
+                                + " security, check that they and this client list each other's"
+                                + " keys"));
     }
 
     /** Decides which cluster the file means; returns false while a late answer may change that. */
@@ -181,7 +182,7 @@ public final class LeaderSearch implements AutoCloseable {
         return new ConfigException("the file lists members of " + groups.size() + " clusters with"
                 + " the same cluster.id, and nothing was done: one has "
                 + String.join(", another has ", groups.values())
-                + "; correct or remove the addresses that are not of your cluster");
+                + "; correct or remove the addresses that do not belong to your cluster");
     }
 
     private void followLog(final Asked member) {
@@ -266,7 +267,7 @@ public final class LeaderSearch implements AutoCloseable {
         final Answer answer = member.answer;
         final String said = member.client == null ? member.unusable.getMessage()
                 : answer == null ? "does not answer"
-                : answer.view == null ? "has no log of a cluster"
+                : answer.view == null ? "has no cluster log yet"
                 : isForeign(member) ? "belongs to another cluster"
                 : answer.status.leaderId() == 0 ? "knows no leader"
                 : "follows member " + answer.status.leaderId();

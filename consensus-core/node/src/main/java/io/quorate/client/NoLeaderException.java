@@ -12,7 +12,7 @@ public final class NoLeaderException extends ClientException {
     NoLeaderException(final CallKind kind, final LastAnswerByMember asked) {
         super(Outcome.NOT_LEADER, "no leader was found in time for the " + kind
                 + ", and nothing was executed; " + asked
-                + ". Look at the members' status: a majority of them must run");
+                + ". Check the members' status: a majority of them must be running");
     }
 
     NoLeaderException(final String explanation) {

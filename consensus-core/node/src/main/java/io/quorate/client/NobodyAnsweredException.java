@@ -12,8 +12,8 @@ public final class NobodyAnsweredException extends ClientException {
 
     NobodyAnsweredException(final CallKind kind, final LastAnswerByMember asked) {
         super(Outcome.NOT_LEADER, "nobody answered the " + kind + ", and nothing was executed; "
-                + asked + ". Look whether they run, and whether they have these ids and addresses"
-                + " and cluster.id = " + asked.clusterId() + "; with security, whether they"
-                + " and this client list each other's keys");
+                + asked + ". Check that the members are running, and that they have these ids and"
+                + " addresses and cluster.id = " + asked.clusterId() + "; with security, check that"
+                + " they and this client list each other's keys");
     }
 }

@@ -274,7 +274,7 @@ public final class QuorateClient implements AutoCloseable {
                 : CompletableFuture.failedFuture(new NotAllowedException(RefusalReason.OTHER,
                         status.leaderId(), "the cluster was not upgraded: member " + status.id()
                                 + " runs an old build; start every member with the new build, or"
-                                + " remove it, and ask again", "")));
+                                + " remove it, and try again", "")));
     }
 
     private CompletableFuture<Reply> afterStatus(

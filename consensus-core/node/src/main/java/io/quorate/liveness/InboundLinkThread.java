@@ -100,7 +100,7 @@ final class InboundLinkThread {
                     return server;
                 }
                 throw new UnsupportedOperationException("close_range needs Linux 5.9 or newer, and"
-                        + " under a seccomp filter -D" + SeccompCallCheck.PROPERTY
+                        + " under a seccomp filter it also needs -D" + SeccompCallCheck.PROPERTY
                         + "=close_range");
             } catch (final ReflectiveOperationException | RuntimeException | Error e) {
                 pipe.sink().close();
@@ -110,8 +110,9 @@ final class InboundLinkThread {
             }
         } catch (final ReflectiveOperationException | IOException | RuntimeException | Error e) {
             System.getLogger(InboundLinkThread.class.getPackageName()).log(Level.DEBUG,
-                    "links to member " + self.member() + " end only once its memory is freed, as"
-                            + " they share its file descriptor table: " + e.getMessage());
+                    "links to member " + self.member() + " will close only after its memory is"
+                            + " freed, because they share its file descriptor table: "
+                            + e.getMessage());
             return null;
         }
     }

@@ -52,8 +52,8 @@ final class PeerOutageTracker {
         } else if (disprovedRefusals == REFUSALS_BEFORE_WARNING && isStillHeard) {
             System.getLogger("io.quorate.node").log(Level.WARNING, "member " + peer + " is alive,"
                     + " but TCP connections to " + address + " are refused, so only a timeout will"
-                    + " notice its end; let the firewall pass TCP at that port, and set"
-                    + " detector.link = tcp everywhere");
+                    + " detect that it has stopped; allow TCP to that port in the firewall, and set"
+                    + " detector.link = tcp on every member");
         }
         return wasClosedInOrder && !isDisproved;
     }

@@ -130,9 +130,9 @@ public final class TcpLiveness implements Liveness {
             return new TcpLiveness(new Handshake(clusterId, Handshake.CLIENT, 0), keyring,
                     Selector.open(), null, false, resolver);
         } catch (final IOException e) {
-            throw new TransportException("a client cannot watch its members by TCP: "
-                    + e.getMessage() + "; allow this process more files, or set its link to none",
-                    e);
+            throw new TransportException("a client cannot watch the members over TCP: "
+                    + e.getMessage() + "; raise this process's limit of open files, or set the"
+                    + " client's link to none", e);
         }
     }
 
@@ -260,8 +260,8 @@ public final class TcpLiveness implements Liveness {
         LockSupport.parkNanos(RETRY_NS);
         try {
             if (!hasWarned) {
-                LOGGER.log(Level.WARNING, thread.getName() + " failed and tries again; until it"
-                        + " succeeds, only timeouts notice the end of a member", failure);
+                LOGGER.log(Level.WARNING, thread.getName() + " failed and will try again; until it"
+                        + " succeeds, only timeouts detect that a member has stopped", failure);
             }
             hasWarned = true;
         } catch (final RuntimeException | Error e) {

@@ -23,7 +23,7 @@ public final class TcpLivenessFactory implements LivenessFactory {
     public Liveness open(final Settings settings, final int incarnation,
             final boolean isUnshared) {
         if (ListenAddress.listed(settings).isEmpty()) {
-            throw new TransportException("detector.link = tcp needs addresses; give each member"
+            throw new TransportException("detector.link = tcp needs addresses; give each member a"
                     + " host:port, or set detector.link = none");
         }
         return TcpLiveness.open(new Handshake(settings.clusterId(), settings.self(), incarnation),

@@ -120,8 +120,8 @@ public final class Adapters {
         if (found instanceof TcpAdapter adapter) {
             return adapter;
         }
-        throw new ConfigException(found.getClass().getName() + " has the name tcp, which belongs"
-                + " to the module transport-tcp; give it another name");
+        throw new ConfigException(found.getClass().getName() + " uses the name tcp, which is"
+                + " reserved for the module transport-tcp; give it another name");
     }
 
     private static boolean hasTcp() {
@@ -142,9 +142,9 @@ public final class Adapters {
 
     /** Creates the error for a transport that cannot use the configured keys. */
     public static ConfigException notSealing(final String transport, final Keyring keyring) {
-        return new ConfigException("transport = " + transport + " neither authenticates nor"
-                + " encrypts, as security = " + keyring.members().label() + " demands; choose"
-                + " aeron-udp or tcp, or set security = off");
+        return new ConfigException("transport = " + transport + " cannot authenticate or encrypt,"
+                + " which security = " + keyring.members().label() + " requires; choose aeron-udp"
+                + " or tcp, or set security = off");
     }
 
     /**

@@ -25,7 +25,7 @@ public final class ApplyException extends IllegalStateException {
 
     /** Describes the timer at which the state machine failed, and the entry that let it expire. */
     public ApplyException(final long index, final long timer, final Throwable reason) {
-        super("the state machine failed as timer " + timer + " expired with entry " + index + ": "
+        super("the state machine failed when timer " + timer + " expired at entry " + index + ": "
                 + describe(reason) + "; if no member can execute it, see"
                 + " docs/operations/SKIP.md for how to skip it with --timers", reason);
         this.index = index;

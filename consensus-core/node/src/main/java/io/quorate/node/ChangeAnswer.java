@@ -20,14 +20,14 @@ public record ChangeAnswer(long code, ChangeState state, int leaderId, String re
 
     private static String remedy(final long code) {
         if (code == Refusal.QUORUM_LOST) {
-            return "too few of the voters that would be left are alive; bring them back first, or"
-                    + " keep others";
+            return "too few of the remaining voters are alive; bring them back first, or keep other"
+                    + " voters";
         } else if (code == Refusal.CHANGE_IN_FLIGHT) {
-            return "another change of members has not ended yet; wait, and ask again";
+            return "another change of members is still in progress; wait, and try again";
         } else if (code == Refusal.STALE_CONFIGURATION) {
             return "the members have changed since they were read; read them again";
         }
-        return code == Refusal.BACK_PRESSURED ? "the leader is not ready yet; ask again" : "";
+        return code == Refusal.BACK_PRESSURED ? "the leader is not ready yet; try again" : "";
     }
 
     /** Whether the change has taken effect. */

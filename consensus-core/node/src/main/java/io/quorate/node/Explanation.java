@@ -81,7 +81,7 @@ public record Explanation(String node, ClusterHealth cluster, List<Finding> find
             }
         }
         if (findings.isEmpty()) {
-            line(lines, "", "nothing waits");
+            line(lines, "", "nothing is waiting");
         }
         return lines.toString();
     }

@@ -106,8 +106,8 @@ public final class FileProbe implements DiskProbe {
     }
 
     private static void warn(final IOException error) {
-        System.getLogger(FileProbe.class.getName()).log(Level.WARNING, "the probe of the disk"
-                + " fails (" + FileErrorMessages.describe(error) + "), so this member counts as"
+        System.getLogger(FileProbe.class.getName()).log(Level.WARNING, "the disk probe failed ("
+                + FileErrorMessages.describe(error) + "), so this member counts as"
                 + " unhealthy; check the disk and the permissions");
     }
 

@@ -42,7 +42,7 @@ public final class FreePorts {
             if (tried == COUNT / 2) {
                 throw new IllegalStateException("127.0.0.1 has only " + ports.size() + " of "
                         + count + " free ports from " + FIRST + " to " + (FIRST + COUNT - 1)
-                        + "; stop what uses them");
+                        + "; stop the processes that use the others");
             }
             final int next = Math.floorMod(NEXT.getAndIncrement(), COUNT / 2);
             final int port = FIRST + next + next / OFFSET * OFFSET;

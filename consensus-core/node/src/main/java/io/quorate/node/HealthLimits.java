@@ -22,15 +22,15 @@ public record HealthLimits(long diskNs, long applyNs, long loopNs, long delayNs,
     /** Checks every range; the message of the exception names the value and its range. */
     public HealthLimits {
         if (diskNs < 0 || applyNs < 0 || loopNs < 0) {
-            throw new IllegalArgumentException("a bound of health must not be negative");
+            throw new IllegalArgumentException("a health limit must not be negative");
         }
         if (delayNs < 0 || quietNs <= delayNs) {
-            throw new IllegalArgumentException("the quiet time of health must be longer than its"
-                    + " delay (" + delayNs + " ns), not " + quietNs);
+            throw new IllegalArgumentException("the quiet time of the health checks must be longer"
+                    + " than their delay (" + delayNs + " ns), not " + quietNs);
         }
         if (standAfter < 1) {
-            throw new IllegalArgumentException("an unhealthy node must stand after 1 timeout or"
-                    + " more, not " + standAfter);
+            throw new IllegalArgumentException("an unhealthy member must wait at least 1 timeout"
+                    + " before it starts an election, not " + standAfter);
         }
     }
 

@@ -40,18 +40,18 @@ public record IngressConfig(int maxCommandLength, int maxReplyLength, int ringBy
     /** Checks every range; the message of the exception names the value and its range. */
     public IngressConfig {
         if (maxCommandLength < 1) {
-            throw new IllegalArgumentException("the longest command must have 1 byte or more, not "
-                    + maxCommandLength);
+            throw new IllegalArgumentException("the maximum command length must be at least 1 byte,"
+                    + " not " + maxCommandLength);
         }
         if (maxReplyLength < 0) {
-            throw new IllegalArgumentException("the longest reply must not be negative: "
+            throw new IllegalArgumentException("the maximum reply length must not be negative: "
                     + maxReplyLength);
         }
         if (!BitUtil.isPowerOfTwo(ringBytes) || ringBytes < RING_BYTES_MIN
                 || ringBytes / 8 < maxCommandLength + OVERHEAD) {
             throw new IllegalArgumentException("ringBytes must be a power of two, 4096 or more and"
-                    + " more than 8 times the longest command (" + maxCommandLength + "), not "
-                    + ringBytes);
+                    + " more than 8 times the maximum command length (" + maxCommandLength
+                    + "), not " + ringBytes);
         }
         if (stalenessNs < 0) {
             throw new IllegalArgumentException("stalenessNs must not be negative: " + stalenessNs);

@@ -234,7 +234,7 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
     public static MemberStatus of(final byte[] bytes) {
         final DirectBuffer body = new UnsafeBuffer(bytes);
         if (bytes.length < UPGRADED) {
-            throw new IllegalArgumentException("a member's status has " + UPGRADED
+            throw new IllegalArgumentException("a member's status must have " + UPGRADED
                     + " bytes or more, not " + bytes.length);
         }
         final long[] log = longsAt(body, TERM, FROM_TERM.length);
@@ -280,8 +280,8 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
     private static <E> E oneOf(final E[] all, final DirectBuffer body, final int at) {
         final int ordinal = body.getInt(at, LITTLE_ENDIAN);
         if (ordinal < 0 || ordinal >= all.length) {
-            throw new IllegalArgumentException("a member's status has " + ordinal + " at " + at
-                    + ", which this version does not know");
+            throw new IllegalArgumentException("a member's status has the value " + ordinal
+                    + " at offset " + at + ", which this version does not know");
         }
         return all[ordinal];
     }

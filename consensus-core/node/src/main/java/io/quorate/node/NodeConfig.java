@@ -74,7 +74,7 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
                 throw new ConfigException("heartbeat = " + Units.duration(heartbeatNs)
                         + " must be shorter than election-timeout = "
                         + new Settings.Range(electionTimeoutNsMin, electionTimeoutNsMax)
-                        + "; a tenth of its shortest is a good measure");
+                        + "; a tenth of the shortest election timeout is a good value");
             }
         }
     }
@@ -93,12 +93,13 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
          */
         public Disk {
             if (storage.equals(MEMORY) && durability != Durability.MEMORY) {
-                throw new ConfigException("durability = " + durability.label() + " is more than"
-                        + " storage = memory can keep; set durability = memory or another storage");
+                throw new ConfigException("durability = " + durability.label() + " is not possible"
+                        + " with storage = memory; set durability = memory, or choose another"
+                        + " storage");
             }
             if (!storage.equals(MEMORY) && directory == null) {
-                throw new ConfigException("directory is missing; name the place for this node's"
-                        + " files, such as directory = /var/lib/quorate/1");
+                throw new ConfigException("directory is missing; set it to where this member stores"
+                        + " its files, such as directory = /var/lib/quorate/1");
             }
         }
 
@@ -161,9 +162,9 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
                 final long bytes = admission.of(breaker);
                 require(bytes >= IngressConfig.OVERHEAD + (long) maxCommandLength,
                         Settings.BREAKER + breaker.label() + " = " + Units.size(bytes)
-                                + " would refuse the longest command by itself; make it more than"
-                                + " max-command = " + Units.size(maxCommandLength)
-                                + ", or 0B for off");
+                                + " is too small for even one command of the maximum length; make"
+                                + " it larger than max-command = " + Units.size(maxCommandLength)
+                                + ", or set 0B to turn it off");
             }
         }
 
@@ -193,8 +194,8 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
     /** Checks that the members are distinct and that this node is one of them. */
     public NodeConfig {
         members = List.copyOf(members);
-        require(!members.isEmpty(), "no member is listed; add a line for each, this node included,"
-                + " such as member.1 = localhost:9001");
+        require(!members.isEmpty(), "no member is listed; add a line for each member, including"
+                + " this one, such as member.1 = localhost:9001");
         require(members.size() <= Configuration.MEMBERS_MAX, members.size()
                 + " members are listed; keep " + Configuration.MEMBERS_MAX + " at most");
         require(disk.segmentBytes / 4 >= limits.maxCommandLength, "segment = "
@@ -209,7 +210,8 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
                     + " is listed twice; give every member an id of its own");
             require(member.address().isEmpty() || addresses.add(member.address()),
                     "member." + member.id() + " = " + member.address()
-                            + " is another member's address too; give each its own");
+                            + " is also the address of another member; give each member its own"
+                            + " address");
         }
         require(ids.contains(memberId), "member.id = " + memberId + " is not one of the"
                 + " members listed; add member." + memberId + " = host:port, or choose from "

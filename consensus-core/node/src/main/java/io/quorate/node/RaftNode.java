@@ -111,8 +111,8 @@ public final class RaftNode implements AutoCloseable {
      */
     public int doWork() {
         if (!runner.isInline()) {
-            throw new IllegalStateException("this node has a thread of its own;"
-                    + " launch it with threading = inline to run it in a loop");
+            throw new IllegalStateException("this node runs on its own thread; launch it with"
+                    + " threading = inline to run it in your own loop");
         }
         return runner.doWork();
     }
@@ -154,8 +154,9 @@ public final class RaftNode implements AutoCloseable {
      */
     public Caller caller() {
         if (runner.isInline()) {
-            throw new IllegalStateException("nobody would run this node while its caller waits;"
-                    + " use a submitter, or launch it with threading = thread-per-node");
+            throw new IllegalStateException("an inline node has no Caller, because no thread would"
+                    + " run the node during a blocking call; use a submitter, or launch it with"
+                    + " threading = thread-per-node");
         }
         return new Caller(agent.submitter(Caller.WINDOW), thread());
     }

@@ -84,8 +84,8 @@ public final class Recovery {
             final Snapshot snapshot = storage.snapshots().newest();
             if (snapshot == null && log.firstIndex() > 1) {
                 throw new ConfigException(config.disk().directory() + ": the log begins with entry "
-                        + log.firstIndex() + " and no snapshot says what was before it; bring"
-                        + " snapshots/ back from a backup");
+                        + log.firstIndex() + " and no snapshot covers the earlier entries; put the"
+                        + " original snapshots/ back, or restore a backup");
             }
             final VoteStore votes = storage.votes();
             if (votes.lossTerm() == 0) {     // a storage of the application's own
@@ -120,7 +120,7 @@ public final class Recovery {
             MemberDirectory.requireNoLostHistory(config.disk().directory());
         } catch (final ConfigException e) {
             throw new ConfigException("nothing was done: " + e.getMessage() + ". To give up the new"
-                    + " history instead, stop all other members for good, and recover this one"
+                    + " history instead, stop all other members permanently, and recover this one"
                     + " with --members " + config.raft().self(), e);
         }
     }

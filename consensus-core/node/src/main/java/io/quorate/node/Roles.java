@@ -38,23 +38,24 @@ public record Roles(Set<Integer> observers, Map<Integer, Integer> priorities, bo
     void check(final List<Peer> members, final int self, final boolean isBootstrap) {
         for (final int id : priorities.keySet()) {
             require(members.stream().anyMatch(peer -> peer.id() == id), "priority." + id
-                    + " names no member; add member." + id + " = host:port, or remove it");
+                    + " does not refer to a listed member; add member." + id
+                    + " = host:port, or remove it");
         }
-        require(!isJoining || members.size() > 1, "join = true needs somebody to join; list the"
-                + " members that there are, such as member.1 = localhost:9001");
+        require(!isJoining || members.size() > 1, "join = true needs a cluster to join; list its"
+                + " current members, such as member.1 = localhost:9001");
         require(!isJoining || !isBootstrap, "join = true and bootstrap = true contradict each"
-                + " other; keep join for a member that comes to a cluster, bootstrap for the first"
-                + " start of one");
+                + " other; use join to add a member to an existing cluster, and bootstrap for the"
+                + " first start of a new cluster");
         final List<Integer> voters = members.stream().map(Peer::id)
                 .filter(id -> !observers.contains(id) && !(isJoining && id == self)).toList();
-        require(!voters.isEmpty(), "every member listed is an observer; make one at least a"
-                + " voter, by leaving the word observer out");
+        require(!voters.isEmpty(), "every listed member is an observer; make at least one a voter"
+                + " by removing the word observer");
         require(voters.size() <= Configuration.VOTERS_MAX, voters.size()
-                + " members that vote are listed; keep " + Configuration.VOTERS_MAX
+                + " voters are listed; keep " + Configuration.VOTERS_MAX
                 + " at most, and make the others observers");
         require(voters.stream().anyMatch(id -> priorities.getOrDefault(id, 1) > 0),
-                "every voter has a priority of 0, so that none would ever stand; give one of"
-                        + " them more, such as priority." + voters.get(0) + " = 1");
+                "every voter has priority 0, but at least one needs a higher priority; raise one,"
+                        + " such as priority." + voters.get(0) + " = 1");
     }
 
     private static void require(final boolean holds, final String otherwise) {

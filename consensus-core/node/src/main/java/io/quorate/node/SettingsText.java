@@ -32,12 +32,13 @@ public final class SettingsText {
         try {
             return decode(file, Files.readAllBytes(file));
         } catch (final NoSuchFileException e) {
-            throw new ConfigException(file + " does not exist; name a file of settings", e);
+            throw new ConfigException(file + " does not exist; specify a settings file", e);
         } catch (final AccessDeniedException e) {
-            throw new ConfigException(file + " may not be read; give this user leave to", e);
+            throw new ConfigException(file + " cannot be read (permission denied); give this user"
+                    + " read access to it", e);
         } catch (final IOException e) {
             throw new ConfigException(file + " cannot be read (" + e.getMessage()
-                    + "); name a file of settings", e);
+                    + "); specify a settings file", e);
         }
     }
 
@@ -54,7 +55,7 @@ public final class SettingsText {
         final int zero = text.indexOf('\0');
         if (zero >= 0) {
             throw new ConfigException(file + ": line " + lineAt(text, zero)
-                    + " holds a zero byte, which no text does; name a file of settings");
+                    + " contains a zero byte, so this is not a text file; specify a settings file");
         }
         return text.isEmpty() || text.charAt(0) != BYTE_ORDER_MARK ? text : text.substring(1);
     }

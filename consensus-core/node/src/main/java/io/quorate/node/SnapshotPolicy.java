@@ -40,8 +40,8 @@ public record SnapshotPolicy(long entries, long bytes, long intervalNs, long kee
     /** Checks that none is negative. */
     public SnapshotPolicy {
         if (entries < 0 || bytes < 0 || intervalNs < 0 || keep < 0) {
-            throw new IllegalArgumentException("entries, bytes, interval and keep of snapshots"
-                    + " must not be negative");
+            throw new IllegalArgumentException("a snapshot policy's entries, bytes, interval and"
+                    + " keep must not be negative");
         }
     }
 

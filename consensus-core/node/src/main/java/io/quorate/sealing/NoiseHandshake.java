@@ -140,7 +140,7 @@ final class NoiseHandshake {
     private void readEphemeral(final byte[] message, final int lengthMin)
             throws GeneralSecurityException {
         if (message.length < lengthMin) {
-            throw new GeneralSecurityException("a message of the handshake is too short");
+            throw new GeneralSecurityException("a handshake message is too short");
         }
         remoteEphemeral = Arrays.copyOf(message, KEY_LENGTH);
         mixHash(remoteEphemeral);

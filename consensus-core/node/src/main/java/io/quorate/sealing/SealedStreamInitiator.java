@@ -314,7 +314,7 @@ public final class SealedStreamInitiator {
                         handshake.writeFirst(ephemeral, payload));
             } catch (final GeneralSecurityException e) {
                 throw new IllegalArgumentException("the listed key of member " + route.to()
-                        + " is no usable public key; list the line that keygen has printed", e);
+                        + " is not a valid public key; use the line that keygen printed", e);
             }
         }
 

@@ -176,7 +176,7 @@ public final class SealedStreamResponder {
             list = null;                         // it may have changed meanwhile
             return;
         }
-        refusal = answer.keys == null ? answer.refusal : "its connection has another key already";
+        refusal = answer.keys == null ? answer.refusal : "its connection already has another key";
         helloAtNs = nowNs + PAUSE_NS;
         if (answer.keys == null && answer.frame != null) {
             notice(answer.frame);
@@ -191,8 +191,9 @@ public final class SealedStreamResponder {
     /** Counts a frame of this stream as rejected, and logs why. */
     public void refuse(final String reason, final long nowNs) {
         sealing.reject();
-        sealing.warn(nowNs, () -> "no sealed connection with "
-                + (route.isOfClient() ? "a client" : "what calls as member " + route.from())
+        sealing.warn(nowNs, () -> "no encrypted connection with "
+                + (route.isOfClient() ? "a client"
+                        : "a peer that claims to be member " + route.from())
                 + " at " + address + ": " + reason + "; if it belongs to the cluster, check"
                 + " security.key and security.keys at both ends");
     }
@@ -281,7 +282,7 @@ public final class SealedStreamResponder {
                 } else if (sealing.isNewHello(ByteBuffer.wrap(hello).getLong())) {
                     accept(handshake, initiator, route, keyring.linkNumbers());
                 } else {
-                    refusal = "it repeats a handshake of " + initiator.name();
+                    refusal = "it replays a handshake of " + initiator.name();
                 }
             } catch (final GeneralSecurityException unreadable) {
                 refusal = "its handshake is damaged, or was made for another cluster or connection";

@@ -32,7 +32,7 @@ public record SessionLimits(int maxSessions, int window, long timeoutMs, int rep
                     + " bytes of replies, not " + replyBytes);
         }
         if (lockTimeoutMsMax < 1) {
-            throw new IllegalArgumentException("the longest timeout of a lock's session must be"
+            throw new IllegalArgumentException("the maximum timeout of a lock's session must be"
                     + " 1 ms or more, not " + lockTimeoutMsMax);
         }
     }

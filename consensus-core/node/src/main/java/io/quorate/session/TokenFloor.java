@@ -21,7 +21,7 @@ public final class TokenFloor {
     public static long check(final long floor) {
         if (!isValid(floor)) {
             throw new IllegalArgumentException("a token floor must be 0 to " + MAX + ", not "
-                    + floor + "; name the highest token that another system has seen");
+                    + floor + "; specify the highest token that another system has seen");
         }
         return floor;
     }

@@ -89,7 +89,8 @@ public final class ListenAddress {
         final InetSocketAddress found = AddressResolver.resolve(address);
         if (found.isUnresolved()) {
             throw new TransportException("this member cannot listen at " + address + ", because"
-                    + " that host cannot be resolved; correct its member.N or transport.listen");
+                    + " that host cannot be resolved; correct this member's member.N line or"
+                    + " transport.listen");
         }
         return found;
     }

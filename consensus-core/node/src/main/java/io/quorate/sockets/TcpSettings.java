@@ -35,8 +35,8 @@ public record TcpSettings(int offset, int maxClients, List<String> entrances) {
     public static TcpSettings of(final Map<String, String> options) {
         for (final String key : options.keySet()) {
             if (isKey(key) && !KEYS.contains(key)) {
-                throw new TransportException("transport." + key + " is not a known key; those of"
-                        + " TCP are transport." + String.join(", transport.", KEYS));
+                throw new TransportException("transport." + key + " is not a known key; the TCP"
+                        + " keys are transport." + String.join(", transport.", KEYS));
             }
         }
         return new TcpSettings(read(options, OFFSET, TcpSettings::offset, USUAL_OFFSET),
@@ -76,8 +76,8 @@ public record TcpSettings(int offset, int maxClients, List<String> entrances) {
     public static List<String> entrances(final String text) {
         final List<String> addresses = Stream.of(text.split(",", -1)).map(String::strip).toList();
         if (!addresses.stream().allMatch(AddressResolver::isValid)) {
-            throw new IllegalArgumentException("must be host:port, or several with commas between,"
-                    + " such as localhost:10001");
+            throw new IllegalArgumentException("must be host:port, or a comma-separated list of"
+                    + " them, such as localhost:10001");
         }
         return addresses;
     }
@@ -98,13 +98,13 @@ public record TcpSettings(int offset, int maxClients, List<String> entrances) {
     public String addressOf(final String member) {
         final String host = OwnHostAddressResolver.hostOf(member);
         if (host.isEmpty() || !member.substring(host.length()).matches(":\\d{1,5}")) {
-            throw new TransportException("'" + member + "' is no address for TCP; give each"
+            throw new TransportException("'" + member + "' is not a valid TCP address; give each"
                     + " member.N as host:port");
         }
         final int port = Integer.parseInt(member.substring(host.length() + 1)) + offset;
         if (port < 1 || port > PORT_MAX) {
             throw new TransportException(member + " plus transport." + OFFSET + " = " + offset
-                    + " is no port; change one of them");
+                    + " is not a valid port; change one of them");
         }
         return host + ":" + port;
     }

@@ -133,7 +133,7 @@ class AdminClientTest {
     void aFailedSearchReportsWhatEachMemberSaid() {
         channel.unconnected.add(3);
         final String said = assertThrows(NoLeaderException.class, admin::findLeader).getMessage();
-        assertTrue(said.contains("member 1 at a:1, which does not lead"), said);
+        assertTrue(said.contains("member 1 at a:1, which is not the leader"), said);
         assertTrue(said.contains("member 3 at c:1, which does not answer"), said);
     }
 

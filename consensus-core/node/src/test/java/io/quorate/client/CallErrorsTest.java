@@ -76,7 +76,7 @@ class CallErrorsTest {
 
         assertInstanceOf(InDoubtException.class, failure);
         assertTrue(failure.getMessage().matches(
-                ".*the transfer of leadership may have been.*member 2 at beta:9001.*"),
+                ".*the transfer of leadership may or may not have been.*member 2 at beta:9001.*"),
                 failure::getMessage);
     }
 

@@ -116,7 +116,7 @@ class ForeignClusterTest {
         answers(1, OWN, true);
         assertFalse(failure().contains("another cluster"), failure());
         answers(3, OTHER, true);
-        assertTrue(failure().contains("member 3 at c:3, which is not asked"), failure());
+        assertTrue(failure().contains("member 3 at c:3, which is skipped"), failure());
     }
 
     private String failure() {

@@ -181,7 +181,7 @@ class DamagedEntriesTest {
 
         assertNotEquals(leader, cluster.leader());
         assertSameState();
-        assertTrue(leader.explain().toString().contains("no longer needs that"));
+        assertTrue(leader.explain().toString().contains("no longer needs the damaged data"));
     }
 
     @Test

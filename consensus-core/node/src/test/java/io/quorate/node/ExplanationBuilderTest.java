@@ -82,7 +82,7 @@ class ExplanationBuilderTest {
 
     /** How long an election takes is decided by chance. */
     private static String sinceChance(final String told) {
-        return told.replaceAll("(none known for|newest commit was|slow for) \\d+ ms", "$1 N ms");
+        return told.replaceAll("(none known for|last commit was|slow for) \\d+ ms", "$1 N ms");
     }
 
     private static String section(final String title) {

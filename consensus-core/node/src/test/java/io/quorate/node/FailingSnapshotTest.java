@@ -73,7 +73,7 @@ class FailingSnapshotTest {
                     client.answers().stream().filter(a -> a.contains("COMMITTED")).count());
             assertEquals(List.of("1 s", "2 s", "4 s"),
                     warnings.stream().map(text -> text.replaceAll(".* again in ", "")).toList());
-            assertTrue(warnings.get(0).matches("WARNING has given up a snapshot of entry \\d+: .*"
+            assertTrue(warnings.get(0).matches("WARNING could not take a snapshot of entry \\d+: .*"
                     + "(the database is busy|Java heap space).*"), warnings::toString);
             assertEquals(0, machine.viewsOpen);
             assertEquals(1, cluster.log(1).firstIndex());

@@ -39,12 +39,12 @@ class FirstStartTest {
         assertEquals(List.of(new Explanation.Detail(1, "does not answer"),
                 new Explanation.Detail(3, "is empty, and lists the same members")),
                 findings.get(0).details());
-        assertEquals(List.of("the cluster begins by itself once all listed members run; wait for"
-                + " them",
-                "to found a cluster without member 1, run \"quorate client FILE"
-                        + " found\" or call RaftNode.found(); it takes 2 of the 3 listed voters",
-                "WARNING: member 1 must never have held data of this cluster; else there are two"
-                        + " clusters, and both take writes"),
+        assertEquals(List.of("the cluster starts automatically once all listed members are running;"
+                + " wait for them",
+                "to found a cluster without member 1, run \"quorate client FILE found\" or call"
+                        + " RaftNode.found(); this needs 2 of the 3 listed voters",
+                "WARNING: member 1 must never have held data of this cluster; otherwise there will"
+                        + " be two clusters that both accept writes"),
                 findings.stream().skip(1).map(Explanation.Finding::sentence).toList());
     }
 
@@ -55,7 +55,7 @@ class FirstStartTest {
         assertEquals(2, cluster.id(cluster.leader()));
         cluster.start(1);
         assertEquals(2, cluster.id(cluster.lead()));
-        assertEquals("no cluster was founded: member 1 has a log, so its cluster exists already",
+        assertEquals("no cluster was founded: member 1 has a log, so its cluster already exists",
                 refusal(1));
     }
 
@@ -63,7 +63,7 @@ class FirstStartTest {
     void aMinorityIsToldHowManyItTakes() {
         cluster.node(1).stop();
         cluster.node(3).stop();
-        assertEquals("no cluster was founded: it takes 2 of the 3 listed voters, and there is no"
+        assertEquals("no cluster was founded: it needs 2 of the 3 listed voters, and there is no"
                 + " answer from members 1, 3; start more of them, and try again", refusal(2));
     }
 

@@ -91,8 +91,8 @@ class LongAnswersTest {
             for (final NodeAgent node : cluster.nodes) {
                 final Reply refused = read(cluster, node, level, 2_000);
                 assertEquals(Outcome.REFUSED, refused.outcome());
-                assertEquals("the answer has 2000 bytes, above max-reply (300): ask for less, or"
-                        + " raise it", refused.text());
+                assertEquals("the reply has 2000 bytes, which exceeds max-reply (300): ask for"
+                        + " less, or raise max-reply", refused.text());
                 assertEquals(MAX_REPLY, read(cluster, node, level, MAX_REPLY).bytes().length);
             }
         }
@@ -125,7 +125,7 @@ class LongAnswersTest {
             transport.hearClient(3, ofSession.kind(ClientRequest.READ, ReadLevel.LOCAL.code())
                     .body(request, 0, 8), request);
             cluster.runUntil(() -> heard.size() == 1);
-            assertTrue(heard.get(0).startsWith("REFUSED the answer has 5000 bytes"), heard.get(0));
+            assertTrue(heard.get(0).startsWith("REFUSED the reply has 5000 bytes"), heard.get(0));
         }
     }
 

@@ -50,8 +50,8 @@ class MemberSecurityTest {
                 without(2, 3).with(nextKey(2)).with(nextKey(3)))) {
             final String reason =
                     assertThrows(KeyException.class, () -> keys.replace(next)).getMessage();
-            assertTrue(reason.contains("would cost member 1 its majority, as it lacks the keys"
-                    + " that members [2, 3] use"), reason);
+            assertTrue(reason.contains("would cost member 1 its majority, because the list lacks"
+                    + " the keys that members [2, 3] use"), reason);
             assertEquals(KeyedCluster.LIST.keys(), keys.list().keys());
         }
         cluster.runUntil(() -> cluster.count(1, NodeCounter.KEY_LISTS_REFUSED) == 2);
@@ -85,7 +85,7 @@ class MemberSecurityTest {
 
         final String reason = assertThrows(ConfigException.class, () -> RaftNode.launch(config,
                 InlineCluster.ECHO, NodeParts.standard().transport(cluster))).getMessage();
-        assertTrue(reason.contains("does not have this member's key as member 3"), reason);
+        assertTrue(reason.contains("does not list this member's key for member 3"), reason);
     }
 
     @Test
@@ -102,9 +102,9 @@ class MemberSecurityTest {
                 KeyedCluster.member(1).key().toString(), 2, List.of(member, client), List.of(), ""),
                 cluster.join(viewer.security()));
         assertEquals(2, cluster.count(1, NodeCounter.CLEAR_TEXT));
-        assertEquals(List.of("member 1 talks in clear text, which anybody can read and forge, with"
-                + " member 3 (its key is not listed), a client at host:9 (it has no key); see"
-                + " docs/SECURITY.md"), log.of(cluster.clusterId).stream()
+        assertEquals(List.of("member 1 communicates in clear text, which anybody can read and"
+                + " forge, with member 3 (its key is not listed), a client at host:9 (it has no"
+                + " key); see docs/SECURITY.md"), log.of(cluster.clusterId).stream()
                         .filter(line -> line.startsWith("member 1")).toList());
     }
 

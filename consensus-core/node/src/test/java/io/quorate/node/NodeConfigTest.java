@@ -107,7 +107,7 @@ class NodeConfigTest {
     @Test
     void aBreakerThatWouldRefuseTheLongestCommandByItselfIsRefused() {
         assertRefused(GOOD + "breaker.backlog = 256KiB", "breaker.backlog = 256KiB",
-                "max-command = 256KiB", "0B for off");
+                "max-command = 256KiB", "0B to turn it off");
         assertEquals(new AdmissionLimits(1 << 30, 0, 256 << 20, 512 << 20, 90),
                 load(GOOD + "breaker.in-flight = 1GiB\nbreaker.uncommitted = 0B\n"
                         + "breaker.heap = 90").limits().admission());
@@ -180,7 +180,7 @@ class NodeConfigTest {
         "member.4=gamma        | member.4 = gamma     | host:port               | localhost:9001",
         "member.4=gamma:0      | member.4 = gamma:0   | 1 to 65535              | localhost:9001",
         "member.4=gamma:99999  | member.4 = gamma:99999 | 1 to 65535            | localhost:9001",
-        "member.4=alpha:9001   | member.4 = alpha:9001 | another member's address     | own",
+        "member.4=alpha:9001   | member.4 = alpha:9001 | address of another member    | own",
         "member.0=gamma:9001   | member.id = 0        | out of range                  | 1 to",
         "member.01=gamma:9001  | member.01            | leading zeros                 | id",
     })
@@ -239,7 +239,7 @@ class NodeConfigTest {
             priority.7 = 1                               | priority.7  | add member.7
             priority.1 = -1                              | priority.1  | 0 to
             bootstrap=true; join=true                    | join        | contradict
-            priority.1=0; priority.2=0; priority.3=0     | priority.1  | give one of them more
+            priority.1=0; priority.2=0; priority.3=0     | priority.1  | raise one
             """)
     void rolesThatMakeNoSenseAreRefused(final String lines, final String key, final String what) {
         assertRefused(GOOD + lines.replace(";", "\n"), key, what);

@@ -88,8 +88,8 @@ class OverloadTest {
             flood.pour();
             cluster.cycle();
             assertTrue(node.explain().toString().contains("overload   requests were refused in the"
-                    + " last 10 s, the newest by breaker.uncommitted: 1480 bytes used, 148 asked,"
-                    + " limit 1500"), () -> node.explain().toString());
+                    + " last 10 s, most recently by breaker.uncommitted: 1480 bytes used, 148"
+                    + " asked, limit 1500"), () -> node.explain().toString());
             cluster.run(MemberReport.RECENT_NS + 2 * MS);
             assertTrue(node.explain().findings().isEmpty(), () -> node.explain().toString());
         }

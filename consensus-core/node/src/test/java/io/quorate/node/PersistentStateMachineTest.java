@@ -284,7 +284,7 @@ class PersistentStateMachineTest {
         cluster.node(1).onClose();
         store.nodeState = lost;
 
-        assertRefused(1, "is of another history");
+        assertRefused(1, "belongs to another history");
     }
 
     @Test

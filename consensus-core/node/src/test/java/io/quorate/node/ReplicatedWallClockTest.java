@@ -111,7 +111,7 @@ class ReplicatedWallClockTest {
         assertDateIsRight();
         assertAllSawTheSame();
         assertEquals(before, machines[1].events.subList(0, before.size()));
-        assertNoticed("sets the log's date forward by 2880");
+        assertNoticed("moves the replicated date forward by 2880");
     }
 
     @Test
@@ -158,7 +158,8 @@ class ReplicatedWallClockTest {
             assertDateIsRight();
             cluster.close();
         }
-        assertTrue(notices.stream().noneMatch(text -> text.contains("alone")), notices::toString);
+        assertTrue(notices.stream().noneMatch(text -> text.contains("cannot confirm its clock")),
+                notices::toString);
     }
 
     @Test
@@ -171,8 +172,8 @@ class ReplicatedWallClockTest {
         cluster.skewMs[leader - 1] = DAY;
         cluster.run(10_000 * MS);
         assertNear(500, aheadMs(), 40);
-        assertNoticed("is alone with its clock");
-        assertNoticed("member " + down + " tells no time");
+        assertNoticed("cannot confirm its clock");
+        assertNoticed("member " + down + " has not reported its time");
         assertNoticed("is 86400.0 s behind");
 
         start(down);
@@ -295,7 +296,7 @@ class ReplicatedWallClockTest {
         call("first");
         stopAllFor(8 * HOUR);
         assertNear(-8 * HOUR, aheadMs(), 1_000);
-        assertNoticed("upgrade` lets it jump");
+        assertNoticed("upgrade` to let the date jump");
         final List<String> before = List.copyOf(machines[cluster.id(cluster.lead())].events);
 
         final FormatUpgradeAttempt attempt = new FormatUpgradeAttempt(cluster.lead().raft());

@@ -278,7 +278,7 @@ class RightsTest {
                 "member 1 has refused a request: viewer at host:1 needs the right admin to take a"
                         + " snapshot, and has read",
                 "member 1 has refused a request: viewer at host:1 needs the right admin to upgrade"
-                        + " the cluster, and has read; 2 more were refused since the last line",
+                        + " the cluster, and has read; 2 more were refused since the last warning",
                 "member 1 is asked by root at host:2 to transfer leadership to member 9"),
                 log.of(cluster.clusterId));
     }

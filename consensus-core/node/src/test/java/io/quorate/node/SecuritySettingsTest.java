@@ -113,7 +113,7 @@ class SecuritySettingsTest {
                 () -> RaftNode.launch(config, InlineCluster.ECHO),
                 () -> QuorateClient.builder(config).connect())) {
             assertTrue(assertThrows(ConfigException.class, start).getMessage()
-                    .startsWith("transport = loopback neither authenticates nor encrypts"));
+                    .startsWith("transport = loopback cannot authenticate or encrypt"));
         }
     }
 

@@ -201,7 +201,7 @@ class SkippedEntryTest {
             final long entry = poisonedEntry(2);
             assertTrue(cluster.nodes.stream().filter(this::isPoisoned)
                     .allMatch(node -> node.failure().getMessage()
-                            .contains("timer 666 expired with entry " + entry)));
+                            .contains("timer 666 expired at entry " + entry)));
             for (int id = 1; id <= 3; id++) {
                 startAgain(id, List.of(entry));
             }
@@ -289,7 +289,8 @@ class SkippedEntryTest {
                 if (all.leader() != null) {
                     final Reply refused = ask(ClientRequest.SKIP, 0, entry);
                     assertEquals(Outcome.REFUSED, refused.outcome());
-                    assertTrue(refused.text().contains("is executed already"), refused.text());
+                    assertTrue(refused.text().contains("has already been executed"),
+                            refused.text());
                     assertTrue(all.node(3).transfer(1).isDone() || all.leader() != null);
                 }
                 all.run(300 * InlineCluster.MS);

@@ -144,7 +144,7 @@ class SlowRestoreTest {
         cluster.runUntil(added::isDone);
         assertEquals(0, counters.get(NodeCounter.SNAPSHOT_LOADING_BYTES));
         assertEquals(1, notices.size(), notices::toString);
-        assertTrue(notices.get(0).matches("restores a snapshot up to entry \\d+: \\d+ % of .*"),
+        assertTrue(notices.get(0).matches("is restoring a snapshot up to entry \\d+: \\d+ % of .*"),
                 notices::toString);
     }
 }

@@ -80,7 +80,7 @@ class SealedStreamTest {
             assertEquals(List.of(), victim.received);
             assertNull(victim.responder.peer());
         }
-        assertEquals("it repeats a handshake of member1", ends.responder.refusal());
+        assertEquals("it replays a handshake of member1", ends.responder.refusal());
     }
 
     @Test

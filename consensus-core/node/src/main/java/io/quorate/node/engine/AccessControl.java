@@ -134,7 +134,8 @@ final class AccessControl {
             log.accept(Level.WARNING, "has refused a request: " + who(name) + place
                     + why(name, held, needed, action)
                     + (unloggedRefusals == 0 ? ""
-                            : "; " + unloggedRefusals + " more were refused since the last line"));
+                            : "; " + unloggedRefusals
+                                    + " more were refused since the last warning"));
             refusalDueNs = nowNs + LOG_INTERVAL_NS;
             unloggedRefusals = 0;
         } else {
@@ -209,11 +210,11 @@ final class AccessControl {
                         ClientRequest.CLOSE_SESSION -> "write";
                 case ClientRequest.COMMAND, ClientRequest.COMMANDS ->
                     session == 0 ? "write without a session" : "write";
-                case ClientRequest.ON_BEHALF -> "speak for others";
+                case ClientRequest.ON_BEHALF -> "act on behalf of others";
                 case ClientRequest.CHANGE -> "change the members";
                 case ClientRequest.TRANSFER -> "transfer leadership";
                 case ClientRequest.SNAPSHOT -> "take a snapshot";
-                case ClientRequest.BACKUP -> "save a back-up";
+                case ClientRequest.BACKUP -> "save a backup";
                 case ClientRequest.SKIP -> "skip an entry";
                 case ClientRequest.UPGRADE -> "upgrade the cluster";
                 case ClientRequest.FOUND -> "found the cluster";

@@ -287,7 +287,7 @@ final class AdminRequestHandler {
         return switch (outcome) {
             case DONE -> OutgoingReply.of(Outcome.ANSWERED, 0, outcome.name());
             case LOST -> refusal(RefusalReason.LOST, outcome + ": member " + raft.leaderId()
-                    + " leads in term " + raft.term() + " (0 is none)");
+                    + " leads in term " + raft.term() + " (0 means no leader)");
             default -> refusal(RefusalReason.ABORTED, outcome.name());
         };
     }

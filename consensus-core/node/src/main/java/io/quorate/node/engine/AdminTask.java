@@ -123,9 +123,9 @@ abstract class AdminTask<T> {
             for (final int id : raft.upgrade().shutOut()) {
                 if (now.member(id).after() == MemberRole.LEARNER) {
                     return raft.upgrade().name(id)
-                            + " runs an old build, and the cluster is upgraded;"
-                            + " it stays listed as a learner, without a vote: start it with the new"
-                            + " build and ask again, or remove it";
+                            + " runs an old build, and the cluster is upgraded; it stays listed as"
+                            + " a learner, without a vote: start it with the new build and try"
+                            + " again, or remove it";
                 }
             }
             final String learners = change.members().stream()
@@ -136,12 +136,12 @@ abstract class AdminTask<T> {
                             : " at " + wanted.address()))
                     .collect(Collectors.joining(", "));
             return learners.isEmpty()
-                    ? "a voter that stays did not hold the log in time; see that all"
-                            + " are up, and ask again"
+                    ? "one of the remaining voters did not catch up in time; check that all voters"
+                            + " are running, and try again"
                     : learners
                             + " did not answer or did not catch up, and stays listed as a learner,"
                             + " without a vote; start it with join = true and an empty directory,"
-                            + " and ask again, or remove it";
+                            + " and try again, or remove it";
         }
     }
 
@@ -184,7 +184,7 @@ abstract class AdminTask<T> {
 
         @Override
         protected void onStopped() {
-            fail("the node has stopped while it transferred leadership");
+            fail("the node stopped during the transfer of leadership");
         }
     }
 
@@ -221,8 +221,8 @@ abstract class AdminTask<T> {
             } else if (raft.commitIndex() > 0) {
                 sharing.forEach(order -> order.complete(null));
             } else if (raft.lastIndex() > 0 && raft.leaderId() == 0) {
-                end("a leader was elected and lost before its first commit; the members that have"
-                        + " its log go on by themselves");
+                end("a leader was elected, but lost leadership before its first commit; the members"
+                        + " that have its log will continue automatically");
             } else if (raft.lastIndex() == 0 && !raft.founding().isOrderOpen()) {
                 raft.founding().withdrawOrder();
                 end("no cluster was founded: " + report.get().whyNotFounded());
@@ -231,11 +231,12 @@ abstract class AdminTask<T> {
 
         private String whyNoOrder() {
             if (raft.lastIndex() > 0) {
-                return "member " + self + " has a log, so its cluster exists already";
+                return "member " + self + " has a log, so its cluster already exists";
             }
             return raft.leaderId() != 0
-                    ? "member " + raft.leaderId() + " leads, so the cluster exists already"
-                    : "member " + self + " is no voter by its own file; ask one that is";
+                    ? "member " + raft.leaderId() + " is the leader, so the cluster already exists"
+                    : "member " + self + " is not a voter according to its own settings; ask a"
+                            + " voter instead";
         }
 
         @Override
@@ -273,7 +274,7 @@ abstract class AdminTask<T> {
                 case REFUSED -> fail(attempt.refusal());
                 case NOT_LEADER -> {
                     isLeader = false;
-                    fail("this member does not lead; ask "
+                    fail("this member is not the leader; ask "
                             + (raft.leaderId() == 0 ? "the next leader"
                                     : "member " + raft.leaderId()) + " to upgrade the cluster");
                 }
@@ -353,8 +354,8 @@ abstract class AdminTask<T> {
         private String refusal() {
             if (index <= pending.answeredIndex()) {
                 return "entry " + index
-                        + " is executed already; to skip it, first start all members"
-                        + " with hold-entries = " + index;
+                        + " has already been executed; to skip it, first start all members with"
+                        + " hold-entries = " + index;
             }
             if (index > raft.commitIndex()) {
                 return "entry " + index + " is not committed";
@@ -365,7 +366,7 @@ abstract class AdminTask<T> {
             final boolean isCommand =
                     type == EntryType.COMMAND || type == EntryType.SESSION_COMMAND;
             return isCommand || withTimers && SessionEntry.hasStamp(type) ? null
-                    : "entry " + index + " is no command";
+                    : "entry " + index + " is not a command";
         }
 
         @Override

@@ -71,8 +71,9 @@ final class BackupRequestHandler {
 
     private OutgoingReply open(final long number, final int pieceBytes) {
         if (snapshots.takesNone()) {
-            return OutgoingReply.refused("its state machine takes no snapshots, and a back-up is"
-                    + " one; implement snapshot(), beginRestore() and restore()");
+            return OutgoingReply.refused("a backup needs a snapshot, but the member's state machine"
+                    + " does not take snapshots; implement snapshot(), beginRestore() and"
+                    + " restore()");
         }
         if (!exports.containsKey(number) && exports.size() == EXPORTS_MAX) {
             close(oldest().getKey());
@@ -100,7 +101,7 @@ final class BackupRequestHandler {
         export.usedNs = nowNs;
         final Snapshot snapshot = export.snapshot;
         if (position < 0 || position >= snapshot.length()) {
-            return OutgoingReply.refused("the snapshot has no byte " + position);
+            return OutgoingReply.refused("the snapshot has no byte at offset " + position);
         }
         final byte[] piece = new byte[(int) Math.min(pieceBytes, snapshot.length() - position)];
         if (!export.reader.read(position, new UnsafeBuffer(piece), piece.length)

@@ -35,8 +35,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * write a decision that a running leader contradicts.
  */
 final class EntryExecutor {
-    private static final DirectBuffer NOT_KEPT = new UnsafeBuffer(("its reply was lost and not"
-            + " kept, as sessions held all of session.replies; raise that")
+    private static final DirectBuffer NOT_KEPT = new UnsafeBuffer(("its reply was lost, and no copy"
+            + " was kept because session.replies was full; raise session.replies")
             .getBytes(StandardCharsets.UTF_8));
 
     /** The reply to the entry that was executed last. */
@@ -187,7 +187,7 @@ final class EntryExecutor {
         }
         if (replied < 0) {
             throw failure(index, length, new IllegalStateException("it returned " + replied
-                    + " as the length of its answer"));
+                    + " as the length of its reply"));
         }
         executed++;
         return replied;
@@ -300,10 +300,8 @@ final class EntryExecutor {
                 throw new IllegalStateException("this member has executed entry " + skipped
                         + ", which"
                         + " the cluster agreed to skip (entry " + index + "): start it with"
-                        + " hold-entries = " + skipped + "; if it stops here again, a"
-                        + " snapshot of its"
-                        + " own has that entry too: then replace its directory as after the"
-                        + " loss of a"
+                        + " hold-entries = " + skipped + "; if it stops here again, its snapshot"
+                        + " includes that entry too, so replace its directory as you would a lost"
                         + " disk");
             }
         }

@@ -34,9 +34,9 @@ public final class LocalSubmitters {
     private static final int SUBMITTERS_MAX = 1 << 16;
     private static final int PART_OF_HEAP = 4;
     private static final int BATCH_BYTES = 4 << 10;      // small enough for a cache
-    private static final DirectBuffer NO_ROOM = new UnsafeBuffer(("there was no room for the reply,"
-            + " as too many long ones are unread: poll sooner, submit fewer at a time, or raise"
-            + " -Xmx").getBytes(StandardCharsets.UTF_8));
+    private static final DirectBuffer NO_ROOM = new UnsafeBuffer(("there was no room for the reply"
+            + " because too many long replies are unread: poll sooner, submit fewer at a time, or"
+            + " raise -Xmx").getBytes(StandardCharsets.UTF_8));
 
     private final IngressConfig config;
     private final long unreadBytes;
@@ -110,7 +110,7 @@ public final class LocalSubmitters {
             }
         }
         if (rings.length == SUBMITTERS_MAX) {
-            throw new IllegalStateException("a node serves " + SUBMITTERS_MAX
+            throw new IllegalStateException("a node serves at most " + SUBMITTERS_MAX
                     + " submitters at a time; close those that are no longer used");
         }
         return rings.length;

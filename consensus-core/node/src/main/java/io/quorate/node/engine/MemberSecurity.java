@@ -101,8 +101,8 @@ public final class MemberSecurity implements AutoCloseable {
         counters.set(NodeCounter.KEY_LIST_OUTDATED, keyring.refusal().isPresent() ? 1 : 0);
         if (!clear.isEmpty() && nowNs - warningDueNs >= 0) {
             warningDueNs = nowNs + WARNING_INTERVAL_NS;
-            log.accept(Level.WARNING, "talks in clear text, which anybody can read and forge, with "
-                    + firstOf(clear).stream().map(ClearText::toString)
+            log.accept(Level.WARNING, "communicates in clear text, which anybody can read and"
+                    + " forge, with " + firstOf(clear).stream().map(ClearText::toString)
                             .collect(Collectors.joining(", "))
                     + (clear.size() > NAMED_MAX ? " and " + (clear.size() - NAMED_MAX) + " more"
                             : "") + "; see docs/SECURITY.md");
@@ -238,11 +238,11 @@ public final class MemberSecurity implements AutoCloseable {
                 return null;
             }
             final List<Integer> down = voters(known, known.down::contains);
-            return "would cost member " + self + " its majority, as it lacks the keys that members "
-                    + voters(known, id -> !isListed(known, id, next)) + " use"
+            return "would cost member " + self + " its majority, because the list lacks the keys"
+                    + " that members " + voters(known, id -> !isListed(known, id, next)) + " use"
                     + (down.isEmpty() ? "; "
-                            : ", while members " + down + " are down or have no vote, as far as it"
-                                    + " knows; bring those back first, and ")
+                            : ", while members " + down + " are down or have no vote, as far as"
+                                    + " this member knows; bring them back first, and ")
                     + "keep each old key until its member runs with the new one";
         }
 

@@ -91,8 +91,9 @@ public final class MemberThread implements WaitGuard {
             hasWarned = true;
             System.getLogger("io.quorate.node").log(System.Logger.Level.WARNING, "member " + id()
                     + " of " + group + " waits for its own cluster in a state machine or a"
-                    + " callback, and answers nobody meanwhile. If the majority needs it, the"
-                    + " cluster stands still until the call times out; continue with thenAccept");
+                    + " callback, and cannot answer anyone while it waits. If the majority needs"
+                    + " this member, the cluster stalls until the call times out; use thenAccept"
+                    + " instead of waiting");
         }
     }
 

@@ -20,8 +20,9 @@ public record NodeDescription(RaftConfig config, IngressConfig limits, SnapshotP
     /** Refuses a log that cannot hold the longest command. */
     public NodeDescription {
         if (limits.entryCapacity() > storage.log().maxPayloadLength()) {
-            throw new IllegalArgumentException("the longest command, " + limits.maxCommandLength()
-                    + " bytes, and what a session adds to it are above the log's limit of "
+            throw new IllegalArgumentException("the maximum command length, "
+                    + limits.maxCommandLength()
+                    + " bytes, plus the session header exceeds the log's limit of "
                     + storage.log().maxPayloadLength());
         }
     }

@@ -70,8 +70,8 @@ final class NodeLauncher {
         } catch (final OutOfMemoryError e) {
             transport.close();
             throw new ConfigException("the JVM has too little memory to start this member: "
-                    + e.getMessage() + "; raise -XX:MaxDirectMemorySize or -Xmx, as"
-                    + " docs/operations/MEMORY.md tells below \"Memory for the network\"", e);
+                    + e.getMessage() + "; raise -XX:MaxDirectMemorySize or -Xmx; see \"Memory for"
+                    + " the network\" in docs/operations/MEMORY.md", e);
         } catch (final RuntimeException | Error e) {
             transport.close();              // opened first, as it leaves no files
             throw e;
@@ -97,9 +97,9 @@ final class NodeLauncher {
         }
         final TrustedKey own = keyring.list().find(keyring.own().publicKey());
         if (own == null || own.memberId() != config.memberId()) {
-            throw new ConfigException("the list of security.keys does not have this member's"
-                    + " key as member " + config.memberId() + "; correct security.key, or "
-                    + (own == null ? "add" : "replace the line of " + own.name() + " by") + " `"
+            throw new ConfigException("security.keys does not list this member's key for member "
+                    + config.memberId() + "; correct security.key, or "
+                    + (own == null ? "add" : "replace the line of " + own.name() + " with") + " `"
                     + TrustedKey.member(keyring.own().publicKey(), "member" + config.memberId(),
                             config.memberId()) + "`");
         }
@@ -107,8 +107,8 @@ final class NodeLauncher {
 
     private void requireOneGroup() {
         if (config.shards() != 1) {
-            throw new ConfigException("shards = " + config.shards() + " asks for as many groups;"
-                    + " launch them by ShardedNode, or remove the line");
+            throw new ConfigException("shards = " + config.shards() + " needs several Raft groups;"
+                    + " launch them with ShardedNode, or remove the line");
         }
         Settings.requireHeldWithoutShard(config.limits().held());
         MemberDirectory.requireShards(config.disk().directory(), 1);
@@ -216,11 +216,10 @@ final class NodeLauncher {
             }
             if (!HAS_WARNED.getAndSet(true)) {
                 System.getLogger("io.quorate.node").log(Level.WARNING, "member " + config.memberId()
-                        + " holds no lease and answers LEASE reads as LINEARIZABLE: its host may"
-                        + " be a"
-                        + " virtual machine, whose clocks stand still while it is paused or"
-                        + " migrated;"
-                        + " set lease.trust-clock = true if that never happens, or promise = 0");
+                        + " does not use leases, and answers LEASE reads as LINEARIZABLE: its host"
+                        + " may be a virtual machine, whose clocks stop while it is paused or"
+                        + " migrated; set lease.trust-clock = true if that never happens, or"
+                        + " promise = 0");
             }
             return config.raft().withPromise(0);
         }
@@ -248,11 +247,10 @@ final class NodeLauncher {
             if (!used.isEmpty() && !used.equals(transport)) {
                 throw new ConfigException("transport = " + transport + ", but the member in "
                         + directory + " has used transport = " + used
-                        + ", and members with different"
-                        + " transports do not hear each other; set it back, or change all at once:"
-                        + " stop"
-                        + " all members, remove each file named \"" + FILE
-                        + "\" in their directories, and start them");
+                        + ", and members with different transports cannot communicate; change it"
+                        + " back, or change it on all members at once: stop all members, remove the"
+                        + " file named \"" + FILE
+                        + "\" from each member's directory, and start them again");
             }
         }
 

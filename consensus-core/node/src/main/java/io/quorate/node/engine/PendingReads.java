@@ -318,15 +318,15 @@ final class PendingReads {
     private static String describeThrown(final Throwable reason) {
         final StackTraceElement[] trace = reason.getStackTrace();
         return "the state machine threw " + ApplyException.describe(reason)
-                + (trace.length == 0 ? "" : " at " + trace[0]) + " as it read";
+                + (trace.length == 0 ? "" : " at " + trace[0]) + " during a query";
     }
 
     /** Returns the error text for a reply length that is negative or above {@code longest}. */
     private static String describeLength(final int length, final int longest) {
         return length < 0
-                ? "the state machine returned " + length + ", which is no length of an answer"
-                : "the answer has " + length + " bytes, above max-reply (" + longest
-                        + "): ask for less, or raise it";
+                ? "the state machine returned " + length + ", which is not a valid reply length"
+                : "the reply has " + length + " bytes, which exceeds max-reply (" + longest
+                        + "): ask for less, or raise max-reply";
     }
 
     /**

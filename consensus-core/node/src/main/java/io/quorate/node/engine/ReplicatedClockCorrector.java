@@ -249,15 +249,16 @@ final class ReplicatedClockCorrector {
                     .filter(member -> member.isVoter() && member.id() != self)
                     .map(member -> describe(member.id(), ownMs, nowNs))
                     .collect(Collectors.joining(", "));
-            notices.warn("is alone with its clock, as no majority of the voters agrees on the date"
-                    + " within " + seconds(TOLERANCE_MS) + " (" + others + "); the log's date only"
-                    + " drifts towards this clock, by 3 s a minute: synchronize the hosts' clocks");
+            notices.warn("cannot confirm its clock, because no majority of the voters agrees on the"
+                    + " date within " + seconds(TOLERANCE_MS) + " (" + others + "); the replicated"
+                    + " date only drifts towards this member's clock, by 3 s per minute:"
+                    + " synchronize the hosts' clocks");
         }
 
         private String describe(final int id, final long ownMs, final long nowNs) {
             final long readingMs = raft.clocks().readingOf(id, nowNs);
             return "member " + id
-                    + (readingMs == UNKNOWN ? " tells no time"
+                    + (readingMs == UNKNOWN ? " has not reported its time"
                             : " is " + distance(ownMs - readingMs));
         }
 
@@ -267,12 +268,12 @@ final class ReplicatedClockCorrector {
          */
         void onCorrection(final long behindMs) {
             if (behindMs > TOLERANCE_MS) {
-                notices.info("sets the log's date forward by " + seconds(behindMs)
-                        + ", to that of a majority of the voters' clocks");
+                notices.info("moves the replicated date forward by " + seconds(behindMs)
+                        + ", to match a majority of the voters' clocks");
             } else if (-behindMs > NOTABLE_MS) {
-                notices.warn("sees that the log's date is " + distance(behindMs) + " of the voters'"
-                        + " clocks; it never runs backwards, and loses 3 s a minute until it is"
-                        + " right");
+                notices.warn("sees that the replicated date is "
+                        + distance(behindMs) + " of the voters' clocks; the date never runs"
+                        + " backwards, so it loses 3 s per minute until it is correct");
             }
         }
 
@@ -283,18 +284,19 @@ final class ReplicatedClockCorrector {
         void onNotUpgraded(final long behindMs) {
             if (behindMs > NOTABLE_MS && !hasAdvisedUpgrade) {
                 hasAdvisedUpgrade = true;
-                notices.warn("sees that the log's date is " + distance(behindMs) + " its clock, and"
-                        + " gains only 3 s a minute; `quorate client FILE upgrade` lets it jump");
+                notices.warn("sees that the replicated date is "
+                        + distance(behindMs) + " its clock, and gains only 3 s per minute; run"
+                        + " `quorate client FILE upgrade` to let the date jump forward");
             }
         }
 
         /** Warns that the new history, which this leader has just dated, delays locks. */
         void onLockWait(final long waitMs) {
-            notices.warn("begins a new history, and grants no lock for at least " + seconds(waitMs)
-                    + " (locks.max-timeout), because owners of the old history may still trust"
-                    + " theirs;"
-                    + " if they have all stopped, `quorate client FILE locks --end-wait` ends"
-                    + " that");
+            notices.warn("begins a new history, and will not grant locks for at least "
+                    + seconds(waitMs)
+                    + " (locks.max-timeout), because owners from the old history may still rely on"
+                    + " their locks; if they have all stopped, `quorate client FILE locks"
+                    + " --end-wait` ends the wait");
         }
 
         private static String distance(final long behindMs) {

@@ -65,7 +65,7 @@ public final class ReplyRing {
         final int record = RecordDescriptor.HEADER_LENGTH + lengthOf(maxReplyLength);
         final long bytes = Math.max(8L, 3L * window) * record;
         if (window < 1 || bytes > MAX_RING_BYTES) {
-            throw new IllegalArgumentException("a window must be 1 or more, and its answers must"
+            throw new IllegalArgumentException("a window must be 1 or more, and its replies must"
                     + " fit into 1 GiB: " + window + " of up to " + maxReplyLength + " bytes");
         }
         final int capacity = (int) BitUtil.findNextPositivePowerOfTwo(bytes);

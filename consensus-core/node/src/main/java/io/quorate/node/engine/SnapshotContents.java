@@ -30,9 +30,10 @@ final class SnapshotContents {
         if (isOwn(machine, "snapshot")) {
             for (final String name : new String[] {"beginRestore", "restore"}) {
                 if (!isOwn(machine, name)) {
-                    throw new IllegalArgumentException(machine.getName() + " has snapshot() and no "
-                            + name + "(), so it could not start from its own snapshots; add "
-                            + name + "(), or remove snapshot() to keep the log whole");
+                    throw new IllegalArgumentException(machine.getName() + " implements snapshot()"
+                            + " but not " + name + "(), so it could not start from its own"
+                            + " snapshots; add " + name + "(), or remove snapshot() to keep the"
+                            + " entire log");
                 }
             }
         }

@@ -87,9 +87,9 @@ final class SnapshotManager {
             beginRestore();
         } else if (storage.log().firstIndex() > 1) {
             throw new IllegalStateException("the log begins with entry "
-                    + storage.log().firstIndex() + " and no snapshot says what was before it; bring"
-                    + " snapshots/ back as it was, or, if there are other members, move this one's"
-                    + " directory away and let it rejoin");
+                    + storage.log().firstIndex() + " and no snapshot covers the earlier entries;"
+                    + " restore the original snapshots/, or, if there are other members, move this"
+                    + " member's directory away and let it rejoin");
         }
     }
 
@@ -382,14 +382,14 @@ final class SnapshotManager {
 
         /** Records how many bytes of the leader's snapshot are written here. */
         void onReceived(final long lastIndex, final long done, final long of, final long nowNs) {
-            report("receives", lastIndex, done, of, nowNs);
+            report("is receiving", lastIndex, done, of, nowNs);
             received = done;
             restored = 0;
         }
 
         /** Records how many bytes of a snapshot are restored. */
         void onRestored(final long lastIndex, final long done, final long of, final long nowNs) {
-            report("restores", lastIndex, done, of, nowNs);
+            report("is restoring", lastIndex, done, of, nowNs);
             received = of;
             restored = done;
         }

@@ -154,8 +154,8 @@ final class SnapshotTaker {
         end();
         pauseS = Math.min(Math.max(FIRST_PAUSE_S, 2 * pauseS), LONGEST_PAUSE_S);
         retryNs = nowNs + TimeUnit.SECONDS.toNanos(pauseS);
-        notices.warn("has given up a snapshot of entry " + index + ": " + describe(reason)
-                + "; the log is kept whole meanwhile, and it is tried again in " + pauseS + " s");
+        notices.warn("could not take a snapshot of entry " + index + ": " + describe(reason)
+                + "; it keeps its log entries for now, and will try again in " + pauseS + " s");
     }
 
     private static String describe(final Throwable reason) {
@@ -163,8 +163,8 @@ final class SnapshotTaker {
             return reason.getMessage();
         }
         if (reason instanceof OutOfMemoryError) {
-            return "there is no memory for a copy of the state (" + reason.getMessage()
-                    + "); give the JVM more, or write the state in smaller records";
+            return "there is not enough memory for a copy of the state (" + reason.getMessage()
+                    + "); give the JVM more memory, or write the state in smaller records";
         }
         final StackTraceElement[] trace = reason.getStackTrace();
         return "its state machine threw " + reason + (trace.length == 0 ? "" : " at " + trace[0]);

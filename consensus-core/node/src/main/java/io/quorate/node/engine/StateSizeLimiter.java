@@ -113,10 +113,10 @@ final class StateSizeLimiter {
     }
 
     private Outcome refuse(final long growth) {
-        refusal.wrap(("the state is full: the command adds " + growth + " bytes to "
+        refusal.wrap(("the state is full: the command adds " + growth + " bytes to the current "
                 + (machine.usedBytes() + olderBytes + newerBytes) + ", and member "
-                + limits.lowestMember() + " has room for " + Units.size(limits.lowest())
-                + "; delete data, or raise max-state in its file")
+                + limits.lowestMember() + " has a limit of " + Units.size(limits.lowest())
+                + "; delete data, or raise max-state on that member")
                 .getBytes(StandardCharsets.UTF_8));
         return Outcome.TOO_LARGE;
     }

@@ -13,7 +13,7 @@ import org.agrona.DirectBuffer;
  * store's last entry tell histories apart, because no term is used twice.
  */
 final class StoreOriginCheck {
-    private static final String EMPTY_IT = "empty the store, and the member fills it again";
+    private static final String EMPTY_IT = "empty the store so that the member rebuilds it";
 
     private final long clusterId;
     private final Storage storage;
@@ -44,8 +44,9 @@ final class StoreOriginCheck {
             return false;
         }
         require(index <= raft.lastIndex(), "contains entry " + index + ", but the log ends with"
-                + " entry " + raft.lastIndex() + ", as after a restore from a backup, a recovery or"
-                + " the loss of a disk; copy what you need from the store, then " + EMPTY_IT);
+                + " entry " + raft.lastIndex() + ", which can happen after a restore from a backup,"
+                + " a recovery or the loss of a disk; copy what you need from the store, then "
+                + EMPTY_IT);
         if (isCoveredBySnapshot(index)) {
             if (identity != ownIdentity) {
                 return false;                    // the log's identity at that entry is not known
@@ -53,9 +54,9 @@ final class StoreOriginCheck {
         } else {
             requireOwnCluster(identity == raft.membership().asOf(index).clusterIdentity());
         }
-        require(term == raft.compaction().termAt(index), "is of another history: its entry " + index
-                + " differs from the log's, as after a recovery; copy what you need from the store,"
-                + " then " + EMPTY_IT);
+        require(term == raft.compaction().termAt(index), "belongs to another history: its entry "
+                + index + " differs from the one in the log, which can happen after a recovery;"
+                + " copy what you need from the store, then " + EMPTY_IT);
         return true;
     }
 
@@ -66,7 +67,8 @@ final class StoreOriginCheck {
 
     private static void requireOwnCluster(final boolean isOwn) {
         require(isOwn, "belongs to another cluster or shard than the member's log (a restored"
-                + " backup is another cluster too); give the member its own store, or " + EMPTY_IT);
+                + " backup counts as another cluster); give the member its own store, or "
+                + EMPTY_IT);
     }
 
     static void require(final boolean holds, final String problem) {

@@ -77,7 +77,7 @@ final class CounterChangeLogger {
             if (trips != refused[i]) {
                 text = text == null ? new StringBuilder("is overloaded and refused ")
                         : text.append(", ");
-                text.append(trips - refused[i]).append(" requests by breaker.")
+                text.append(trips - refused[i]).append(" requests because of breaker.")
                         .append(BREAKERS[i].label()).append(" (")
                         .append(counters.applyAsLong(BREAKERS[i].used())).append(" bytes in use)");
                 refused[i] = trips;

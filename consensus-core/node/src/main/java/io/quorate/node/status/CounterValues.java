@@ -191,10 +191,10 @@ public final class CounterValues {
             try {
                 make();
             } catch (final IOException e) {
-                LOGGER.log(Level.WARNING, "the counters in " + directory
-                        + " cannot be made (" + e + "), so no other process can read them;"
-                        + " the member"
-                        + " goes on, and tries again: make room, and let this user write there");
+                LOGGER.log(Level.WARNING, "cannot create the counters file in " + directory
+                        + " (" + e + "), so no other process can read the counters; the member"
+                        + " keeps running and will try again: free some disk space, and check that"
+                        + " this user can write there");
             }
             if (made == null || made.copier() != null) {
                 thread = new Thread(this::run, "quorate-counters " + directory);
@@ -229,7 +229,7 @@ public final class CounterValues {
                 try {
                     make();
                 } catch (final IOException | StorageException e) {
-                    LOGGER.log(Level.DEBUG, "the counters still cannot be made", e);
+                    LOGGER.log(Level.DEBUG, "still cannot create the counters file", e);
                 }
             }
         }

@@ -124,21 +124,20 @@ final class CountersFile {
             if (file.capacity() >= HEADER_LENGTH && file.getIntVolatile(0) == MAGIC
                     && file.getInt(4) > VERSION) {
                 throw new ConfigException(path + " was written by a newer version of Quorate, in"
-                        + " format " + file.getInt(4) + "; this one reads up to " + VERSION
-                        + ": read it with the newer version");
+                        + " format " + file.getInt(4) + "; this version reads formats up to "
+                        + VERSION + ": read it with the newer version");
             }
             if (file.capacity() < HEADER_LENGTH || file.getIntVolatile(0) != MAGIC
                     || file.getInt(4) != VERSION
                     || file.capacity() < length(file.getInt(8))) {   // it grew as it was mapped
-                throw new ConfigException(path + " does not hold counters of this version;"
-                        + " name the directory of a node that is running");
+                throw new ConfigException(path + " does not hold counters of this version; specify"
+                        + " the directory of a running member");
             }
             final CountersFile counters = new CountersFile(file, file.getInt(8), null);
             return new CountersReader(counters.metadata(), counters.values());
         } catch (final IOException e) {
             throw new ConfigException(path + " cannot be read (" + FileErrorMessages.describe(e)
-                    + ");"
-                    + " name the directory of a node that is running", e);
+                    + "); specify the directory of a running member", e);
         }
     }
 
@@ -192,10 +191,11 @@ final class CountersFile {
                 isBehind = false;
             } catch (final IOException e) {
                 if (!isBehind) {
-                    System.getLogger("io.quorate.node").log(Level.WARNING, "other processes see old"
-                            + " counters ("
+                    System.getLogger("io.quorate.node").log(Level.WARNING, "cannot update the"
+                            + " counters file, so other processes see old counters ("
                             + FileErrorMessages.describe(FileErrorMessages.naming(path, e))
-                            + "); the member goes on, and tries again: make room");
+                            + "); the member keeps running and will try again: free some disk"
+                            + " space");
                 }
                 isBehind = true;
             }

@@ -36,9 +36,9 @@ import java.util.stream.Collectors;
  */
 final class ExplanationBuilder {
     /** The likely cause when heartbeats pass and entries do not. */
-    static final String LONG_DATAGRAMS = "The path probably drops long datagrams: see that"
-            + " every link and switch port carries transport.aeron.mtu and 28 bytes more, or lower"
-            + " that setting; with transport = tcp, check the hosts' MTU and any proxy";
+    static final String LONG_DATAGRAMS = "The path probably drops long datagrams: check that every"
+            + " link and switch port can carry transport.aeron.mtu plus 28 bytes, or lower that"
+            + " setting; with transport = tcp, check the hosts' MTU and any proxy";
 
     private final Standing standing;
     private final MemberReport report;
@@ -74,7 +74,7 @@ final class ExplanationBuilder {
                 standing.leaderId()));
         if (report.foreign() != 0) {
             explain.find(MEMBERS, "member " + report.foreign() + " belongs to another cluster with"
-                    + " the same cluster.id, and is ignored; look at its address and directory",
+                    + " the same cluster.id, and is ignored; check its address and directory",
                     List.of());
         }
         if (report.health() != Health.HEALTHY) {
@@ -82,7 +82,7 @@ final class ExplanationBuilder {
         }
         if (report.overload() != null) {
             explain.find(OVERLOAD, "requests were refused in the last "
-                    + time(MemberReport.RECENT_NS) + ", the newest by " + report.overload(),
+                    + time(MemberReport.RECENT_NS) + ", most recently by " + report.overload(),
                     List.of());
         }
         report.addressWarnings().forEach(text -> explain.find(Subject.ADDRESSES, text, List.of()));
@@ -138,11 +138,11 @@ final class ExplanationBuilder {
     private String whyNoElection() {
         final Standing.Member self = standing.member();
         if (self.isDisplaced()) {
-            return "is displaced: the cluster knows it by another storage";
+            return "is displaced: its storage is not the one that the cluster has on record";
         } else if (!self.isVoter()) {
-            return "is no voter, so it starts no election";
+            return "is not a voter, so it does not start an election";
         } else if (!self.isVoteDurable()) {
-            return "waits for its disk to keep its term and vote";
+            return "is waiting for its disk to store its term and vote";
         } else if (isCandidate()) {
             return (standing.role() == Role.CANDIDATE ? "is a candidate" : "asks for pre-votes")
                     + ", with " + votes() + " of " + voters() + " votes";
@@ -189,8 +189,8 @@ final class ExplanationBuilder {
 
     private void commits() {
         final long behind = standing.log().lastIndex() - standing.log().commitIndex();
-        final String since = behind + (behind == 1 ? " entry waits" : " entries wait")
-                + "; the newest commit was " + time(report.commitIdleNs()) + " ago";
+        final String since = behind + (behind == 1 ? " entry is waiting" : " entries are waiting")
+                + "; the last commit was " + time(report.commitIdleNs()) + " ago";
         if (standing.role() != Role.LEADER) {
             find(COMMITS, since + "; only the leader commits", List.of());
             return;
@@ -217,10 +217,10 @@ final class ExplanationBuilder {
                 + (isDiskBehind ? " of " + peer.agreedIndex() + " received, " : ", ")
                 + (standing.log().lastIndex() - peer.matchIndex()) + " behind, "
                 + switch (peer.pace()) {
-                    case PROBED -> "is probed for where the logs match";
+                    case PROBED -> "is being probed to find where the logs match";
                     case STREAMED ->
-                        peer.isWindowFull() ? "its window is full" : "receives entries";
-                    case GETS_SNAPSHOT -> "receives a snapshot";
+                        peer.isWindowFull() ? "its window is full" : "is receiving entries";
+                    case GETS_SNAPSHOT -> "is receiving a snapshot";
                 } + ", " + heard(peer);
     }
 
@@ -231,17 +231,17 @@ final class ExplanationBuilder {
 
     private void applying() {
         find(APPLYING, (standing.log().commitIndex() - report.applied())
-                + " committed entries wait for the state machine, the oldest for "
+                + " committed entries are waiting for the state machine, the oldest for "
                 + time(report.applyNs()), List.of());
     }
 
     // ---- why reads wait -------------------------------------------------------------------------
 
     private void reads() {
-        final String wait = report.reads() + (report.reads() == 1 ? " waits " : " wait ");
+        final String wait = report.reads() + (report.reads() == 1 ? " is" : " are") + " waiting ";
         final Standing.Rounds rounds = standing.rounds();
         if (standing.role() != Role.LEADER) {
-            find(READS, wait + "for a read index of the leader, member " + standing.leaderId(),
+            find(READS, wait + "for a read index from the leader, member " + standing.leaderId(),
                     List.of());
         } else if (rounds.readableIndex() > standing.log().commitIndex()) {
             find(READS, wait + "until an entry of this term is committed", List.of());
@@ -260,8 +260,8 @@ final class ExplanationBuilder {
     private void members() {
         final boolean isCatchingUp = standing.change() == ChangeState.CATCHING_UP;
         if (standing.configuration().isJoint()) {
-            find(MEMBERS, "both majorities are needed, of the old voters and of the new",
-                    List.of());
+            find(MEMBERS, "a majority of the old voters and a majority of the new voters are both"
+                    + " needed", List.of());
         } else if (!standing.isSettled()) {
             find(MEMBERS, "the newest configuration is not committed", List.of());
         } else if (isCatchingUp) {
@@ -282,7 +282,8 @@ final class ExplanationBuilder {
 
     private void damage(final MemberReport.Damage damage) {
         damageOnDisk(damage.inLog(), damage.isLogDamaged()
-                ? "it lets others lead until a snapshot covers that" : "it no longer needs that");
+                ? "it lets others lead until a snapshot covers the damage"
+                : "it no longer needs the damaged data");
         damageOnDisk(damage.inSnapshot(),
                 damage.isSnapshotDamaged() ? "it takes a new snapshot" : "it has a new snapshot");
         if (!damage.received().isEmpty()) {
@@ -316,8 +317,8 @@ final class ExplanationBuilder {
                     + (details.size() == 1 ? "1 member" : details.size() + " members"), details));
         }
         return cluster != ClusterHealth.YELLOW ? List.of() : List.of(new Finding(Subject.MEMBERS,
-                "the leader, member " + leaderId + ", does not say which voter it misses; ask it",
-                List.of()));
+                "the leader, member " + leaderId + ", has not reported which voter is missing or"
+                        + " behind; ask the leader", List.of()));
     }
 
     /** Describes a member's problem as a phrase that follows the member's name. */
@@ -327,10 +328,10 @@ final class ExplanationBuilder {
             case SILENT -> "does not answer the leader";
             case BEHIND -> "lacks entries that are committed";
             case STARVED -> "answers heartbeats, but receives no entries. " + LONG_DATAGRAMS;
-            case DISPLACED -> "has lost its disk: the cluster knows it by another storage, so it"
-                    + " has no vote and gets no entries. Bring its own directory back, or let it"
-                    + " rejoin: \"members remove " + id + "\", start it with an empty directory and"
-                    + " join = true, \"members add " + id + " HOST:PORT\"";
+            case DISPLACED -> "has lost its disk: its storage is not the one that the cluster has"
+                    + " on record, so it has no vote and gets no entries. Restore its original"
+                    + " directory, or let it rejoin: \"members remove " + id + "\", start it with"
+                    + " an empty directory and join = true, \"members add " + id + " HOST:PORT\"";
         };
     }
 
@@ -361,14 +362,13 @@ final class ExplanationBuilder {
         String reason() {
             final List<Integer> holders = those(Answer.HAS_LOG);
             if (!holders.isEmpty()) {
-                return "has an empty log and member " + holders.get(0) + " has one, so it starts no"
-                        + " new cluster; have member " + holders.get(0) + " add it: members add "
-                        + self + " " + address();
+                return "has an empty log and member " + holders.get(0) + " has a log with entries,"
+                        + " so it does not start a new cluster; ask member " + holders.get(0)
+                        + " to add it: members add " + self + " " + address();
             }
             return logHolder != 0
-                    ? "has heard of the log of member " + logHolder + ", so it starts no"
-                            + " new cluster"
-                            + " and waits for that one"
+                    ? "has learned that member " + logHolder + " has a log, so it waits for that"
+                            + " member instead of starting a new cluster"
                     : "has an empty log, and founds a cluster when all listed members"
                             + " answer that they"
                             + " are empty and list the same members";
@@ -390,12 +390,11 @@ final class ExplanationBuilder {
                 case SILENT -> "does not answer";
                 case EMPTY -> "is empty, and lists the same members";
                 case HAS_LOG -> "has a log";
-                case KNOWS_LOG -> "is empty, and has heard of a member that has a log";
-                case LISTS_OTHERS -> "is empty, and lists other members or roles; give all"
-                        + " files the"
-                        + " same list";
-                case JOINS -> "is to join a cluster; remove join = true there, or list it"
-                        + " nowhere else";
+                case KNOWS_LOG -> "is empty, and knows of a member that has a log";
+                case LISTS_OTHERS -> "is empty, and lists other members or roles; list the same"
+                        + " members in every member's file";
+                case JOINS -> "is set to join an existing cluster; remove join = true from its"
+                        + " file, or remove it from the other members' files";
             };
         }
 
@@ -408,15 +407,15 @@ final class ExplanationBuilder {
             }
             final List<Integer> silent = those(Answer.SILENT);
             final String command = ", run \"quorate client FILE found\" or call RaftNode.found();"
-                    + " it takes " + majority();
+                    + " this needs " + majority();
             if (silent.isEmpty()) {
                 return List.of("to found a new cluster without the data of that log" + command);
             }
-            return List.of("the cluster begins by itself once all listed members run; wait"
-                    + " for them",
+            return List.of("the cluster starts automatically once all listed members are running;"
+                    + " wait for them",
                     "to found a cluster without " + members(silent) + command,
                     "WARNING: " + members(silent) + " must never have held data of this cluster;"
-                            + " else there are two clusters, and both take writes");
+                            + " otherwise there will be two clusters that both accept writes");
         }
 
         /** Returns why an operator's request to force the cluster's bootstrap has failed. */
@@ -429,8 +428,8 @@ final class ExplanationBuilder {
                 return objections;
             }
             final List<Integer> silent = those(Answer.SILENT);
-            return silent.isEmpty() ? "no election has ended in time; try again"
-                    : "it takes " + majority() + ", and there is no answer from " + members(silent)
+            return silent.isEmpty() ? "no election finished in time; try again"
+                    : "it needs " + majority() + ", and there is no answer from " + members(silent)
                             + "; start more of them, and try again";
         }
 

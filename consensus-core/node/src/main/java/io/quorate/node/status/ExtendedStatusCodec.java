@@ -106,7 +106,7 @@ public final class ExtendedStatusCodec {
                 in -> new SecurityStatus(SecurityMode.valueOf(in.readUTF()),
                         SecurityMode.valueOf(in.readUTF()), in.readUTF(), in.readInt(),
                         readClearText(in), readIds(in), in.readUTF()),
-                () -> SecurityStatus.OFF, "a member's state of security is cut short");
+                () -> SecurityStatus.OFF, "a member's security status is truncated");
     }
 
     private static List<ClearText> readClearText(final DataInputStream in) throws IOException {
@@ -145,7 +145,7 @@ public final class ExtendedStatusCodec {
                 counters.put(in.readUTF(), in.readLong());
             }
             return counters;
-        }, () -> counters, "a member's counters are cut short");
+        }, () -> counters, "a member's counters are truncated");
     }
 
     /** Encodes the report as the body of a reply. */
@@ -161,7 +161,7 @@ public final class ExtendedStatusCodec {
     public static ProcessReport decodeReport(final byte[] body) {
         return unframe(body,
                 in -> new ProcessReport(in.readUTF(), in.readUTF(), in.readUTF()),
-                () -> new ProcessReport("", "", ""), "a member's report is cut short");
+                () -> new ProcessReport("", "", ""), "a member's report is truncated");
     }
 
     /** Encodes the explanation as the body of a reply. */
@@ -187,7 +187,7 @@ public final class ExtendedStatusCodec {
         return unframe(body, ExtendedStatusCodec::explanation, () -> {
             final MemberStatus status = MemberStatus.of(body);
             return new Explanation(status.toString(), status.cluster(), List.of());
-        }, "a member's explanation is cut short");
+        }, "a member's explanation is truncated");
     }
 
     private static Explanation explanation(final DataInputStream in) throws IOException {

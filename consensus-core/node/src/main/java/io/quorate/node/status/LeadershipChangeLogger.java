@@ -78,7 +78,7 @@ final class LeadershipChangeLogger {
 
     private String before() {
         final LeaderLoss loss = lastLoss.get();
-        return loss == null ? "" : LazyLogSink.join("; before, member ", loss.leaderId(),
+        return loss == null ? "" : LazyLogSink.join("; previously, member ", loss.leaderId(),
                 " led term ", loss.term(), ", until ", describe(loss));
     }
 

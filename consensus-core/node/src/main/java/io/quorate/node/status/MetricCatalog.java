@@ -46,7 +46,8 @@ final class MetricCatalog {
 
     static Metric lag(final int follower, final MetricsSampler sampler) {
         return new Metric(Kind.GAUGE, PREFIX + "follower.lag", "entries",
-                "Entries of the leader that a follower has not stored; NaN on other members.",
+                "Entries in the leader's log that a follower has not stored; NaN except on the"
+                        + " leader.",
                 Map.of("follower", Integer.toString(follower)), () -> sampler.lag(follower),
                 () -> 0);
     }
@@ -78,15 +79,16 @@ final class MetricCatalog {
                 Map.of(), of(NodeCounter.EXECUTED));
         add(Kind.COUNTER, "applied", BYTES, "Bytes of the committed entries that were applied.",
                 Map.of(), sampler::appliedBytes);
-        timer("sync.time", "From appending an entry until it is durable here; sampled.",
-                sampler.sync);
-        timer("commit.time", "From appending an entry until it is committed, on the leader;"
+        timer("sync.time", "Time from appending an entry until it is durable on this member;"
+                + " sampled.", sampler.sync);
+        timer("commit.time", "Time from appending an entry until it is committed, on the leader;"
                 + " sampled.", sampler.commit);
-        timer("apply.time", "A batch of commands in the state machine.", sampler.apply);
+        timer("apply.time", "Time that the state machine takes for a batch of commands.",
+                sampler.apply);
     }
 
     private void addRequests() {
-        gauge("sessions", "Open sessions of clients.", of(NodeCounter.SESSIONS));
+        gauge("sessions", "Open client sessions.", of(NodeCounter.SESSIONS));
         for (final NodeCounter answer : ANSWERS) {
             add(Kind.COUNTER, "answers", NO_UNIT, "Requests that this member has answered.",
                     Map.of("outcome", answer.name().toLowerCase(Locale.ROOT)), of(answer));
@@ -101,12 +103,14 @@ final class MetricCatalog {
     }
 
     private void addSecurity() {
-        add(Kind.COUNTER, "tcp.expelled.connections", NO_UNIT, "TCP connections that were too many,"
-                + " foreign, mute or not reading.", Map.of(), of(NodeCounter.TRANSPORT_EXPELLED));
+        add(Kind.COUNTER, "tcp.expelled.connections", NO_UNIT, "TCP connections that were closed or"
+                + " refused because they were over the limit, foreign, silent or not reading.",
+                Map.of(), of(NodeCounter.TRANSPORT_EXPELLED));
         add(Kind.COUNTER, "security.denied.requests", NO_UNIT, "Requests that were refused because"
                 + " their key lacks the right.", Map.of(), of(NodeCounter.DENIED));
-        add(Kind.COUNTER, "security.rejected.frames", NO_UNIT, "Frames without a listed key,"
-                + " repeated or damaged.", Map.of(), of(NodeCounter.TRANSPORT_REJECTED));
+        add(Kind.COUNTER, "security.rejected.frames", NO_UNIT, "Frames that were rejected because"
+                + " they had no listed key, or were replayed or damaged.", Map.of(),
+                of(NodeCounter.TRANSPORT_REJECTED));
         add(Kind.COUNTER, "security.refused.lists", NO_UNIT, "New lists of keys that were refused.",
                 Map.of(), of(NodeCounter.KEY_LISTS_REFUSED));
         gauge("security.list.outdated", "1 while the newest list of keys is refused, else 0.",

@@ -273,7 +273,8 @@ public final class NodeEventLogger {
             if (index > seenIndex && index <= commitIndex) {
                 seenIndex = index;
                 log.log(Level.WARNING, "follows a new history from entry ", index, " on: after"
-                        + " \"quorate recover\" acknowledged writes may be lost, and sessions end");
+                        + " \"quorate recover\", acknowledged writes may be lost, and all sessions"
+                        + " end");
                 if (status.droppedFrom() > 0 && status.droppedFrom() <= index) {
                     log.log(Level.WARNING, "has dropped its entries " + status.droppedFrom()
                             + " to "
@@ -317,8 +318,8 @@ public final class NodeEventLogger {
         void report(final long nowNs, final boolean isLeader) {
             if (raft.stall().term() != stalledTerm) {
                 stalledTerm = raft.stall().term();
-                log.log(Level.WARNING, "has given up leading term ", stalledTerm,
-                        ", as a majority answered its heartbeats but received none of its"
+                log.log(Level.WARNING, "has stepped down as the leader of term ", stalledTerm,
+                        ", because a majority answered its heartbeats but received none of its"
                                 + " entries. ",
                         ExplanationBuilder.LONG_DATAGRAMS);
             }
@@ -392,7 +393,7 @@ public final class NodeEventLogger {
         private void reportStored() {
             if (counters.get(NodeCounter.DAMAGE_IN_LOG) > inLog) {
                 inLog = counters.get(NodeCounter.DAMAGE_IN_LOG);
-                onFound(stored.logFinding(), "lets others lead until a snapshot covers that");
+                onFound(stored.logFinding(), "lets others lead until a snapshot covers the damage");
             }
             if (counters.get(NodeCounter.DAMAGE_IN_SNAPSHOTS) > inSnapshots) {
                 inSnapshots = counters.get(NodeCounter.DAMAGE_IN_SNAPSHOTS);
@@ -400,7 +401,7 @@ public final class NodeEventLogger {
             }
             if (isRepairDue && !stored.isLogDamaged() && !stored.isSnapshotDamaged()) {
                 isRepairDue = false;
-                log.log(Level.INFO, "no longer needs what was damaged");
+                log.log(Level.INFO, "no longer needs the damaged data");
             }
         }
 
@@ -421,7 +422,7 @@ public final class NodeEventLogger {
             if (corrupt > inHeaders) {
                 inHeaders = corrupt;
                 receivedDueNs = nowNs + PAUSE_NS;
-                log.log(Level.WARNING, "has dropped messages that were damaged on the way"
+                log.log(Level.WARNING, "has dropped messages that were damaged in transit"
                         + " (", corrupt,
                         " so far); check the network");
             }

@@ -36,8 +36,8 @@ final class OpenPortWarning {
                 openAddress(config.wire().options(), member.address())
                         .filter(open -> WARNED.add(member.address()))
                         .ifPresent(open -> log.accept(Level.WARNING, "listens at " + open + " with"
-                                + " security = off: all who reach that port can read, write and"
-                                + " change the members; see docs/SECURITY.md"));
+                                + " security = off: anyone who can reach that port can read, write"
+                                + " and change the members; see docs/SECURITY.md"));
             }
         }
     }

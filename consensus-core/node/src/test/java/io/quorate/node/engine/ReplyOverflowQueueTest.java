@@ -101,7 +101,7 @@ class ReplyOverflowQueueTest {
                 Outcome.COMMITTED, Outcome.ANSWER_TOO_LONG, Outcome.REFUSED, Outcome.ANSWERED),
                 replies.stream().map(Reply::outcome).toList());
         assertEquals(7, replies.get(4).index());
-        assertTrue(replies.get(4).text().contains("too many long ones are unread"));
+        assertTrue(replies.get(4).text().contains("too many long replies are unread"));
         assertEquals(replies.get(4).text(), replies.get(5).text());
         assertArrayEquals(text.byteArray(), replies.get(6).bytes());
     }

@@ -27,9 +27,9 @@ class CounterChangeLoggerTest {
             counters.merge(Breaker.HEAP.trips(), 5L, Long::sum);
             events.report(tenth * SECOND / 10, true, false);
         }
-        assertEquals(List.of("WARNING is overloaded and refused 5 requests by breaker.heap"
-                + " (0 bytes in use)", "WARNING is overloaded and refused 50 requests by"
-                        + " breaker.heap (0 bytes in use)"), logged);
+        assertEquals(List.of("WARNING is overloaded and refused 5 requests because of breaker.heap"
+                + " (0 bytes in use)", "WARNING is overloaded and refused 50 requests because of"
+                + " breaker.heap (0 bytes in use)"), logged);
     }
 
     @Test

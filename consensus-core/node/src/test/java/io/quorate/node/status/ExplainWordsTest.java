@@ -30,9 +30,10 @@ class ExplainWordsTest {
     @ParameterizedTest
     @CsvSource({
         // voter, displaced, durable, promised ms, fitness, delay ms
-        "true,  true,  true,  0,  FIT,    5, is displaced: the cluster knows it by another storage",
-        "false, false, true,  0,  FIT,    5, 'is no voter, so it starts no election'",
-        "true,  false, false, 0,  FIT,    5, waits for its disk to keep its term and vote",
+        "true,  true,  true,  0,  FIT,    5, is displaced: its storage is not the one that the"
+                + " cluster has on record",
+        "false, false, true,  0,  FIT,    5, 'is not a voter, so it does not start an election'",
+        "true,  false, false, 0,  FIT,    5, is waiting for its disk to store its term and vote",
         "true,  false, true,  70, FIT,    5, has promised not to vote for 70 ms",
         "true,  false, true,  0,  UNFIT,  5, 'is unhealthy, so others start an election first'",
         "true,  false, true,  0,  NEEDED, 5, starts an election in 5 ms",
@@ -100,14 +101,14 @@ class ExplainWordsTest {
         assertEquals(List.of(new Explanation.Detail(1, "leads; its own disk is durable up to 8"),
                 new Explanation.Detail(2, "is durable up to 3 of 9 received, 7 behind, its window"
                         + " is full, last message 12 s ago"),
-                new Explanation.Detail(3, "is durable up to 0, 10 behind, receives a snapshot, no"
-                        + " message in this term")),
+                new Explanation.Detail(3, "is durable up to 0, 10 behind, is receiving a snapshot,"
+                        + " no message in this term")),
                 finding(standing(Role.LEADER, 1, SOUND, List.of(), peers, 0), 0).details());
     }
 
     @Test
     void aReadWaitsForTheTermsFirstCommit() {
-        assertEquals("2 wait until an entry of this term is committed", finding(
+        assertEquals("2 are waiting until an entry of this term is committed", finding(
                 standing(Role.LEADER, 1, SOUND, List.of(), List.of(), 9), 1).sentence());
     }
 

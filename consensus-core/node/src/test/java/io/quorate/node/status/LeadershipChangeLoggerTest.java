@@ -47,7 +47,7 @@ class LeadershipChangeLoggerTest {
         at(3, Role.LEADER, 5, SELF);
         assertEquals(List.of("INFO follows member 2 in term 4",
                 "DEBUG is CANDIDATE in term 5 and knows no leader",
-                "INFO leads in term 5; before, member 2 led term 4, until " + text), logged);
+                "INFO leads in term 5; previously, member 2 led term 4, until " + text), logged);
     }
 
     @Test
@@ -79,7 +79,7 @@ class LeadershipChangeLoggerTest {
     }
 
     private static String warning(final int silentMs) {
-        return "WARNING has had no leader for " + silentMs + " ms; before, member 1 led term 4,"
+        return "WARNING has had no leader for " + silentMs + " ms; previously, member 1 led term 4,"
                 + " until it had no contact with a majority" + System.lineSeparator()
                 + "explained";
     }

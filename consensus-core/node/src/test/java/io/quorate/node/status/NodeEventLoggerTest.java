@@ -32,7 +32,7 @@ class NodeEventLoggerTest {
             final int first = Await.found("a leader that all know", () -> agreedLeader(cluster));
             awaitLogged("INFO member " + first + " of cluster \\d+ leads in term \\d+.*");
             cluster.node(first).close();
-            awaitLogged("INFO .* in term \\d+; before, member " + first
+            awaitLogged("INFO .* in term \\d+; previously, member " + first
                     + " led term \\d+, until .+");
         }
     }
