@@ -165,7 +165,8 @@ final class RunningCluster<M extends StateMachine> implements AutoCloseable {
             requireNoFailure();
             Destination.guard(this::destination, true).check();
             if (System.nanoTime() - startNs > TIMEOUT.toNanos()) {
-                throw new AssertionError("waited " + TIMEOUT.toSeconds() + " s in vain for " + what
+                throw new AssertionError("timed out after " + TIMEOUT.toSeconds() + " s waiting"
+                        + " for " + what
                         + members.stream().map(member -> "\n" + member.node().explain())
                                 .collect(Collectors.joining()));
             }

@@ -67,7 +67,7 @@ public final class TestCluster<M extends StateMachine>
     /** Sets a key of docs/CONFIGURATION.md for all members, before the cluster starts. */
     public TestCluster<M> set(final String key, final String value) {
         if (running != null) {
-            throw new IllegalStateException("the cluster runs already; set " + key
+            throw new IllegalStateException("the cluster is already running; set " + key
                     + " where its field is declared");
         }
         settings.add(cluster -> cluster.set(key, value));
@@ -145,7 +145,7 @@ public final class TestCluster<M extends StateMachine>
 
     private RunningCluster<M> running() {
         if (running == null) {
-            throw new IllegalStateException("the cluster does not run; annotate its field with"
+            throw new IllegalStateException("the cluster is not running; annotate its field with"
                     + " @RegisterExtension, and use it in a test or in @BeforeEach");
         }
         return running;

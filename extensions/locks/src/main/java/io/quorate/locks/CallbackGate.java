@@ -78,8 +78,8 @@ final class CallbackGate {
         try {
             final boolean isNeeded = connection.guard.conflict(false) != null;
             if (!(isNeeded ? await(NEEDED_THREAD_NS) : await(PATIENCE_NS) || interruptAndAwait())) {
-                connection.scheduler.warn(name + " is closed, but its last call still runs; close"
-                        + " it on a thread that the call does not wait for");
+                connection.scheduler.warn(name + " is closed, but its last callback is still"
+                        + " running; close it from a thread that the callback does not wait for");
             }
         } finally {
             CLOSING.remove(Thread.currentThread());

@@ -21,7 +21,7 @@ public record Condition(String lock, long token) implements CommandWrapper {
     public Condition {
         LockNameValidator.check("a lock's name", lock);
         if (token <= 0) {
-            throw new IllegalArgumentException("a token is above 0, not " + token);
+            throw new IllegalArgumentException("a token must be greater than 0, not " + token);
         }
     }
 

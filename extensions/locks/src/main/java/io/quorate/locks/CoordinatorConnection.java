@@ -25,11 +25,11 @@ import java.util.function.Predicate;
  * asked by a linearizable read instead, so no answer is older than an earlier one.
  */
 class CoordinatorConnection {
-    static final String NO_COORDINATOR = "the members know no sessions and locks; run this build's"
-            + " \"quorate node\", or launch them with Coordinator.around(stateMachine)";
+    static final String NO_COORDINATOR = "the members do not support sessions and locks; run this"
+            + " build's \"quorate node\", or launch them with Coordinator.around(stateMachine)";
     static final String CLIENT_CLOSED = "the client is closed";
-    static final String REPLACED = "only another cluster answers at the members' addresses, as"
-            + " after a restore from a backup; connect a new client";
+    static final String REPLACED = "a different cluster now answers at the members' addresses, for"
+            + " example after a restore from a backup; connect a new client";
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long THREAD_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(250);
 

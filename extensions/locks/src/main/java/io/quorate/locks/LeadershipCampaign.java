@@ -76,7 +76,7 @@ final class LeadershipCampaign {
             connection.after(PAUSE_AFTER_REFUSAL_NS, this::start);
         }
         connection.scheduler.warn("cannot compete to lead '" + name + "'"
-                + (isFinal ? " any more: " : ", and tries again: ") + reason);
+                + (isFinal ? " any more: " : ", retrying: ") + reason);
     }
 
     private void onDecided() {
@@ -109,8 +109,8 @@ final class LeadershipCampaign {
         }
         if (held.lease.mustStopLeading()) {
             endTerm();
-            connection.scheduler.warn("stops leading '" + name + "': all connections by which"
-                    + " members watch this process have ended, and no member answers");
+            connection.scheduler.warn("giving up leadership of '" + name + "': all connections that"
+                    + " members use to monitor this process have closed, and no member answers");
         } else {
             connection.after(SessionDoubt.PATIENCE_NS / 4, () -> checkDoubt(held));
         }
@@ -127,9 +127,10 @@ final class LeadershipCampaign {
         connection.after(held.lease.timeoutNs, () -> {
             if (!held.isReleased()) {
                 release();
-                connection.scheduler.warn("the leader of '" + name + "' has not returned within a"
-                        + " session timeout after its term, and another may lead beside it; let it"
-                        + " heed interrupts or term.isValid(), and keep its calls' timeout short");
+                connection.scheduler.warn("the leader callback of '" + name + "' has not returned"
+                        + " within one session timeout after its term ended, so another leader may"
+                        + " run at the same time; make the callback respond to interrupts or check"
+                        + " term.isValid(), and use short timeouts for its calls");
             }
         });
     }

@@ -65,7 +65,7 @@ public final class Lock implements AutoCloseable {
     private LockLostException lost() {
         return new LockLostException("the lock '" + claim.name + "' is no longer held: "
                 + (claim.isReleased() ? "it was released"
-                        : claim.lease + " has ended, as " + claim.lease.endReason()));
+                        : claim.lease + " has ended because " + claim.lease.endReason()));
     }
 
     @Override

@@ -116,7 +116,7 @@ public final class LockAdmin {
 
     private boolean revoke(final long id, final int force) {
         if (store.askTimeoutMsMax() == 0) {
-            throw new IllegalStateException("the cluster cannot end a session before its upgrade;"
+            throw new IllegalStateException("the cluster cannot end a session until it is upgraded;"
                     + " run \"quorate client FILE upgrade\" once all members have this build");
         }
         return isFound(store.write(

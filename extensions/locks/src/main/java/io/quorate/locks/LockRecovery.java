@@ -29,9 +29,9 @@ public final class LockRecovery {
     /** Returns a sentence that tells a user why no lock is granted for {@code remainingWait}. */
     public static String explain(final Duration remainingWait) {
         return "the cluster grants no lock for another " + remainingWait.plusMillis(999).toSeconds()
-                + " s, because it was recovered or restored and earlier owners may still trust"
-                + " theirs; if they have all stopped, \"quorate client FILE locks --end-wait\" ends"
-                + " the wait";
+                + " s, because it was recovered or restored and earlier owners may still believe"
+                + " that they hold their locks; if they have all stopped, \"quorate client FILE"
+                + " locks --end-wait\" ends the wait";
     }
 
     /** Returns for how much longer the cluster grants no lock; zero if it grants them. */
@@ -64,8 +64,8 @@ public final class LockRecovery {
     public void raiseTokensAbove(final long floor) {
         TokenFloor.check(floor);
         if (store.askTimeoutMsMax() == 0) {
-            throw new IllegalStateException("the cluster cannot take a token floor before its"
-                    + " upgrade; run \"quorate client FILE upgrade\" once all members have this"
+            throw new IllegalStateException("the cluster cannot set a token floor until it is"
+                    + " upgraded; run \"quorate client FILE upgrade\" once all members have this"
                     + " build");
         }
         submit(CoordinatorRequest.of(Opcode.RAISE_TOKENS).withNumber(floor));

@@ -74,8 +74,9 @@ public final class Session implements AutoCloseable {
             lease.onEnd(() -> failure.complete(lease.endReason()));
             lease.open(() -> failure.complete(null));
         }
-        final String reason = failure.completeOnTimeout("the cluster has not answered within half"
-                + " its timeout for " + OPEN_SECONDS + " s", OPEN_SECONDS, TimeUnit.SECONDS).join();
+        final String reason = failure.completeOnTimeout("for " + OPEN_SECONDS + " s, the cluster"
+                + " did not answer within half of the session timeout",
+                OPEN_SECONDS, TimeUnit.SECONDS).join();
         if (reason != null) {
             final Right missing = connection.missingRight();
             close();
@@ -276,12 +277,13 @@ public final class Session implements AutoCloseable {
 
     private void requireOpen() {
         if (scope.isClosed()) {
-            throw new SessionLostException(lease + " has ended, as it was closed");
+            throw new SessionLostException(lease + " has ended because it was closed");
         }
         if (!lease.isAlive()) {
-            throw new SessionLostException(lease + " has ended, as " + lease.endReason()
+            throw new SessionLostException(lease + " has ended because " + lease.endReason()
                     + (lease.equals(scope.sessions.current()) ? ""
-                            : "; a leader goes on in a new one, which term.session() returns"));
+                            : "; a leader continues in a new session, which term.session()"
+                                    + " returns"));
         }
     }
 

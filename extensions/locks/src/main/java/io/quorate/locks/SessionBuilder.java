@@ -38,8 +38,8 @@ public final class SessionBuilder {
         timeoutMs = timeout.toMillis();
         if (timeoutMs < CoordinatorCommandApplier.TIMEOUT_MS_MIN
                 || timeoutMs > CoordinatorCommandApplier.TIMEOUT_MS_MAX) {
-            throw new IllegalArgumentException("a session's timeout must be 100 ms to a day, not "
-                    + timeoutMs + " ms");
+            throw new IllegalArgumentException("a session's timeout must be between 100 ms and one"
+                    + " day, not " + timeoutMs + " ms");
         }
         return this;
     }
@@ -62,7 +62,7 @@ public final class SessionBuilder {
         if (address.isUnresolved() || reached.isUnresolved()
                 || reached.getAddress().isAnyLocalAddress()) {
             throw new IllegalArgumentException("members cannot connect to " + reached
-                    + "; give an IP address of this host, or a name that has one");
+                    + "; give an IP address of this host, or a name that resolves to one");
         }
         bound = address;
         advertised = forMembers;
@@ -147,8 +147,9 @@ public final class SessionBuilder {
                 throw new UncheckedIOException("a session cannot listen at " + bound + ": "
                         + e.getMessage() + "; free the port, or choose another", e);
             }
-            SystemScheduler.LOGGER.log(Level.WARNING, "a session cannot listen, so only its timeout"
-                    + " will notice the end of this process: " + e.getMessage());
+            SystemScheduler.LOGGER.log(Level.WARNING, "a session cannot open its listening port, so"
+                    + " if this process dies, the cluster will notice only when the session times"
+                    + " out: " + e.getMessage());
             return null;
         }
     }

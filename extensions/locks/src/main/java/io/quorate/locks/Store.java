@@ -99,7 +99,8 @@ public final class Store {
 
     private static long millisOf(final Duration timeToLive) {
         if (timeToLive.toMillis() < 1) {
-            throw new IllegalArgumentException("a time to live is 1 ms or more, not " + timeToLive);
+            throw new IllegalArgumentException("a time to live must be at least 1 ms, not "
+                    + timeToLive);
         }
         return timeToLive.toMillis();
     }
@@ -337,7 +338,7 @@ public final class Store {
         final byte[] reply = bodyOf(response);
         final KeyValue.Status status = KeyValue.status(reply);
         if (status != KeyValue.Status.OK && status != KeyValue.Status.NOT_FOUND) {
-            throw new IllegalStateException("the store answers " + status
+            throw new IllegalStateException("the store replied with " + status
                     + (status == KeyValue.Status.TOO_LONG
                             ? "; raise max-reply in the members' files" : ""));
         }

@@ -75,8 +75,9 @@ public final class SessionOwnerMonitor implements AutoCloseable {
                 watch(member, links, submitter);
             } catch (final RuntimeException e) {
                 if (member.isRunning()) {
-                    System.getLogger("io.quorate.locks").log(Level.WARNING, "cannot watch the"
-                            + " owners of sessions, so only timeouts notice their end: " + e);
+                    System.getLogger("io.quorate.locks").log(Level.WARNING, "cannot monitor session"
+                            + " owners, so an owner's death is noticed only when its session times"
+                            + " out: " + e);
                 }
                 LockSupport.parkNanos(RETRY_NS);
             }
