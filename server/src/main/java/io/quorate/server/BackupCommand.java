@@ -17,10 +17,10 @@ import picocli.CommandLine.Parameters;
 
 /** {@code quorate backup}: checks a back-up, or makes a new cluster's directories from it. */
 @Command(name = "backup", subcommands = {BackupCommand.Check.class, BackupCommand.Restore.class},
-        header = "Checks or restores a back-up.", synopsisHeading = "%nUsage: ",
+        header = "Checks or restores a backup.", synopsisHeading = "%nUsage: ",
         customSynopsis = "quorate backup check|restore OUT [FILE...] [--json]",
         commandListHeading = "%nActions:%n",
-        description = "\"quorate client FILE backup save OUT\" makes one.",
+        description = "To create a backup, run \"quorate client FILE backup save OUT\".",
         footer = """
         Examples:
           quorate backup check monday.backup
@@ -29,13 +29,13 @@ import picocli.CommandLine.Parameters;
 public final class BackupCommand extends Verb {
     @Override
     public Integer call() {
-        throw new BadInputException("say what to do: check or restore; \"quorate client FILE backup"
-                + " save OUT\" makes a back-up");
+        throw new BadInputException("missing action: use check or restore; to create a backup, run"
+                + " \"quorate client FILE backup save OUT\"");
     }
 
     /** An action on a file, which needs no running cluster. */
     abstract static class Action extends Verb {
-        @Parameters(index = "0", paramLabel = "OUT", description = "The back-up.")
+        @Parameters(index = "0", paramLabel = "OUT", description = "The backup file.")
         private Path file;
 
         @Option(names = "--json", description = "Prints the answer as one line of JSON.")
@@ -63,7 +63,7 @@ public final class BackupCommand extends Verb {
 
     /** {@code quorate backup check}. */
     @Command(name = "check", synopsisHeading = "%nUsage: ",
-            header = "Reads a back-up whole, and tells what it holds.")
+            header = "Verifies a whole backup, and shows what it contains.")
     static final class Check extends Action {
         @Override
         void run(final Backup backup, final CommandOutput out) {
@@ -73,11 +73,12 @@ public final class BackupCommand extends Verb {
 
     /** {@code quorate backup restore}. */
     @Command(name = "restore", synopsisHeading = "%nUsage: ",
-            header = "Makes the first directories of a new cluster from a back-up.",
+            header = "Creates the data directories of a new cluster from a backup.",
             description = """
-            The members, their addresses and cluster.id may be any; shards must be as it was. The
-            new cluster has an identity of its own, so it never talks to the original. Each
-            directory must be empty or absent. If the command was killed, give it again.
+            The members, their addresses and cluster.id may differ from the original, but the number
+            of shards must be the same. The new cluster has its own identity, so it never talks to
+            the original. Each directory must be empty or absent. If the command is interrupted, run
+            it again.
             """)
     static final class Restore extends Action {
         @Parameters(index = "1..*", arity = "1..*", paramLabel = "FILE",
@@ -85,13 +86,13 @@ public final class BackupCommand extends Verb {
         private List<Path> files;
 
         @Option(names = "--name", paramLabel = "NAME",
-                description = "Needed if each host restores its own member: the same word on all"
-                + " hosts, and a new one for each restore.")
+                description = "Required if each host restores its own member. Use the same name on"
+                + " all hosts, and a new name for each restore.")
         private String name;
 
         @Option(names = "--token-floor", paramLabel = "TOKEN",
-                description = "Makes all fencing tokens higher than this one. Give the same on all"
-                + " hosts.")
+                description = "Makes all fencing tokens higher than TOKEN. Use the same value on"
+                + " all hosts.")
         private long tokenFloor;
 
         @Override

@@ -22,12 +22,13 @@ final class ClassArchiveCheck {
         if (mark == null || jvmInfo.contains("sharing")) {
             return;
         }
-        err.println("quorate: this JVM's options do not fit the archive of classes in "
-                + Path.of(mark).getParent() + ", so it starts without; nothing else changes");
+        err.println("quorate: this JVM's options do not match the class archive in "
+                + Path.of(mark).getParent() + ", so it starts without the archive; this affects"
+                + " only the startup time");
         try {
             Files.createFile(Path.of(mark));
         } catch (final IOException e) {
-            err.println("  set QUORATE_CLASS_ARCHIVE=off to be told no more");
+            err.println("  set QUORATE_CLASS_ARCHIVE=off to silence this message");
         }
     }
 }

@@ -38,16 +38,16 @@ import picocli.CommandLine.ScopeType;
     MembersCommand.class, TransferCommand.class, SnapshotCommand.class,
     BackupSaveCommand.Parent.class,
     FoundClusterCommand.class, UpgradeCommand.class, SkipEntryCommand.class},
-        header = "Puts, gets, and looks after the members of a running cluster.",
+        header = "Reads and writes keys, and manages a running cluster.",
         synopsisHeading = "%nUsage: ",
-        customSynopsis = "quorate client FILE ACTION [WORD...] [--timeout TIME] [--json]",
+        customSynopsis = "quorate client FILE ACTION [ARG...] [--timeout TIME] [--json]",
         commandListHeading = "%nActions:%n",
         description = """
 
-            FILE is what a member was started from, or any that names cluster.id, transport and
-            member.1 and so on. Behind a tunnel or balancer, cluster.id and transport.tcp.connect
-            are enough. The leader is found by itself. What is put is executed once, however often
-            it had to be sent.
+            FILE is a member's configuration file, or any file that sets cluster.id, transport,
+            member.1 and so on. Behind a tunnel or load balancer, cluster.id and
+            transport.tcp.connect are enough. The client finds the leader by itself. A write is
+            executed only once, even if the client has to send it several times.
             """,
         footer = """
 
@@ -59,33 +59,34 @@ import picocli.CommandLine.ScopeType;
               quorate client member.properties status
               quorate client member.properties members add 4 127.0.0.1:9004
 
-            Answers go to standard output; reasons, warnings and progress to standard error.
-            Exit codes: 0 done; 1 not done; 2 what was typed, or FILE, is wrong. With --json or
-            --exit-codes also: 4 no such key; 5 no leader; 6 a member is down; 7 the value is not
-            the expected one; 8 it may or may not be done; 9 a lock was lost, or not free;
-            10 the key lacks the right; 11 a member refuses its list of keys.""")
+            Answers go to standard output. Errors, warnings and progress go to standard error.
+            Exit codes: 0 success; 1 failure; 2 invalid arguments or FILE.
+            With --json or --exit-codes also: 4 no such key; 5 no leader; 6 a member is down;
+            7 the value is not the expected one; 8 the request may or may not have taken effect;
+            9 a lock was lost or was not free; 10 the client's key lacks the required right;
+            11 a member refuses its list of keys.""")
 public final class ClientCommand extends Verb {
-    @Parameters(index = "0", paramLabel = "FILE", description = "Names the members.")
+    @Parameters(index = "0", paramLabel = "FILE", description = "The cluster's configuration.")
     private Path file;
 
     @Option(names = "--timeout", paramLabel = "TIME", scope = ScopeType.INHERIT,
-            description = "How long to try: status 1s; explain, counters and report 3s;"
-            + " members, found, upgrade and backup 1m; else 10s.")
+            description = "How long to keep trying. Default: 1s for status; 3s for explain,"
+            + " counters and report; 1m for members, found, upgrade and backup; otherwise 10s.")
     private String timeout;
 
     @Option(names = "--json", scope = ScopeType.INHERIT,
-            description = "Prints the answer as one line of JSON; includes --exit-codes.")
+            description = "Prints the answer as one line of JSON; implies --exit-codes.")
     private boolean isJson;
 
     @Option(names = "--exit-codes", scope = ScopeType.INHERIT,
-            description = "Tells failures apart by the exit codes from 4 on.")
+            description = "Uses a separate exit code (4 and above) for each kind of failure.")
     private boolean hasExitCodes;
 
     @Override
     public Integer call() {
-        throw new BadInputException("say what to do: "
+        throw new BadInputException("missing action: use one of "
                 + String.join(", ", spec.subcommands().keySet())
-                + "; \"quorate client --help\" tells more");
+                + "; see \"quorate client --help\"");
     }
 
     /**

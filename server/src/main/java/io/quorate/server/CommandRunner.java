@@ -51,9 +51,9 @@ public final class CommandRunner {
                 })
                 .setExecutionExceptionHandler((failure, command, parsed) -> report(failure))
                 .setParameterExceptionHandler((wrong, words) -> {
-                    err.println("quorate: " + Printable.message(reason(wrong)) + "; \""
+                    err.println("quorate: " + Printable.message(reason(wrong)) + "; see \""
                             + wrong.getCommandLine().getCommandSpec().qualifiedName()
-                            + " --help\" tells more");
+                            + " --help\"");
                     return ExitCode.BAD_INPUT;
                 })
                 .execute(recovered);
@@ -99,7 +99,7 @@ public final class CommandRunner {
             return ExitCode.ADDRESS_UNAVAILABLE;
         }
         if (failure.getCause() != null) {
-            err.println(Printable.message("  because of " + failure.getCause()));
+            err.println(Printable.message("  caused by " + failure.getCause()));
         }
         return ExitCode.FAILED;
     }

@@ -19,7 +19,8 @@ public final class Durations {
     public static Duration parse(final String text) {
         final Matcher duration = DURATION.matcher(text);
         if (!duration.matches()) {
-            throw new BadInputException("'" + text + "' is no time: say 90s, 15m or 2h");
+            throw new BadInputException("'" + text + "' is not a duration; use a value such as 90s,"
+                    + " 15m or 2h");
         }
         final long number = Long.parseLong(duration.group(1));
         return switch (duration.group(2)) {

@@ -13,34 +13,35 @@ import picocli.CommandLine.Parameters;
 
 /** {@code quorate keygen}: makes a private key, and prints its line for lists of keys. */
 @Command(name = "keygen",
-        header = "Makes a private key, and prints the line by which others trust it.",
+        header = "Creates a private key, and prints its line for the list of trusted keys.",
         synopsisHeading = "%nUsage: ",
         description = """
 
-        FILE gets the private key, for security.key; only this user may read it, and it is never
-        overwritten. The line that is printed has no secret: add it to the list that members name
-        as security.keys. Clients need only the members' lines. See docs/SECURITY.md.
+        Writes the private key to FILE, for use as security.key. Only the current user can read
+        FILE, and an existing file is never overwritten. The printed line contains no secret: add it
+        to the list that the members name in security.keys. Clients need only the members' lines.
+        See docs/SECURITY.md.
         """,
         footer = """
 
         Examples:
           quorate keygen alpha.key member 1 >> keys
           quorate keygen shop.key write >> keys
-          quorate keygen shop-new.key write --name shop >> keys    a second key of shop
-          quorate keygen shop.key write --show                     the line again""")
+          quorate keygen shop-new.key write --name shop >> keys    a second key for shop
+          quorate keygen shop.key write --show                     print the line again""")
 public final class KeygenCommand extends Verb {
     @Parameters(index = "0", paramLabel = "FILE", description = "A new file for the private key.")
     private Path file;
 
     @Parameters(index = "1..*", paramLabel = "RIGHT", description = "read (the default), write,"
-            + " admin, or member and its id. Each includes those before it.")
+            + " admin, or member followed by its id. Each right includes the ones before it.")
     private List<String> right = List.of();
 
-    @Option(names = "--name", paramLabel = "NAME", description = "The key's holder in logs and"
-            + " for state machines; by default FILE's name without its ending.")
+    @Option(names = "--name", paramLabel = "NAME", description = "The name of the key's holder, as"
+            + " logs and state machines see it. Default: FILE's name without its extension.")
     private String name;
 
-    @Option(names = "--show", description = "Makes no key: prints the line of the one in FILE.")
+    @Option(names = "--show", description = "Prints the line for the existing key in FILE.")
     private boolean isShown;
 
     @Override
@@ -65,7 +66,7 @@ public final class KeygenCommand extends Verb {
         try {
             reader = TrustedKey.client(key, holder, Right.READ);
         } catch (final KeyException e) {
-            throw new BadInputException(e.getMessage() + ", by --name", e);
+            throw new BadInputException(e.getMessage() + " with --name", e);
         }
         return right.isEmpty() ? reader
                 : TrustedKey.parse(key + " " + holder + " " + String.join(" ", right));

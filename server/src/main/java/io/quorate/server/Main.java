@@ -15,13 +15,13 @@ import picocli.CommandLine;
 @Command(name = "quorate",
         subcommands = {NodeCommand.class, ClientCommand.class, RecoverCommand.class,
     BackupCommand.class, KeygenCommand.class},
-        header = "A replicated store of keys and values, built on the Raft core Quorate.",
+        header = "A replicated key-value store, built on the Quorate Raft core.",
         synopsisHeading = "%nUsage: ",
         customSynopsis = "quorate VERB ...",
         commandListHeading = "%nVerbs:%n",
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:all went well", "1:something failed", "2:bad input; nothing ran",
-        "3:a node cannot listen at its address"},
+        exitCodeList = {"0:success", "1:failure", "2:bad input; nothing ran",
+        "3:a member cannot listen on its address"},
         footer = """
 
                 Examples:
@@ -31,7 +31,7 @@ import picocli.CommandLine;
                   quorate members FILE              short for: quorate client FILE members
                   quorate --version
 
-                "quorate VERB --help" tells more of each.""")
+                Run "quorate VERB --help" for details of a verb.""")
 public final class Main {
     private static final Set<String> HELP = Set.of("help", "--help", "-h");
     private static final Set<String> SHORT_FORMS = Set.of("status", "members");

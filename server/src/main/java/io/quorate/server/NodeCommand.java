@@ -28,23 +28,23 @@ import picocli.CommandLine.Parameters;
 
 /** {@code quorate node}: runs one member in this process until a signal stops it. */
 @Command(name = "node",
-        header = "Runs one member of a cluster as a file of properties describes it.",
+        header = "Runs one member of a cluster, configured by a properties file.",
         synopsisHeading = "%nUsage: ",
         description = """
 
-        A store of keys and values ("quorate client" puts and gets them). Logs where its files
-        are, whether it found them there or began anew, elections, and members that come, go and
-        change. With metrics.address in FILE it answers /metrics, /live and /ready. With one
-        member listed it stands alone, with several it is one of a cluster. SIGTERM or Ctrl-C stops
-        it cleanly: a leader transfers leadership first, and no accepted command is lost.
-        SIGHUP is ignored.
+        The member serves a key-value store, which you read and write with "quorate client". It logs
+        its data directory, whether it found existing data there, elections, and members that come,
+        go and change. If FILE sets metrics.address, it serves /metrics, /live and /ready. If FILE
+        lists only one member, that member runs standalone. SIGTERM or Ctrl-C stops the member
+        cleanly: a leader transfers leadership first, and no accepted command is lost. SIGHUP is
+        ignored.
 
-        Exit codes: 0 stopped by a signal; 1 it failed; 2 FILE or its directory is refused;
-        3 it cannot listen at its address.
+        Exit codes: 0 stopped by a signal; 1 failure; 2 the member refuses FILE or its data
+        directory; 3 the member cannot listen on its address.
         """,
         footer = """
 
-        A file for the first of three, whose first start makes its directory:
+        Example FILE for the first of three members; its first start creates the directory:
           cluster.id = 7
           member.id  = 1
           member.1   = 127.0.0.1:9001
@@ -114,12 +114,12 @@ public final class NodeCommand extends Verb {
     private MonitoringServer listen(final String address) {
         try {
             final MonitoringServer server = new MonitoringServer(address);
-            log.info("answers /metrics, /live and /ready at http://" + address);
+            log.info("serving /metrics, /live and /ready at http://" + address);
             return server;
         } catch (final IOException e) {
             throw new AddressUnavailableException("metrics.address = " + address + " cannot be"
-                    + " used (" + e.getMessage() + "); name a free port at an address of this host",
-                    e);
+                    + " used (" + e.getMessage() + "); choose a free port on an address of this"
+                    + " host", e);
         }
     }
 
@@ -152,7 +152,7 @@ public final class NodeCommand extends Verb {
         if (!config.disk().storage().equals("memory")) {
             log.info("directory " + config.disk().directory().toAbsolutePath().normalize() + ": "
                     + (isMemberThere ? "found this member's files"
-                            : "no member's files were there, so a new member has begun"));
+                            : "found no member's files, so starting as a new member"));
         }
     }
 

@@ -20,42 +20,45 @@ import picocli.CommandLine.Parameters;
 
 /** {@code quorate recover}: the last resort when data or a majority of the voters is lost. */
 @Command(name = "recover",
-        header = "LAST RESORT: goes on with what is left of a log, or of a majority.",
+        header = "LAST RESORT: recovers from a damaged log or a lost majority.",
         synopsisHeading = "%nUsage: ",
         description = """
 
-        DANGER. What was acknowledged may be lost. Run it with --dry-run first: that changes
-        nothing, and prints what would be kept and what would be lost.
+        DANGER: acknowledged writes may be lost. Run the command with --dry-run first, which changes
+        nothing and prints what would be kept and what would be lost.
 
-        Without --members it lets a member start again that refuses its directory, because a power
-        cut or a disk took a part of it. From then on only what can still be read counts. Keep a
-        copy of the directory first. If other members hold the data, let this one rejoin instead.
-        If several members need it, recover all of them first and then start them together. A
-        majority waits only five election timeouts for the other voters, or twenty if one of them
-        has a better log, so that the most complete log wins.
+        Without --members, recover lets a member start again after it has refused its directory,
+        because a power failure or a faulty disk destroyed some of the data. The member continues
+        with whatever it can still read. Copy the directory first. If other members have the data,
+        let this member rejoin instead.
 
-        With --members it makes the survivors of a lost majority the only voters; they may not hold
-        all that was acknowledged. If members that are left out still run, there may be two
-        clusters, and each takes writes. Use it only when a majority of the voters is gone for
-        good, and never when it may come back.
+        If several members need recovery, recover all of them first and then start them together, so
+        that the most complete log wins. A majority waits only five election timeouts for the other
+        voters, or twenty if one of them has a more complete log.
 
-        Run it on the survivor with the most complete log, which "quorate client FILE status" names.
-        That is the log whose last entry has the highest term, and among those the longest. Stop
-        only that member: recover asks the other survivors that still run, and refuses if one has a
-        more complete log. Then start the member. The others follow it. If another survivor turns up
-        before that start, run recover on both, each time with all survivors in --members.
+        With --members, recover makes the survivors of a lost majority the only voters. They may not
+        have all acknowledged writes. If members that you leave out are still running, you may get
+        two clusters that both accept writes. Use --members only if a majority of the voters is lost
+        permanently, and never if it may come back.
 
-        Either way the cluster begins a new history, which ends all sessions, unless a majority that
-        has lost nothing elects the next leader. A member that returns later gives up what the new
-        history lacks, with a warning. If it knows that those entries were committed, it stops
-        instead, and refuses its directory from then on.
+        Run the command on the survivor with the most complete log, which
+        "quorate client FILE status" names. That is the log whose last entry has the highest term,
+        and among those the longest. Stop only that member: recover asks the other running
+        survivors, and refuses if one has a more complete log. Then start the member, and the others
+        follow it. If another survivor turns up before that start, run recover on both members, each
+        time with all survivors in --members.
+
+        In both cases the cluster begins a new history, which ends all sessions, unless a majority
+        that has lost nothing elects the next leader. A member that returns later discards the
+        entries that are not in the new history, and logs a warning. If it knows that those entries
+        were committed, it stops instead, and refuses its directory from then on.
         """,
         footer = """
 
-        See what is left of a member:
+        See what is left of a member's data:
           quorate recover 1.properties --dry-run
 
-        A member that stands alone was not closed before the power failed:
+        A standalone member was not shut down before the power failed:
           quorate recover 1.properties --i-may-lose-acknowledged-writes
 
         Members 1 and 4 of five are left, and status names member 1:
@@ -65,15 +68,16 @@ public final class RecoverCommand extends Verb {
     private Path file;
 
     @Option(names = "--members", split = ",", paramLabel = "ID",
-            description = "The survivors, this member among them; without it the members stay.")
+            description = "The surviving members, including this one. Default: the membership does"
+            + " not change.")
     private Set<Integer> members = new TreeSet<>();
 
     @Option(names = "--shards", split = ",", paramLabel = "SHARD",
-            description = "Only these shards, of a cluster that has several.")
+            description = "Recovers only these shards of a sharded cluster.")
     private Set<Integer> shards = new TreeSet<>();
 
     @Option(names = "--i-may-lose-acknowledged-writes",
-            description = "Says that you know; without it nothing is changed.")
+            description = "Confirms that you accept the risk. Without it, nothing is changed.")
     private boolean isMeant;
 
     @Option(names = "--dry-run",
@@ -85,8 +89,8 @@ public final class RecoverCommand extends Verb {
         if (!isMeant && !isDryRun) {
             throw new BadInputException("nothing was done: recover may lose acknowledged writes"
                     + " and split the cluster in two; read \"quorate recover --help\", try"
-                    + " --dry-run, and add --i-may-lose-acknowledged-writes if that is what is"
-                    + " left");
+                    + " --dry-run, and add --i-may-lose-acknowledged-writes if you have no other"
+                    + " choice");
         }
         try {
             final NodeConfig config = NodeConfig.load(file);
@@ -99,12 +103,13 @@ public final class RecoverCommand extends Verb {
                 chosen.forEach(shard -> recover(config, shard));
             }
             out().println(isDryRun ? "nothing was changed"
-                    : members.isEmpty() ? "start the member now, unless those voters are outdated:"
-                            + " then replace its disk"
-                    : "start it now, then the other survivors; never start those left out");
+                    : members.isEmpty() ? "if the voters above are up to date, start the member"
+                            + " now; otherwise replace its disk"
+                    : "start this member now, then the other survivors; never start the members"
+                            + " that you left out");
             if (!isDryRun && chosen.size() < config.shards()) {
                 out().println("the other shards were not changed; if one of them refuses its"
-                        + " directory, recover it before the start");
+                        + " directory, recover it before you start the member");
             }
             return ExitCode.OK;
         } catch (final ConfigException | StorageException e) {
@@ -126,8 +131,8 @@ public final class RecoverCommand extends Verb {
         }
         final Set<Integer> others = new TreeSet<>(members);
         if (!others.remove(config.raft().self())) {
-            throw new BadInputException("nothing was done: the member whose log this is, "
-                    + config.raft().self() + ", must be among the survivors: " + members);
+            throw new BadInputException("nothing was done: --members must include this member ("
+                    + config.raft().self() + "), but lists only " + members);
         }
         others.stream().filter(id -> config.raft().configuration().member(id) == null)
                 .forEach(id -> note("member " + id + " is not in " + file + "; recover refuses it"
@@ -164,13 +169,14 @@ public final class RecoverCommand extends Verb {
      */
     private List<Integer> shardsOf(final NodeConfig config) {
         if (shards.isEmpty() && config.shards() > 1 && !members.isEmpty()) {
-            throw new BadInputException("this cluster has " + config.shards() + " shards, and for"
-                    + " each the survivor with its most complete log decides; name those of this"
-                    + " member by --shards, such as --shards 0,3");
+            throw new BadInputException("this cluster has " + config.shards() + " shards, and each"
+                    + " must be recovered on the survivor that has its most complete log; use"
+                    + " --shards to list the shards to recover on this member, such as --shards"
+                    + " 0,3");
         }
         if (shards.stream().anyMatch(shard -> shard < 0 || shard >= config.shards())) {
-            throw new BadInputException("--shards " + shards + " names one that is not there; they"
-                    + " are numbered from 0 to " + (config.shards() - 1));
+            throw new BadInputException("--shards " + shards + " includes a shard that does not"
+                    + " exist; shards are numbered from 0 to " + (config.shards() - 1));
         }
         return shards.isEmpty() ? IntStream.range(0, config.shards()).boxed().toList()
                 : List.copyOf(shards);
@@ -204,7 +210,8 @@ public final class RecoverCommand extends Verb {
         found.losses().forEach(loss -> lines.add("would lose bytes: " + loss.description()));
         if (found.reachedIndex() > found.lastIndex()) {
             lines.add("would lose entries " + (found.lastIndex() + 1) + " to "
-                    + found.reachedIndex() + " at least, which this member has held");
+                    + found.reachedIndex() + ", which this member once had, and possibly later"
+                    + " ones");
         } else if (found.refusal() != null) {
             lines.add("entries after " + found.lastIndex() + " may be lost without a trace");
         } else if (found.losses().isEmpty()) {

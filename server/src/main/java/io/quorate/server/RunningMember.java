@@ -62,7 +62,7 @@ interface RunningMember extends AutoCloseable {
                 return switch (node.role()) {
                     case LEADER -> "leader of term " + term;
                     case FOLLOWER -> node.leaderId() == 0
-                            ? "follower in term " + term + ", of nobody yet"
+                            ? "follower in term " + term + ", no leader known yet"
                             : "follower of member " + node.leaderId() + " in term " + term;
                     case PRE_CANDIDATE -> "pre-candidate in term " + term;
                     case CANDIDATE -> "candidate in term " + term;

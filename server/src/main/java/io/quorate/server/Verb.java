@@ -13,7 +13,7 @@ public abstract class Verb implements Callable<Integer> {
     @Spec
     protected CommandSpec spec;
 
-    @Option(names = "--help", usageHelp = true, description = "Shows this and exits.")
+    @Option(names = "--help", usageHelp = true, description = "Shows this help and exits.")
     boolean isHelp;
 
     /** The words that were typed after {@code quorate}, this command's name among them. */

@@ -64,7 +64,7 @@ class BackupCommandTest {
         assertTrue(saved.get("ok").asBoolean(), saved.toString());
         assertEquals(Quorate.version(), saved.at("/shards/0/version").asText());
         assertEquals(saved, Run.of("backup", "check", out, "--json").json());
-        assertTrue(Run.of("backup", "check", out).out().startsWith("whole: the back-up of 2"));
+        assertTrue(Run.of("backup", "check", out).out().startsWith("whole: backup taken at 2"));
         assertEquals(home.resolve("copy").toString(),
                 Run.of("backup", "restore", out, copy.toString(), "--json").json()
                         .at("/members/0/directory").asText());

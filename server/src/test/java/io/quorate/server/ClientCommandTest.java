@@ -125,7 +125,7 @@ class ClientCommandTest {
         final int heir = cluster.node(1).leaderId() % MEMBERS + 1;
         assertEquals("0 handed over to member " + heir,
                 client("transfer " + heir + " --timeout 1m"));
-        assertEquals("0 member " + heir + " leads already", client("transfer " + heir));
+        assertEquals("0 member " + heir + " is already the leader", client("transfer " + heir));
         assertTrue(client("transfer 77").startsWith("1 quorate: REFUSED: leadership was not"),
                 err.toString());
     }
@@ -173,11 +173,11 @@ class ClientCommandTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "get                        | Missing required parameter: 'KEY'",
-        "get key --level newest     | --level newest is no level; say linearizable, lease, bound",
+        "get key --level newest     | --level newest is not a read level; use linearizable, lease",
         "put key                    | Missing required parameter: 'VALUE'",
-        "get key --timeout soon     | 'soon' is no time: say 90s, 15m or 2h",
-        "snapshot 9                 | member 9 is not one of those that the file names; choose",
-        "members add 4 here learner | 'learner' is no role; say observer, or nothing for a membe",
+        "get key --timeout soon     | 'soon' is not a duration; use a value such as 90s, 15m",
+        "snapshot 9                 | member 9 is not listed in the file; choose",
+        "members add 4 here learner | 'learner' is not a valid role; use observer, or omit it",
         "frobnicate                 | Unmatched argument",
     })
     void whatIsTypedWrongIsToldInOneSentence(final String words, final String sentence) {

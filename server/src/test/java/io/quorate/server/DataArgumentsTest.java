@@ -103,6 +103,6 @@ class DataArgumentsTest {
         final Run run = Run.of(AwkwardData.asArgument("client FILE " + typed).split(" "));
 
         assertEquals(ExitCode.BAD_INPUT, run.code());
-        assertTrue(run.err().contains("\"a\\xff\" has bytes that are no text"), run.err());
+        assertTrue(run.err().contains("\"a\\xff\" has bytes that are not valid"), run.err());
     }
 }

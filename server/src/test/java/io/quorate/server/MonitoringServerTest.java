@@ -134,7 +134,7 @@ class MonitoringServerTest {
         final RaftNode held = launch(2, "hold-entries", Long.toString(index[0]));
         runUntil("a later commit", () -> held.counters().get(NodeCounter.COMMIT_INDEX) > index[0]);
 
-        runUntil("/ready", 503, "the member has not applied what was committed at its start");
+        runUntil("/ready", 503, "the member has not caught up since it started");
     }
 
     @Test

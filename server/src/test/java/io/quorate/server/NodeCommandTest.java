@@ -64,7 +64,7 @@ class NodeCommandTest {
                 durability = page-cache
                 bootstrap = true
                 directory =\s""" + data + " # ours\n";
-        for (final String found : List.of("no member's files were there, so a new member has begun",
+        for (final String found : List.of("found no member's files, so starting as a new member",
                 "found this member's files")) {
             final Process node = start(settings);
             try (BufferedReader out = node.inputReader()) {

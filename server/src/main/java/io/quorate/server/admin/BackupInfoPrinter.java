@@ -40,7 +40,7 @@ public final class BackupInfoPrinter implements BackupProgress {
 
     /** Prints {@code verdict} with the back-up's time, followed by a table of its shards. */
     public static void print(final String verdict, final BackupInfo info, final CommandOutput out) {
-        out.print(verdict + ": the back-up of " + info.time().truncatedTo(ChronoUnit.SECONDS));
+        out.print(verdict + ": backup taken at " + info.time().truncatedTo(ChronoUnit.SECONDS));
         out.set("time", info.time().toString());
         out.set("bytes", info.bytes());
         final Columns table = new Columns("shard", "last entry", "term", "bytes", "version");

@@ -21,10 +21,11 @@ import picocli.CommandLine.Parameters;
 @Command(name = "save", header = "Saves the state of the running cluster to one file.",
         customSynopsis = "quorate client FILE backup save OUT",
         description = """
-        It has all that was acknowledged before the command began. Shards are saved one after the
-        other: each is whole in itself, but they are not of one moment. OUT appears, or replaces an
-        earlier back-up, only when it is whole. --timeout, 1m, limits a wait without progress.
-        "quorate backup --help" tells how to check and restore it.
+        The backup contains every write that was acknowledged before the command began. Shards are
+        saved one after the other, so each shard is consistent, but they are not from the same
+        moment. OUT is created, or replaces an earlier backup, only when the new backup is complete.
+        --timeout (default: 1m) limits how long the command waits without progress. To check or
+        restore a backup, see "quorate backup --help".
         """)
 public final class BackupSaveCommand extends ClientVerb {
     @Parameters(paramLabel = "OUT", description = "The file to write, on this host.")
@@ -32,13 +33,13 @@ public final class BackupSaveCommand extends ClientVerb {
 
     /** The word before {@code save}. */
     @Command(name = "backup", subcommands = BackupSaveCommand.class,
-            header = "Saves a back-up: backup save OUT.", commandListHeading = "%nActions:%n",
+            header = "Saves a backup: backup save OUT.", commandListHeading = "%nActions:%n",
             customSynopsis = "quorate client FILE backup save OUT")
     public static final class Parent extends ClientVerb {
         @Override
         protected void run(final ClusterAccess cluster, final CommandOutput out) {
-            throw new BadInputException("say \"backup save OUT\"; to check or restore one, run"
-                    + " \"quorate backup\", which needs no running cluster");
+            throw new BadInputException("missing action: use \"backup save OUT\"; to check or"
+                    + " restore a backup, run \"quorate backup\", which needs no running cluster");
         }
     }
 

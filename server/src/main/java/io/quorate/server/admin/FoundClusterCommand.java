@@ -16,12 +16,13 @@ import picocli.CommandLine.Command;
         header = "Founds a new cluster without the members that do not answer.",
         description = """
 
-        Empty members found their cluster by themselves once all that are listed have answered.
-        This lets a majority of the listed voters do it without the others, which catch up when
-        they start. It also lets members found one that have heard of a log which is gone.
+        Empty members found their cluster automatically once all listed members have answered. This
+        command lets a majority of the listed voters found it without the others, which catch up
+        when they start. It also lets members found a cluster after they have heard of a log that no
+        longer exists.
 
-        The members that do not answer must never have held data of this cluster. If one has, and
-        starts again, there are two clusters, and both take writes.
+        The members that do not answer must never have held data of this cluster. If one of them
+        has, and it starts again, you get two clusters that both accept writes.
         """)
 public final class FoundClusterCommand extends ClientVerb {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
@@ -39,14 +40,14 @@ public final class FoundClusterCommand extends ClientVerb {
         final List<MemberShardStatuses> answers = cluster.answers(SILENCE);
         cluster.eachShard(out, group -> found(group, answers));
         if (!hasFounded) {
-            throw new IllegalStateException("nothing was founded; \"members add\" brings empty"
-                    + " members into a cluster that exists");
+            throw new IllegalStateException("nothing was founded; to add empty members to an"
+                    + " existing cluster, use \"members add\"");
         }
         final List<Integer> silent = new ClusterStatus(cluster.shards(), answers).silent();
         out.set("missing", silent);
         silent.forEach(id -> out.note("WARNING: member " + id + " did not answer, and must never"
-                + " have held data of this cluster. Otherwise empty its directory before its next"
-                + " start, or there are two clusters"));
+                + " have held data of this cluster. If it has, empty its directory before you start"
+                + " it again, or you will have two clusters"));
     }
 
     private String found(final ClusterAccess group, final List<MemberShardStatuses> answers) {
@@ -62,7 +63,7 @@ public final class FoundClusterCommand extends ClientVerb {
         final MemberShardStatuses voter = answering.stream()
                 .filter(answer -> answer.of(shard).memberRole() == MemberRole.VOTER).findFirst()
                 .orElseThrow(() -> new IllegalStateException("no cluster was founded: none of the"
-                        + " voters that the file names answers; start a majority of them"));
+                        + " voters in the file answers; start a majority of them"));
         group.askMember(voter.member(), QuorateClient::found);
         hasFounded = true;
         return "founded";

@@ -16,23 +16,24 @@ import picocli.CommandLine.Command;
 @Command(name = "members", subcommands = {MembershipChangeCommand.Add.class,
     MembershipChangeCommand.Remove.class,
     MembershipChangeCommand.Move.class, MembershipChangeCommand.Promote.class,
-    MembershipChangeCommand.Demote.class}, header = "Prints who the members are, or changes it.",
+    MembershipChangeCommand.Demote.class}, header = "Lists or changes the members of the cluster.",
         customSynopsis = "quorate client FILE members [add|remove|move|promote|demote ...]",
         commandListHeading = "%nChanges:%n",
         description = """
 
-            As the log has it, whatever the files say. A member that is added must run already, with
-            join = true and an empty directory; it is a learner until it has caught up. A change
-            goes on after the timeout. The same command, given again, waits for it or finishes it.
+            The list comes from the cluster's log, not from the configuration files. Before you add
+            a member, start it with join = true and an empty directory. It is a learner until it has
+            caught up. A change continues after the timeout; run the same command again to wait for
+            it or to finish it.
 
-            A change that is not made says why:
-              ABORTED                   the new voter fell behind, and stays a learner: ask again
-              QUORUM_LOST               too few of the remaining voters run: bring them back first
-              CHANGE_IN_FLIGHT          another change has not ended in time: ask again
-              TRANSFER_IN_FLIGHT        leadership is being transferred: ask again
-              NO_VOTER_WITH_PRIORITY    all remaining voters would have priority 0
-              STILL_AT_OLD_ADDRESS      the member answers where it was: stop that process first
-              TOO_MANY_MEMBERS          more than 64 members join and leave
+            If a change fails, the message gives one of these reasons:
+              ABORTED                 the new voter fell behind and stays a learner: try again
+              QUORUM_LOST             too few remaining voters are running: bring them back first
+              CHANGE_IN_FLIGHT        another change has not finished in time: try again
+              TRANSFER_IN_FLIGHT      leadership is being transferred: try again
+              NO_VOTER_WITH_PRIORITY  all remaining voters would have priority 0
+              STILL_AT_OLD_ADDRESS    the member answers at its old address: stop that process
+              TOO_MANY_MEMBERS        the old and new members together are more than 64
             """)
 public final class MembersCommand extends ClientVerb {
     static final Duration TIMEOUT = Duration.ofMinutes(1);

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
  * succeeds if the members are as wanted already, so a command that was cut off can be given again.
  */
 abstract class MembershipChangeCommand extends ClientVerb {
-    @Parameters(index = "0", paramLabel = "ID", description = "The number of the member.")
+    @Parameters(index = "0", paramLabel = "ID", description = "The member's id.")
     int id;
 
     private boolean isChanged;
@@ -47,7 +47,7 @@ abstract class MembershipChangeCommand extends ClientVerb {
     @Override
     protected final void run(final ClusterAccess cluster, final CommandOutput out) {
         if (cluster.shards() > 1) {
-            cluster.eachLeader(out, shard -> order(shard) ? "done" : "as wanted before");
+            cluster.eachLeader(out, shard -> order(shard) ? "done" : "no change needed");
         } else {
             order(cluster);
         }
@@ -63,7 +63,7 @@ abstract class MembershipChangeCommand extends ClientVerb {
     }
 
     String whyUnchanged() {
-        return "the members were as wanted before";
+        return "the membership was already as requested";
     }
 
     /**
@@ -99,20 +99,20 @@ abstract class MembershipChangeCommand extends ClientVerb {
     }
 
     /** {@code members add}. */
-    @Command(name = "add", header = "Adds a member that runs.")
+    @Command(name = "add", header = "Adds a running member.")
     static final class Add extends MembershipChangeCommand {
-        @Parameters(index = "1", paramLabel = "HOST:PORT", description = "Where it is reached.")
+        @Parameters(index = "1", paramLabel = "HOST:PORT", description = "The member's address.")
         private String address;
 
         @Parameters(index = "2", paramLabel = "observer", arity = "0..1",
-                description = "If it is never to vote.")
+                description = "Adds the member as an observer, which does not vote.")
         private String observer;
 
         @Override
         MembershipChange wanted(final MembershipChange members) {
             if (observer != null && !observer.equals("observer")) {
-                throw new BadInputException("'" + observer + "' is no role; say observer, or"
-                        + " nothing for a member that votes");
+                throw new BadInputException("'" + observer + "' is not a valid role; use observer,"
+                        + " or omit it to add a voter");
             }
             final MemberRole role = observer == null ? MemberRole.VOTER : MemberRole.OBSERVER;
             return in(members)
@@ -122,13 +122,13 @@ abstract class MembershipChangeCommand extends ClientVerb {
 
         @Override
         String whyUnchanged() {
-            return "member " + id + " was there before; if it has a new, empty directory, remove"
-                    + " it first, then add it";
+            return "member " + id + " is already in the cluster; if it has a new, empty directory,"
+                    + " remove it first, then add it";
         }
     }
 
     /** {@code members remove}. */
-    @Command(name = "remove", header = "Lets a member leave; then stop it.")
+    @Command(name = "remove", header = "Removes a member. Stop its process afterwards.")
     static final class Remove extends MembershipChangeCommand {
         @Override
         MembershipChange wanted(final MembershipChange members) {
@@ -137,11 +137,12 @@ abstract class MembershipChangeCommand extends ClientVerb {
     }
 
     /** {@code members move}. */
-    @Command(name = "move", header = "Tells where a member is reached from now on.",
-            description = "For a member that was brought to another host with its directory."
-            + " Refused while it still answers at its old address.")
+    @Command(name = "move", header = "Changes a member's address.",
+            description = "Use this after you have moved a member and its directory to another"
+            + " host. The change is refused while the member still answers at its old address.")
     static final class Move extends MembershipChangeCommand {
-        @Parameters(index = "1", paramLabel = "HOST:PORT", description = "Where it is reached now.")
+        @Parameters(index = "1", paramLabel = "HOST:PORT",
+                description = "The member's new address.")
         private String address;
 
         @Override
@@ -152,7 +153,7 @@ abstract class MembershipChangeCommand extends ClientVerb {
     }
 
     /** {@code members promote}. */
-    @Command(name = "promote", header = "Has an observer or a learner vote.")
+    @Command(name = "promote", header = "Makes an observer or a learner a voter.")
     static final class Promote extends MembershipChangeCommand {
         @Override
         MembershipChange wanted(final MembershipChange members) {
@@ -161,7 +162,7 @@ abstract class MembershipChangeCommand extends ClientVerb {
     }
 
     /** {@code members demote}. */
-    @Command(name = "demote", header = "Has a voter observe.")
+    @Command(name = "demote", header = "Makes a voter an observer.")
     static final class Demote extends MembershipChangeCommand {
         @Override
         MembershipChange wanted(final MembershipChange members) {

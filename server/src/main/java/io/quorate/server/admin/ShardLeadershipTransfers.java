@@ -61,11 +61,12 @@ final class ShardLeadershipTransfers {
     private String describe(final Map<String, List<Integer>> refused, final int untried) {
         final int count = untried + refused.values().stream().mapToInt(List::size).sum();
         final StringJoiner lines = new StringJoiner(System.lineSeparator() + "  ");
-        lines.add(count + " of " + shards + " shards kept their leader; the command may be run"
+        lines.add(count + " of " + shards + " shards kept their leader; you can run the command"
                 + " again");
         refused.forEach((reason, ofShards) -> lines.add(name(ofShards) + ": " + reason));
         if (untried > 0) {
-            lines.add("the others were not tried, as they would fail alike");
+            lines.add("the remaining shards were not tried, because they would fail in the same"
+                    + " way");
         }
         return lines.toString();
     }

@@ -9,28 +9,28 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code quorate client FILE skip}: lets all members pass an entry that stops them. */
-@Command(name = "skip", header = "Has no member execute an entry that stops them all.",
+@Command(name = "skip", header = "Skips a log entry that stops every member.",
         description = """
 
-        A state machine that throws stops its member, and each other member at the same entry.
-        Add hold-entries = ENTRY to the file of every member, and start them: they elect a leader
-        and apply all before that entry. Reads of level local are answered; other requests wait or
-        are refused. Then run this command. A client that repeats the skipped command gets
+        If the state machine throws an exception, every member stops at the same entry. Add
+        hold-entries = ENTRY to every member's file, and start the members. They elect a leader and
+        apply everything before that entry. They answer reads of level local; other requests wait or
+        are refused. Then run this command. A client that retries the skipped command gets
         UNSUPPORTED.
 
-        Keep the line until status shows that every member has a snapshot of a later entry.
-        Without it a member stops at the entry again. One that has executed the entry stops at the
-        decision, and says what to do.
+        Keep the hold-entries line until status shows that every member has a snapshot of a later
+        entry. Without the line, a member stops at the entry again. A member that has already
+        executed the entry stops when it learns of the skip, and logs what to do.
         """)
 public final class SkipEntryCommand extends ClientVerb {
-    @Parameters(paramLabel = "ENTRY", description = "As the members' failure names it.")
+    @Parameters(paramLabel = "ENTRY", description = "The index in the members' error message.")
     private long entry;
 
     @Option(names = "--shard", paramLabel = "SHARD",
-            description = "The shard of that entry, in a cluster that has several.")
+            description = "The entry's shard, in a sharded cluster.")
     private int shard;
 
-    @Option(names = "--timers", description = "Skips the timers that expire with it, too.")
+    @Option(names = "--timers", description = "Also skips the timers that expire at the entry.")
     private boolean withTimers;
 
     @Override

@@ -11,10 +11,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code quorate client FILE snapshot}: has members take snapshots, and waits for them. */
-@Command(name = "snapshot", header = "Has a member, or each of them, take a snapshot.")
+@Command(name = "snapshot", header = "Takes a snapshot on one member or on all.")
 public final class SnapshotCommand extends ClientVerb {
     @Parameters(paramLabel = "ID", arity = "0..1",
-            description = "Which member; each of them unless given.")
+            description = "The member's id. Default: all members.")
     private int id;
 
     @Override

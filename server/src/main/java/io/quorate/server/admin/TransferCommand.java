@@ -17,12 +17,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code quorate client FILE transfer}: has another member lead a cluster, or all its shards. */
-@Command(name = "transfer", header = "Has another member lead.")
+@Command(name = "transfer", header = "Transfers leadership to another member.")
 public final class TransferCommand extends ClientVerb {
     private static final Duration SILENCE = Duration.ofSeconds(2);
 
     @Parameters(paramLabel = "ID", arity = "0..1",
-            description = "Who is to lead; the best there is unless given.")
+            description = "The new leader's id. Default: the most suitable voter.")
     private int id;
 
     @Override
@@ -43,7 +43,7 @@ public final class TransferCommand extends ClientVerb {
             final boolean isMoved = new AdminClient(client.shard(shard)).transfer(id);
             out.add("shards", new Json().with("shard", shard).with("transferred", isMoved));
             return isMoved ? "handed over" + (id == 0 ? "" : " to member " + id)
-                    : "member " + id + " leads already";
+                    : "member " + id + " is already the leader";
         } catch (final NotAllowedException e) {
             throw CommandFailedException.of(e, e.summary() + remedy(e.reason()));
         } catch (final ClientException e) {
@@ -54,7 +54,7 @@ public final class TransferCommand extends ClientVerb {
     private String remedy(final RefusalReason reason) {
         return switch (reason) {
             case NO_SUCCESSOR -> id == 0 ? "; no other healthy voter answers: see \"status\""
-                    : "; member " + id + " is no voter: see \"members\"";
+                    : "; member " + id + " is not a voter: see \"members\"";
             case ABORTED -> "; " + (id == 0 ? "no voter took" : "member " + id + " did not take")
                     + " over within the election timeout: see \"status\"";
             default -> "";

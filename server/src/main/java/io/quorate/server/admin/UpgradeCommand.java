@@ -9,13 +9,13 @@ import picocli.CommandLine.Command;
 
 /** {@code quorate client FILE upgrade}: lets the cluster write the formats of this build. */
 @Command(name = "upgrade",
-        header = "Lets the cluster write the new formats, once all members run the new build.",
+        header = "Switches the cluster to the new formats, once all members run the new build.",
         description = """
 
-        A cluster keeps its formats when its members get a new build, so that each can go back
-        to the old one. After this command none can. Give it after each change of the build. It
-        is refused, and changes nothing, while any member runs an old build or is down. It does
-        nothing if the cluster has the formats of this build already.
+        A cluster keeps its old formats when its members get a new build, so that each member can go
+        back to the old build. After this command, no member can go back. Run it after each change
+        of the build. It is refused, and changes nothing, while any member runs an old build or is
+        down. It does nothing if the cluster already uses the formats of this build.
         """)
 public final class UpgradeCommand extends ClientVerb {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

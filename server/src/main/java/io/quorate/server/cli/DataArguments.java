@@ -52,7 +52,8 @@ public final class DataArguments {
             read(unread.remove());
         }
         if (doubtfulHelp != null && !data.isEmpty() && (takesCommand || data.size() < capacity)) {
-            throw refusal("'" + doubtfulHelp + "' is an option only without other arguments");
+            throw refusal("'" + doubtfulHelp + "' is treated as an option only when there are no"
+                    + " other arguments");
         }
         final List<String> all = new ArrayList<>(options);
         all.add(END_OF_OPTIONS);

@@ -109,7 +109,7 @@ public final class RawArguments {
 
     /** Says that an argument is not text, and what to do. */
     public static String refusal(final String argument) {
-        return "\"" + argument + "\" has bytes that are no text in this locale's character set, "
+        return "\"" + argument + "\" has bytes that are not valid in this locale's character set, "
                 + System.getProperty("native.encoding") + "; type it in UTF-8, with LC_ALL=C.UTF-8";
     }
 }

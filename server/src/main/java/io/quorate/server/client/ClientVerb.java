@@ -63,8 +63,8 @@ public abstract class ClientVerb implements Callable<Integer> {
             run(client.cluster(usualTimeout()), out);
             out.endAsDone();
             if (line.getOut() instanceof StandardOutput standard && standard.isTruncated()) {
-                out.note("quorate: the answer is not whole on standard output; is its disk full, or"
-                        + " is it a pipe that does not block?");
+                out.note("quorate: cannot write the whole answer to standard output; is its disk"
+                        + " full, or is it a non-blocking pipe?");
                 return isOutputTheResult() ? ExitCode.FAILED : exitCodeWhenDone();
             }
             return exitCodeWhenDone();

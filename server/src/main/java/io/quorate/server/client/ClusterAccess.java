@@ -91,8 +91,8 @@ public final class ClusterAccess {
     /** Refuses a {@code --shard} that the cluster does not have. */
     public void requireShard(final int number) {
         if (number < 0 || number >= shards()) {
-            throw new BadInputException("--shard " + number + " is not there; the file says"
-                    + " shards = " + shards() + ", and they are numbered from 0");
+            throw new BadInputException("--shard " + number + " does not exist; the file sets"
+                    + " shards = " + shards() + ", and shards are numbered from 0");
         }
     }
 
@@ -125,8 +125,8 @@ public final class ClusterAccess {
                 throw shards() == 1 ? e : new CommandFailedException(CommandFailureCode.of(e),
                         "shard " + next
                                 + " of " + shards() + ": " + e.getMessage()
-                                + "; the shards before it are"
-                                + " done, run the command again for the others");
+                                + "; the earlier shards are done, so run the command again for the"
+                                + " rest");
             }
         }
     }
@@ -143,8 +143,8 @@ public final class ClusterAccess {
         final List<Peer> found = cluster.members().stream()
                 .filter(member -> id == 0 || member.id() == id).toList();
         if (found.isEmpty()) {
-            throw new BadInputException("member " + id + " is not one of those that the file"
-                    + " names; choose from " + cluster.members().stream().map(Peer::id).toList());
+            throw new BadInputException("member " + id + " is not listed in the file; choose from "
+                    + cluster.members().stream().map(Peer::id).toList());
         }
         return found;
     }
@@ -283,8 +283,8 @@ public final class ClusterAccess {
             MemberStatus status = client.status().join();
             while (!isSo.test(status)) {
                 if (System.nanoTime() - deadlineNs > 0) {
-                    throw new IllegalStateException("member " + member.id() + " has not come that"
-                            + " far in time: " + status + "; try again with a longer --timeout");
+                    throw new IllegalStateException("member " + member.id() + " did not finish in"
+                            + " time: " + status + "; try again with a longer --timeout");
                 }
                 LockSupport.parkNanos(PAUSE_NS);
                 status = client.status().join();

@@ -96,7 +96,7 @@ public record MemberShardStatuses(Peer member, List<MemberStatus> shards, String
         if (!cluster.hasEntrance() && !isResolved(member, timeout, names)) {
             return new MemberShardStatuses(member, List.of(), "member." + member.id() + " = "
                     + member.address() + " names a host that cannot be resolved; correct it, or"
-                    + " see to the name service", Map.of());
+                    + " check the name service", Map.of());
         }
         try (ShardedClient client = cluster.connectTo(member, timeout)) {
             final List<CompletableFuture<MemberStatus>> asked = IntStream.range(0, cluster.shards())

@@ -88,6 +88,6 @@ public final class ParallelMemberQuery<T> {
     public static CommandFailedException silenceOf(final Collection<Integer> ids) {
         return new CommandFailedException(CommandFailureCode.MEMBER_DOWN, "no answer from "
                 + ids.stream().map(id -> "member " + id).collect(Collectors.joining(", "))
-                + "; look whether it runs, or give a longer --timeout");
+                + "; check that it is running, or use a longer --timeout");
     }
 }

@@ -43,8 +43,8 @@ final class ForwardedSignals implements AutoCloseable {
         });
         on("USR1", () -> tell("USR1"));
         on("WINCH", () -> command.signalGroup("WINCH"));
-        on("TSTP", () -> out.note("not suspended, because the session would time out;"
-                + " Ctrl-C ends it"));
+        on("TSTP", () -> out.note("cannot suspend, because the session would time out; press Ctrl-C"
+                + " to stop the command"));
     }
 
     /** The loss of the terminal tells a hang-up from a HUP that asks for a reload. */
@@ -87,7 +87,7 @@ final class ForwardedSignals implements AutoCloseable {
     /** The command's workers might die of a signal that it takes for a request to reload. */
     private void tell(final String name) {
         if (!command.signalCommand(name)) {
-            out.note(name + " is ignored, as the command does not run");
+            out.note(name + " is ignored, because the command is not running");
         }
     }
 

@@ -35,7 +35,7 @@ final class GuardedCommandStarter {
     Process start(final long token, final ProcessGroupGuard guard) {
         if (RawArguments.isText(words.get(0)) && DetachedShell.find(words.get(0)).isEmpty()) {
             throw new BadInputException("cannot run '" + words.get(0) + "': there is no such"
-                    + " program, or it is not executable; check the command behind --");
+                    + " program, or it is not executable; check the command after --");
         }
         final File gate = newGate();
         final ProcessBuilder command = DetachedShell.of(GATE + execScript()).inheritIO();
@@ -50,7 +50,7 @@ final class GuardedCommandStarter {
             guard.setGroup(process.pid());
             return process;
         } catch (final IOException e) {
-            throw new BadInputException(e.getMessage() + "; check the command behind --", e);
+            throw new BadInputException(e.getMessage() + "; check the command after --", e);
         } finally {
             gate.delete();
         }
@@ -96,7 +96,8 @@ final class GuardedCommandStarter {
                 // try the next
             }
         }
-        throw new CommandFailedException(CommandFailureCode.FAILED, "the command was not run, as"
-                + " no file can be made in " + directories + "; make one of them writable");
+        throw new CommandFailedException(CommandFailureCode.FAILED, "the command was not run,"
+                + " because no temporary file can be created in " + directories + "; make one of"
+                + " them writable");
     }
 }

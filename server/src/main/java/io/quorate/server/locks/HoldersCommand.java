@@ -13,8 +13,8 @@ import picocli.CommandLine.Command;
 /** {@code quorate client FILE holders}: lists who holds and who waits for locks. */
 @Command(name = "holders", header = "Lists who holds each lock, and who waits for it.",
         description = """
-        Leaderships are locks too. Those who wait are listed in the order of their turns. To take a
-        lock away, give its holder's session to "sessions --end".
+        The list includes leaderships, which are locks too. Waiters are listed in queue order. To
+        take a lock away, pass its holder's session to "sessions --end".
         """)
 public final class HoldersCommand extends ClientVerb {
     @Override

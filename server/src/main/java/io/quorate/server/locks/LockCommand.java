@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
         """)
 public final class LockCommand extends LockHoldingVerb {
     @Option(names = "--wait", paramLabel = "TIME",
-            description = "Gives up after that time; 0s takes only a free lock.")
+            description = "Gives up after TIME. With 0s, takes the lock only if it is free.")
     private String wait;
 
     @Override

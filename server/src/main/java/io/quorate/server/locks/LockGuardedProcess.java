@@ -105,7 +105,7 @@ final class LockGuardedProcess {
         if (!hasExplained) {
             out.noteWithoutBlocking("the command has ended, but other processes of its group "
                     + process.pid() + " still run; "
-                    + (hasGotTerm ? "they have got TERM, and " : "")
+                    + (hasGotTerm ? "they were sent TERM, and " : "")
                     + "the lock is kept until they end");
         }
     }
@@ -129,7 +129,8 @@ final class LockGuardedProcess {
             if (waitedNs > grace.toNanos() + LINGER_NS && !hasExplained) {
                 hasExplained = true;
                 out.noteWithoutBlocking("the lock is lost, but processes of group " + started.pid()
-                        + " survive KILL, as those of another user do; end them yourself");
+                        + " have survived KILL, perhaps because they belong to another user; stop"
+                        + " them yourself");
             }
             Uninterrupted.run(() -> LockSupport.parkNanos(pollNs(waitedNs)));
         }

@@ -28,19 +28,21 @@ import picocli.CommandLine.Parameters;
 
 /** A verb that runs a command while its session holds a lock, and exits as the command does. */
 abstract class LockHoldingVerb extends ClientVerb {
-    @Parameters(index = "0", paramLabel = "NAME", description = "Any text.")
+    @Parameters(index = "0", paramLabel = "NAME", description = "The lock's name: any text.")
     String name;
 
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND",
-            description = "What to run, behind --. It finds its token in QUORATE_TOKEN.")
+            description = "The command to run, after --. It gets its fencing token in"
+            + " QUORATE_TOKEN.")
     private List<BinaryArgument> command;
 
     @Option(names = "--session", paramLabel = "TIME", defaultValue = "10s",
-            description = "The silence after which the cluster frees the lock; 10s unless given.")
+            description = "The session timeout: the cluster frees the lock if it does not hear from"
+            + " this process for that long. Default: 10s.")
     private String sessionTimeout;
 
     @Option(names = "--owner", paramLabel = "TEXT",
-            description = "What observers see; host and process id unless given.")
+            description = "The owner name that others see. Default: host name and process id.")
     private String owner;
 
     private int exitCode;

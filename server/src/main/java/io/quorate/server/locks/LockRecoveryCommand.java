@@ -17,9 +17,10 @@ import picocli.CommandLine.Option;
 @Command(name = "locks", header = "Shows whether locks are granted after a recovery or a restore.",
         description = """
 
-        After "recover" and "backup restore" the cluster grants no lock for locks.max-timeout,
-        because earlier owners may still trust theirs. This command shows how long that lasts.
-        With both options, the floor is set before the wait ends.
+        After "recover" and "backup restore", the cluster grants no lock until locks.max-timeout has
+        passed, because earlier owners may still believe that they hold their locks. This command
+        shows how much of that wait is left. If you give both options, the token floor is set before
+        the wait ends.
         """)
 public final class LockRecoveryCommand extends ClientVerb {
     @Option(names = "--end-wait", description = "Grants locks now. Use it only if all earlier"
@@ -27,7 +28,8 @@ public final class LockRecoveryCommand extends ClientVerb {
     private boolean endsWait;
 
     @Option(names = "--token-floor", paramLabel = "TOKEN",
-            description = "Makes all later fencing tokens higher than this one, for good.")
+            description = "Makes all later fencing tokens higher than TOKEN. This cannot be"
+            + " undone.")
     private Long tokenFloor;
 
     @Override

@@ -47,7 +47,7 @@ final class ProcessGroupGuard implements AutoCloseable {
             startShell();
         } catch (final IOException e) {
             throw new CommandFailedException(CommandFailureCode.FAILED,
-                    "the guard of the command cannot be started: " + e.getMessage());
+                    "cannot start the process that guards the command: " + e.getMessage());
         }
     }
 
@@ -91,8 +91,8 @@ final class ProcessGroupGuard implements AutoCloseable {
                 return exchange(order);
             } catch (final IOException e) {
                 if (attempt == 2) {
-                    out.noteWithoutBlocking("cannot restart the command's guard, and tries again: "
-                            + e.getMessage());
+                    out.noteWithoutBlocking("cannot restart the process that guards the command,"
+                            + " retrying: " + e.getMessage());
                 }
                 Uninterrupted.run(() -> LockSupport.parkNanos(RETRY_NS));
             }
@@ -104,7 +104,7 @@ final class ProcessGroupGuard implements AutoCloseable {
         shell.outputWriter().append(order + " " + session + " " + group + "\n").flush();
         final String answer = shell.inputReader().readLine();
         if (answer == null) {
-            throw new IOException("it has ended");
+            throw new IOException("the guard process has exited");
         }
         return answer.equals("yes");
     }

@@ -17,8 +17,9 @@ import picocli.CommandLine.Command;
         customSynopsis = "quorate client FILE lead NAME [OPTION...] -- COMMAND...",
         description = """
 
-        As lock, but it outlasts the loss of its session: the command is ended, and started again
-        when this process leads again. It exits with the command's code once that ends by itself.
+        Works like lock, but survives the loss of its session: it stops the command, and starts it
+        again when this process becomes the leader again. When the command ends by itself, lead
+        exits with the command's exit code.
         """)
 public final class RunWhileLeaderCommand extends LockHoldingVerb {
     @Override
@@ -40,9 +41,9 @@ public final class RunWhileLeaderCommand extends LockHoldingVerb {
                 // look at the cluster again
             }
         }
-        throw new CommandFailedException(CommandFailureCode.NOT_LOCKED, "only another cluster"
-                + " answers at the members' addresses, as after a restore from a backup; start"
-                + " this command again to lead there");
+        throw new CommandFailedException(CommandFailureCode.NOT_LOCKED, "a different cluster now"
+                + " answers at the members' addresses, for example after a restore from a backup;"
+                + " run this command again to lead in that cluster");
     }
 
     private void lead(final Term term, final LockGuardedProcess child, final CommandOutput out,

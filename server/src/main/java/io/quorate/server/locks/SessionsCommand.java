@@ -23,8 +23,9 @@ import picocli.CommandLine.Option;
 /** {@code quorate client FILE sessions}: lists the sessions of lock owners, or ends one. */
 @Command(name = "sessions", header = "Lists the sessions of lock owners, or ends one.",
         description = """
-        --end tells the owner that its session is lost, and waits until it has released its locks or
-        timed out. Only then are they granted again. With keys it needs the right admin.
+        --end tells the owner that its session is lost, and waits until the owner has released its
+        locks or timed out. Only then are the locks granted again. If the cluster uses keys, --end
+        needs the admin right.
         """)
 public final class SessionsCommand extends ClientVerb {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -38,7 +39,8 @@ public final class SessionsCommand extends ClientVerb {
     private boolean isForced;
 
     @Option(names = "--shard", paramLabel = "N",
-            description = "Only that shard, from 0. With shards, --end needs it.")
+            description = "Only this shard, numbered from 0. Required for --end in a sharded"
+            + " cluster.")
     private Integer onlyShard;
 
     @Override

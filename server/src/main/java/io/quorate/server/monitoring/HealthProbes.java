@@ -54,7 +54,7 @@ final class HealthProbes {
                 return Optional.of("no leader is known");
             }
             return hasCaughtUp ? Optional.empty()
-                    : Optional.of("the member has not applied what was committed at its start");
+                    : Optional.of("the member has not caught up since it started");
         });
     }
 

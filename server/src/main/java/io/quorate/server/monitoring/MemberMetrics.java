@@ -44,12 +44,13 @@ final class MemberMetrics {
     private void addProcess(final MetricsPage page, final DiskUse use) {
         final Map<String, String> build = new LinkedHashMap<>(ofProcess);
         build.put("version", version);
-        page.gauge("quorate_build_info", "1, with the version of Quorate as a label.", build, 1);
-        page.gauge("quorate_disk_used_bytes", "The length of all files in the member's directory.",
+        page.gauge("quorate_build_info", "Always 1, with the version of Quorate as a label.",
+                build, 1);
+        page.gauge("quorate_disk_used_bytes", "The size of all files in the member's directory.",
                 ofProcess, use.usedBytes());
-        page.gauge("quorate_disk_free_bytes", "The room that is left on its file system.",
+        page.gauge("quorate_disk_free_bytes", "The free space on the member's file system.",
                 ofProcess, use.freeBytes());
-        page.gauge("quorate_disk_size_bytes", "The size of its file system.", ofProcess,
+        page.gauge("quorate_disk_size_bytes", "The size of the member's file system.", ofProcess,
                 use.sizeBytes());
     }
 
@@ -63,16 +64,16 @@ final class MemberMetrics {
         final NodeMetrics metrics = group.metrics();
         final Map<String, String> labels = metrics.tags();
         metrics.list().forEach(metric -> page.add(metric, labels));
-        page.gauge("quorate_cycle_age_seconds", "The time since its last duty cycle began.", labels,
+        page.gauge("quorate_cycle_age_seconds", "The time since the last duty cycle began.", labels,
                 HealthProbes.cycleAgeNs(group) / NS_PER_SECOND);
-        page.gauge("quorate_snapshot_age_seconds", "The age of its newest snapshot; NaN without.",
+        page.gauge("quorate_snapshot_age_seconds", "The age of the newest snapshot; NaN if none.",
                 labels, snapshotMs == null ? Double.NaN
                         : (System.currentTimeMillis() - snapshotMs) / MS_PER_SECOND);
-        page.gauge("quorate_store_keys", "The keys in the store.", labels,
+        page.gauge("quorate_store_keys", "The number of keys in the store.", labels,
                 (double) group.counters().get(NodeCounter.STATE_ITEMS));
-        page.gauge("quorate_store_used_bytes", "The memory that the store takes.", labels,
+        page.gauge("quorate_store_used_bytes", "The memory that the store uses.", labels,
                 (double) group.counters().get(NodeCounter.STATE_BYTES));
-        page.gauge("quorate_store_limit_bytes", "The limit of that memory, max-state.", labels,
+        page.gauge("quorate_store_limit_bytes", "The store's memory limit, max-state.", labels,
                 (double) group.counters().get(NodeCounter.STATE_LIMIT));
     }
 }

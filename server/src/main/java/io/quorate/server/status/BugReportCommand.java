@@ -35,9 +35,10 @@ import picocli.CommandLine.Parameters;
 @Command(name = "report", header = "Packs what a bug report needs into a ZIP file.",
         description = """
 
-        It has status, explain and counters, and of each member that answers its version, platform,
-        settings and newest log lines (12 KiB). It has no data of the store and no secret keys, but
-        it does have addresses and paths. Add the log of a member that is down by hand.
+        The file contains the output of status, explain and counters. For each member that answers,
+        it also contains the version, platform, settings and newest log lines (12 KiB). It contains
+        no data from the store and no secret keys, but it does contain addresses and paths. If a
+        member is down, add its log by hand.
         """)
 public final class BugReportCommand extends ClientVerb {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
@@ -79,7 +80,8 @@ public final class BugReportCommand extends ClientVerb {
         out.set("file", target.toString());
         out.set("missing", status.silent());
         status.silent().forEach(id ->
-                out.note("member " + id + " did not answer; add its log and its file by hand"));
+                out.note("member " + id + " did not answer; add its log and its configuration by"
+                        + " hand"));
     }
 
     /**
@@ -93,7 +95,8 @@ public final class BugReportCommand extends ClientVerb {
                     throw new IOException("it is another ZIP file");
                 }
             } catch (final IOException e) {
-                throw new BadInputException(target + " exists, and is no report; name a new file");
+                throw new BadInputException(target + " exists and is not a report; choose another"
+                        + " file name");
             }
         }
     }
@@ -119,8 +122,8 @@ public final class BugReportCommand extends ClientVerb {
                 zip.write(file.getValue().getBytes(UTF_8));
             }
         } catch (final IOException e) {
-            throw new IllegalStateException(target + " cannot be written; name a file in a"
-                    + " directory that exists, has room and is open to this user", e);
+            throw new IllegalStateException(target + " cannot be written; choose a directory that"
+                    + " exists, has free space and is writable by this user", e);
         }
     }
 }

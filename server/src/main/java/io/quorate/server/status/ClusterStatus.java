@@ -76,7 +76,7 @@ public record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
     private static void noteLoading(final MemberShardStatuses answer, final CommandOutput out) {
         SnapshotProgressText.words(answer.shards().stream().filter(Objects::nonNull)
                 .map(MemberStatus::loading).toList())
-                .ifPresent(words -> out.note("member " + answer.member().id() + " " + words));
+                .ifPresent(words -> out.note("member " + answer.member().id() + " is " + words));
     }
 
     /** The ids of the members that did not answer. */
@@ -93,8 +93,8 @@ public record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
         if (leaderless > 0) {
             throw new CommandFailedException(CommandFailureCode.NO_LEADER, "no leader is known"
                     + (shards == 1 ? "" : " for " + leaderless + " of " + shards + " shards")
-                    + "; a majority of the voters must run and reach each other; if one does,"
-                    + " \"explain\" says what it waits for");
+                    + "; a majority of the voters must be running and able to reach each other; if"
+                    + " they are, \"explain\" shows what they are waiting for");
         }
         if (!silent().isEmpty()) {
             throw ParallelMemberQuery.silenceOf(silent());
@@ -108,7 +108,7 @@ public record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
                 .map(answer -> answer.member().id()).toList();
         if (!outdated.isEmpty()) {
             throw new CommandFailedException(CommandFailureCode.LIST_REFUSED, "members " + outdated
-                    + " have refused their new list of keys, so the keys that it withdraws still"
+                    + " have refused their new list of keys, so the keys that you removed still"
                     + " work; correct the list");
         }
     }
@@ -158,8 +158,9 @@ public record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
         }
         final boolean isDue = IntStream.range(0, shards).anyMatch(shard ->
                 answers.stream().anyMatch(answer -> leadsWithoutUpgrade(answer.of(shard))));
-        return Optional.of("the cluster is not upgraded, so members can go back to the old build;"
-                + " \"quorate client FILE upgrade\" ends that").filter(advice -> isDue);
+        return Optional.of("the cluster is not upgraded, so members can still go back to the old"
+                + " build; to finish the upgrade, run \"quorate client FILE upgrade\"")
+                .filter(advice -> isDue);
     }
 
     /**

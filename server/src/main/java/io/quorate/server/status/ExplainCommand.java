@@ -12,21 +12,21 @@ import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 
 /** {@code quorate client FILE explain}: prints what waits at each member, and for whom. */
-@Command(name = "explain", header = "Prints what waits at each member, and for whom.",
+@Command(name = "explain", header = "Shows what each member is waiting for.",
         description = """
 
-        Read the leader's part first. Without a leader, read that of the member with the longest
-        log: it lists the last answer of each voter.
+        Read the leader's section first. If there is no leader, read the section of the member with
+        the longest log, which lists the last answer of each voter. These phrases describe a member:
 
-          does not answer           it is down or cut off, or knows this member by another disk
-          has a newer log           that one must lead; see why it does not
-          hears a leader            one leads that this member does not hear: check the network
-          is bound by a promise     a lease still holds; it runs out by itself
-          is displaced              the cluster knows another directory of it: replace the member
-          waits for its disk        its term and vote are not durable yet: check the disk
-          durable up to 2 of 4      that member's disk is slow
+          does not answer           it is down, is cut off, or knows this member by another disk
+          has a newer log           it should become the leader: find out why it does not
+          still has a leader        this member cannot reach that leader: check the network
+          has promised not to vote  a lease is still valid; it expires by itself
+          is displaced              the cluster knows it by another directory: replace the member
+          is waiting for its disk   its term and vote are not durable yet: check the disk
+          durable up to 2 of 4      its disk is slow
           its window is full        the network or that member is too slow for the load
-          receives a snapshot       it was away for longer than the log reaches back
+          is receiving a snapshot   it was away so long that the log lacks the entries it needs
         """)
 public final class ExplainCommand extends MemberInspectionVerb {
     @Override

@@ -17,11 +17,11 @@ abstract class MemberInspectionVerb extends ClientVerb {
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
     @Parameters(paramLabel = "ID", arity = "0..1",
-            description = "Which member; each of them unless given.")
+            description = "The member's id. Default: all members.")
     private int id;
 
     @Option(names = "--shard", paramLabel = "SHARD",
-            description = "Which shard; each of them unless given.")
+            description = "The shard to show. Default: all shards.")
     private Integer shard;
 
     @Override

@@ -38,7 +38,8 @@ final class SecurityStatusText {
                 lines));
         if (told.stream().flatMap(answer -> answer.shards().stream()).filter(Objects::nonNull)
                 .anyMatch(status -> status.upgrade() != UpgradeState.UPGRADED)) {
-            lines.add("sessions get owners only once the cluster is upgraded");
+            lines.add("client sessions are not tied to the name of a key until the cluster is"
+                    + " upgraded");
         }
         nextStep(answers).ifPresent(lines::add);
         return lines;
@@ -59,8 +60,8 @@ final class SecurityStatusText {
                     + (security.clearTextCount() - security.clearText().size()) + " more");
         }
         if (!security.unproved().isEmpty()) {
-            lines.add(member + " has no proof of the keys of members " + security.unproved()
-                    + ": they are down, or do not list each other's keys with it");
+            lines.add(member + " has not verified the keys of members " + security.unproved()
+                    + ": they are down, or one side does not list the other's key");
         }
         if (security.hasRefusedList()) {
             lines.add(member + " keeps its old list of keys: " + security.refusal());

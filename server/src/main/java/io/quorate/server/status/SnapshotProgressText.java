@@ -46,7 +46,7 @@ public final class SnapshotProgressText {
             final int stepPercent) {
         final boolean isReceiving = received < length || restored == 0;
         final long percent = Math.min(100, 100 * (isReceiving ? received : restored) / length);
-        return (isReceiving ? "receives" : "restores") + " a snapshot: "
+        return (isReceiving ? "receiving" : "restoring") + " a snapshot: "
                 + percent / stepPercent * stepPercent + " % of "
                 + (length < MIB ? length + " bytes" : length / MIB + " MiB");
     }

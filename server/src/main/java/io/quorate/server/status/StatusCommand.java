@@ -11,17 +11,20 @@ import picocli.CommandLine.Command;
         header = "Prints role, term, leader, positions and version of each member.",
         description = """
 
-        Each member that FILE names is asked by itself, whether it leads or not. durable is what
-        its disk has kept, commit what it knows to be agreed, applied what its state has seen.
-        With shards there is a line for each: GREEN, all voters have what was committed; YELLOW,
-        a copy is missing or behind; RED, nobody leads. Standard error says who keeps the cluster
-        from being GREEN and why, and how far a member is with a snapshot that it loads.
+        Asks each member in FILE directly, whether it is the leader or not. durable is the last
+        entry that the member has stored safely, commit the last that it knows to be committed, and
+        applied the last that its state machine has executed. last-term is the term of the last
+        entry in its log.
 
-        last-term is the term of the log's last entry. Without a leader, standard error names the
-        member with the most complete log, for each shard, and the recover command for it.
+        A sharded cluster has one line for each shard. GREEN means that all voters have every
+        committed entry, YELLOW that a copy is missing or behind, and RED that there is no leader.
 
-        Exits with code 1 while there is no leader, a member does not answer, or a member refuses
-        its list of keys; with --json or --exit-codes, with 5, 6 or 11.
+        Standard error shows which members keep the cluster from being GREEN and why, and the
+        progress of a member that is loading a snapshot. For each shard without a leader, it names
+        the member with the most complete log, and the recover command for that member.
+
+        Exits with code 1 if there is no leader, a member does not answer, or a member refuses its
+        list of keys. With --json or --exit-codes, these cases have the codes 5, 6 and 11.
         """)
 public final class StatusCommand extends ClientVerb {
     /** With the start of a JVM and of a media driver, the command ends within two seconds. */
@@ -37,8 +40,8 @@ public final class StatusCommand extends ClientVerb {
         final ClusterStatus status = ClusterStatus.of(cluster);
         status.print(out);
         if (cluster.hasKeys() && !status.silent().isEmpty()) {
-            out.note("a member that runs is unreachable too unless it and this client list each"
-                    + " other's keys; its log tells");
+            out.note("a running member also shows as unreachable unless it and this client list"
+                    + " each other's keys; check its log");
         }
         status.requireLeadersAndMembers();
         status.requireCurrentKeyLists();

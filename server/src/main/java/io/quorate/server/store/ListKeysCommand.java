@@ -27,23 +27,23 @@ import picocli.CommandLine.Parameters;
 
 /** {@code quorate client FILE list}: prints the keys of all shards in order, page by page. */
 @Command(name = "list",
-        header = "Prints the keys, or those with a prefix, one a line.",
+        header = "Prints all keys, or those with a prefix, one per line.",
         description = """
 
-        Keys come in the order of their bytes. They are read in pages of up to 1000, each as
-        fresh as a get; a key that is put or deleted meanwhile may be listed or not. A key with
-        control codes, or one that is not UTF-8, is quoted as in Bash: $'two\\nlines'.
+        Keys are sorted by their bytes. They are read in pages of up to 1000, and each page is as up
+        to date as a get. A key that is put or deleted meanwhile may or may not be listed. A key
+        that has control codes or is not UTF-8 is quoted as in Bash: $'two\\nlines'.
         """)
 public final class ListKeysCommand extends StoreVerb {
     @Parameters(paramLabel = "PREFIX", arity = "0..1",
-            description = "What the keys begin with; all keys unless given.")
+            description = "Only keys that start with PREFIX. Default: all keys.")
     private BinaryArgument prefix = BinaryArgument.EMPTY;
 
     @Option(names = "--after", paramLabel = "KEY",
-            description = "Begins behind this key, which may be quoted as list prints it.")
+            description = "Starts after this key, which may be quoted as list prints it.")
     private BinaryArgument after = BinaryArgument.EMPTY;
 
-    @Option(names = "--limit", paramLabel = "N", description = "Prints that many keys at most.")
+    @Option(names = "--limit", paramLabel = "N", description = "Prints at most N keys.")
     private long limit = Long.MAX_VALUE;
 
     @Override
@@ -54,7 +54,7 @@ public final class ListKeysCommand extends StoreVerb {
     @Override
     protected void run(final ClusterAccess cluster, final CommandOutput out) {
         if (limit < 1) {
-            throw new BadInputException("--limit " + limit + " lists nothing; say 1 or more");
+            throw new BadInputException("--limit " + limit + " would list nothing; use 1 or more");
         }
         final List<byte[]> keys = new ArrayList<>();
         final List<QuorateClient> shards = new ArrayList<>();
@@ -117,10 +117,11 @@ public final class ListKeysCommand extends StoreVerb {
                     KeyValue.list(bytesOf(prefix), last))).bytes();
             return switch (KeyValue.status(reply)) {
                 case OK -> KeyPage.of(reply);
-                case TOO_LONG -> throw new IllegalStateException("the next key is longer than a"
-                        + " reply may be; raise max-reply in the members' files");
-                default -> throw new IllegalStateException("the member that was asked lists no"
-                        + " keys: it runs an old build, or another store than \"quorate node\"");
+                case TOO_LONG -> throw new IllegalStateException("the next key is too long for a"
+                        + " reply; raise max-reply in the members' files");
+                default -> throw new IllegalStateException("the member cannot list keys: it runs an"
+                        + " old build, or a state machine other than the store of \"quorate"
+                        + " node\"");
             };
         }
     }

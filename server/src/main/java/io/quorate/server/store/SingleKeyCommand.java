@@ -44,16 +44,17 @@ public abstract class SingleKeyCommand extends StoreVerb {
                 throw new CommandFailedException(CommandFailureCode.NO_SUCH_KEY,
                         "there is no such key");
             case MISMATCH -> throw new CommandFailedException(CommandFailureCode.MISMATCH,
-                    value == null ? "the value is another, or there is none"
+                    value == null ? "the key has a different value, or does not exist"
                             : "the value is " + Printable.line(value));
             case FULL -> throw new IllegalStateException("the store is FULL: until the cluster is"
-                    + " upgraded it holds " + KeyValueStore.OLD_KEYS_MAX + " keys, each with its"
-                    + " value in " + KeyValueStore.OLD_BYTES_MAX + " bytes; run \"quorate client"
-                    + " FILE upgrade\" once all members have this build");
-            case TOO_LONG -> throw new IllegalStateException("the value is longer than a reply may"
-                    + " be; raise max-reply in the members' files");
-            case MALFORMED -> throw new IllegalStateException("the store takes no empty key, and"
-                    + " none of 32 KiB or more until the cluster is upgraded");
+                    + " upgraded it holds at most " + KeyValueStore.OLD_KEYS_MAX + " keys, and a"
+                    + " key and its value together may have at most " + KeyValueStore.OLD_BYTES_MAX
+                    + " bytes; run \"quorate client FILE upgrade\" once all members have this"
+                    + " build");
+            case TOO_LONG -> throw new IllegalStateException("the value is too long for a reply;"
+                    + " raise max-reply in the members' files");
+            case MALFORMED -> throw new IllegalStateException("a key must not be empty, and must be"
+                    + " shorter than 32 KiB until the cluster is upgraded");
         }
     }
 
@@ -61,7 +62,7 @@ public abstract class SingleKeyCommand extends StoreVerb {
     @Command(name = "get", header = "Prints the value of a key.")
     public static final class Get extends SingleKeyCommand {
         @Option(names = "--level", paramLabel = "LEVEL", defaultValue = "linearizable",
-                description = "How fresh: linearizable (unless given), lease, bounded, local.")
+                description = "The read level: linearizable (default), lease, bounded or local.")
         private String level;
 
         @Override
@@ -77,7 +78,7 @@ public abstract class SingleKeyCommand extends StoreVerb {
                 }
             }
             throw new BadInputException("--level " + level
-                    + " is no level; say linearizable, lease, bounded or local");
+                    + " is not a read level; use linearizable, lease, bounded or local");
         }
     }
 
@@ -98,7 +99,7 @@ public abstract class SingleKeyCommand extends StoreVerb {
     public static final class Cas extends SingleKeyCommand {
         @Parameters(index = "1..2", paramLabel = "[EXPECTED] VALUE", arity = "1..2",
                 hideParamSyntax = true,
-                description = "With VALUE alone, the key is expected not to be there.")
+                description = "Without EXPECTED, the key must not exist yet.")
         private List<BinaryArgument> values;
 
         @Override

@@ -32,22 +32,23 @@ import picocli.CommandLine.Parameters;
 @Command(name = "watch", header = "Prints the keys with a prefix, and then each change.",
         description = """
 
-        Each line begins with a version for --from. "VERSION state N" says that the next N lines
-        are all keys there are; it comes first, and again if changes were missed. The others are
-        "VERSION put KEY VALUE" and "VERSION delete KEY". With shards each line begins with
-        "shard N", and states and order hold within one shard. Control codes, bytes that are not
-        UTF-8, and spaces in a key are quoted as in Bash: $'two\\nlines'.
+        Each line begins with a version that you can pass to --from. "VERSION state N" means that
+        the next N lines list all matching keys. That line comes first, and again if changes were
+        missed. The other lines are "VERSION put KEY VALUE" and "VERSION delete KEY". In a sharded
+        cluster, each line begins with "shard N", and states and ordering apply to each shard
+        separately. Control codes, bytes that are not UTF-8, and spaces in a key are quoted as in
+        Bash: $'two\\nlines'.
         """)
 public final class WatchCommand extends StoreVerb {
     @Parameters(paramLabel = "PREFIX", arity = "0..1",
-            description = "What the keys begin with; all keys unless given.")
+            description = "Only keys that start with PREFIX. Default: all keys.")
     private BinaryArgument prefixArgument = BinaryArgument.EMPTY;
 
     @Option(names = "--from", paramLabel = "VERSION",
-            description = "Goes on behind that line of an earlier watch of the same prefix.")
+            description = "Resumes an earlier watch of the same prefix after this version.")
     private long from;
 
-    @Option(names = "--limit", paramLabel = "N", description = "Ends after that many lines.")
+    @Option(names = "--limit", paramLabel = "N", description = "Exits after N lines.")
     private long linesLeft = Long.MAX_VALUE;
 
     private final CompletableFuture<String> failure = new CompletableFuture<>();    // null: done
@@ -60,11 +61,12 @@ public final class WatchCommand extends StoreVerb {
     @Override
     protected void run(final ClusterAccess cluster, final CommandOutput out) {
         if (linesLeft < 1) {
-            throw new BadInputException("--limit " + linesLeft + " prints nothing; say 1 or more");
+            throw new BadInputException("--limit " + linesLeft + " would print nothing; use 1 or"
+                    + " more");
         }
         if (from != 0 && cluster.shards() > 1) {
-            throw new BadInputException("--from takes one version, and each of the "
-                    + cluster.shards() + " shards has its own; leave it out");
+            throw new BadInputException("--from takes one version, but each of the "
+                    + cluster.shards() + " shards has its own; omit --from");
         }
         final byte[] prefix = bytesOf(prefixArgument);
         final Deque<AutoCloseable> open = new ArrayDeque<>();

@@ -34,7 +34,7 @@ class ShardLeadershipTransfersTest {
 
     @Test
     void aShardThatRefusesDoesNotStopTheOthers() {
-        assertEquals(List.of("3 of 4 shards kept their leader; the command may be run again",
+        assertEquals(List.of("3 of 4 shards kept their leader; you can run the command again",
                 "shards 0, 2: behind", "shard 1: no leader"),
                 refusalOf("behind", "no leader", "behind", DONE));
         assertEquals(List.of("shard 0: not handed over", "shard 1: not handed over",
@@ -44,14 +44,15 @@ class ShardLeadershipTransfersTest {
 
     @Test
     void aRefusalOfAllShardsIsSaidOnce() {
-        assertEquals(List.of("3 of 3 shards kept their leader; the command may be run again",
+        assertEquals(List.of("3 of 3 shards kept their leader; you can run the command again",
                 "all shards: no voter"), refusalOf("no voter", "no voter", "no voter"));
     }
 
     @Test
     void noFurtherShardWaitsForAMemberThatIsDown() {
-        assertEquals(List.of("2 of 3 shards kept their leader; the command may be run again",
-                "shard 1: " + DOWN, "the others were not tried, as they would fail alike"),
+        assertEquals(List.of("2 of 3 shards kept their leader; you can run the command again",
+                "shard 1: " + DOWN,
+                "the remaining shards were not tried, because they would fail in the same way"),
                 refusalOf(DONE, DOWN, DONE));
     }
 }

@@ -72,8 +72,8 @@ class ClusterStatusTest {
                 member(3, 1, new Loading(1000, 1000, 70)))).print(json);
         json.endAsDone();
 
-        assertEquals(List.of("member 2 receives a snapshot: 43 % of 800 MiB",
-                "member 3 restores a snapshot: 7 % of 1000 bytes"),
+        assertEquals(List.of("member 2 is receiving a snapshot: 43 % of 800 MiB",
+                "member 3 is restoring a snapshot: 7 % of 1000 bytes"),
                 err.toString().lines().toList());
         assertTrue(out.toString().contains("{\"bytes\":1000,\"received\":1000,\"restored\":70}"));
     }

@@ -56,8 +56,8 @@ class SecurityStatusTextTest {
                 notes(accepted(), accepted()));
         assertEquals(List.of(ALL_ACCEPT), notes(accepted(), accepted(), null));
         assertEquals(List.of(ALL_ACCEPT,
-                "member 2 has no proof of the keys of members [3]: they are down, or do not list"
-                        + " each other's keys with it",
+                "member 2 has not verified the keys of members [3]: they are down, or one side does"
+                        + " not list the other's key",
                 "member 2 keeps its old list of keys: line 1 is wrong"),
                 notes(accepted(), new SecurityStatus(SecurityMode.ACCEPTED, SecurityMode.ACCEPTED,
                         "key", 0, List.of(), List.of(3), "line 1 is wrong")));

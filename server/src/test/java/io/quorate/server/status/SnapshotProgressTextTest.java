@@ -9,9 +9,9 @@ class SnapshotProgressTextTest {
 
     @Test
     void aLargeSnapshotIsShownInTenthsWhileItIsReceivedAndThenRestored() {
-        assertEquals("; receives a snapshot: 40 % of 500 MiB",
+        assertEquals("; receiving a snapshot: 40 % of 500 MiB",
                 SnapshotProgressText.of(500 * MIB, 249 * MIB, 0));
-        assertEquals("; restores a snapshot: 10 % of 500 MiB",
+        assertEquals("; restoring a snapshot: 10 % of 500 MiB",
                 SnapshotProgressText.of(500 * MIB, 500 * MIB, 50 * MIB));
     }
 
