@@ -181,7 +181,7 @@ spec:
         prometheus.io/scrape: "true"
         prometheus.io/port: "8001"
     spec:
-      # A node that is asked to stop transfers leadership and syncs its files, for up to this long.
+      # A stopping member gets this long to transfer leadership and sync its files.
       terminationGracePeriodSeconds: 120
       automountServiceAccountToken: false
       enableServiceLinks: false

@@ -1,4 +1,4 @@
-# Alert rules for Prometheus; prometheus.yml beside it loads them. They expect the job "quorate".
+# Alert rules for Prometheus; prometheus.yml loads them. They expect the job "quorate".
 # After a change, run: promtool test rules alerts.test.yml
 groups:
   - name: quorate
@@ -10,7 +10,7 @@ groups:
           severity: critical
         annotations:
           summary: '{{ $labels.instance }} does not answer'
-          description: 'Start the member; the end of its log says why it ended.'
+          description: 'Start the member. The end of its log shows why it stopped.'
 
       - alert: QuorateMemberStopped
         expr: quorate_running == 0
@@ -27,7 +27,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: '{{ $labels.group }} has no leader and takes no writes'
+          summary: '{{ $labels.group }} has no leader and accepts no writes'
           description: 'Bring a majority of the voters back. "quorate client FILE explain" shows which of them do not answer.'
 
       - alert: QuorateMemberCutOff
@@ -36,8 +36,8 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'Member {{ $labels.member }} of {{ $labels.group }} runs, but does not reach the leader'
-          description: 'Check its network and the lists of keys, and that it is a member. Stop no other member.'
+          summary: 'Member {{ $labels.member }} of {{ $labels.group }} is running, but cannot reach the leader'
+          description: 'Check its network and the lists of keys, and that it is still a member. Do not stop any other member.'
 
       - alert: QuorateMemberHangs
         expr: quorate_cycle_age_seconds > 10
@@ -45,7 +45,7 @@ groups:
         labels:
           severity: critical
         annotations:
-          summary: 'The loop of member {{ $labels.member }} of {{ $labels.group }} does not run'
+          summary: 'The main loop of member {{ $labels.member }} of {{ $labels.group }} is stuck'
           description: 'Take a thread dump (kill -QUIT), then restart the member.'
 
       - alert: QuorateVoterMissing
@@ -55,7 +55,7 @@ groups:
           severity: warning
         annotations:
           summary: 'A voter of {{ $labels.group }} is missing or behind'
-          description: '"quorate client FILE status" names it and says why. Stop no other member.'
+          description: '"quorate client FILE status" shows which voter and why. Do not stop any other member.'
 
       - alert: QuorateMemberUnhealthy
         expr: quorate_member_health > 0
@@ -64,7 +64,7 @@ groups:
           severity: warning
         annotations:
           summary: 'Member {{ $labels.member }} of {{ $labels.group }} is too slow to lead'
-          description: 'The value shows what is slow: 1 its disk, 2 its state machine, 3 its loop.'
+          description: 'The value shows what is slow: 1 is the disk, 2 the state machine, and 3 the main loop.'
 
       - alert: QuorateFrequentElections
         expr: max by (job, group) (increase(quorate_elections_total[15m])) > 10
@@ -73,7 +73,7 @@ groups:
           severity: warning
         annotations:
           summary: '{{ $labels.group }} keeps electing leaders'
-          description: 'The logs say why each leader was lost. After long pauses, raise election-timeout.'
+          description: 'The logs say why each leader was lost. If long pauses are the cause, raise election-timeout.'
 
       - alert: QuorateOverloaded
         expr: rate(quorate_breaker_trips_total[5m]) > 0
@@ -90,7 +90,7 @@ groups:
           severity: warning
         annotations:
           summary: 'Member {{ $labels.member }} of {{ $labels.group }} has found damage in its {{ $labels.place }}'
-          description: 'Its log names the file or the entries. Check its disk. A restart ends this alert.'
+          description: 'Its log names the file or the entries. Check its disk. A restart clears this alert.'
 
       - alert: QuorateReceivesDamage
         expr: rate(quorate_damage_total{place="received"}[5m]) > 0
@@ -99,7 +99,7 @@ groups:
           severity: warning
         annotations:
           summary: 'Member {{ $labels.member }} of {{ $labels.group }} keeps receiving damaged messages'
-          description: 'Its log names the sender. Check the network, and the disk of that member.'
+          description: 'Its log names the sender. Check the network, and the disk of the sender.'
 
       - alert: QuorateKeyListRefused
         expr: quorate_security_list_outdated == 1
@@ -108,7 +108,7 @@ groups:
           severity: warning
         annotations:
           summary: 'Member {{ $labels.member }} of {{ $labels.group }} has refused its new list of keys'
-          description: 'Withdrawn keys still work, and new ones do not. "quorate client FILE status" says why. Correct the list before you restart the member.'
+          description: 'Removed keys still work, and new ones do not. "quorate client FILE status" says why. Correct the list before you restart the member.'
 
       - alert: QuorateKeysUnused
         expr: quorate_security_keys_unused == 1

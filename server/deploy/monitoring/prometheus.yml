@@ -1,5 +1,5 @@
 # Scrapes three members, and evaluates the alerts:  prometheus --config.file=prometheus.yml
-# Each target is the metrics.address of a member's file.
+# Each target is the metrics.address in a member's file.
 global:
   scrape_interval: 15s
   evaluation_interval: 15s
