@@ -148,9 +148,9 @@ public final class Backup {
             try {
                 return work.run();
             } catch (final IOException e) {
-                throw new BackupException("the back-up " + file + " was not " + participle + " ("
-                        + FileErrorMessages.describe(e) + "); check the path, the disk and the"
-                        + " permissions", e);
+                throw new BackupException("the backup " + file + " could not be " + participle
+                        + " (" + FileErrorMessages.describe(e) + "); check the path, the disk and"
+                        + " the permissions", e);
             } catch (final StorageException e) {
                 throw new BackupException(e.getMessage(), e);
             }

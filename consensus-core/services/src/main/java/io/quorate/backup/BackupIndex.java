@@ -109,13 +109,14 @@ record BackupIndex(Instant time, List<BackupSnapshotOffer> shards) {
     /** Reads the index; throws {@link BackupException} if it is incomplete or of another format. */
     static BackupIndex read(final Path path, final FileChannel file) throws IOException {
         if (!isBackup(file)) {
-            throw new BackupException(path + " is not a back-up, or its beginning is damaged; name"
-                    + " a file that \"backup save\" has written");
+            throw new BackupException(path + " is not a backup, or its beginning is damaged;"
+                    + " specify a file written by \"backup save\"");
         }
         final int format = read(file, Long.BYTES, Integer.BYTES).getInt();
         if (format < 1 || format > FORMAT) {
-            throw new BackupException(path + " has format " + format + ", and this version of"
-                    + " Quorate reads up to " + FORMAT + "; use the version that saved it");
+            throw new BackupException(path + " has format " + format + ", but this version of"
+                    + " Quorate only reads formats up to " + FORMAT + "; use the version that"
+                    + " saved it");
         }
         final long tailAt = file.size() - TAIL_LENGTH;
         final ByteBuffer tail = read(file, tailAt, TAIL_LENGTH);
@@ -129,8 +130,8 @@ record BackupIndex(Instant time, List<BackupSnapshotOffer> shards) {
                 }
             }
         }
-        throw new BackupException(path + " is cut short or damaged at its end; use another copy,"
-                + " or another back-up");
+        throw new BackupException(path + " is truncated or damaged at its end; use another copy, or"
+                + " another backup");
     }
 
     private static BackupIndex decode(final ByteBuffer bytes) {
@@ -149,7 +150,8 @@ record BackupIndex(Instant time, List<BackupSnapshotOffer> shards) {
         final ByteBuffer bytes = allocate(length);
         while (bytes.hasRemaining()) {
             if (file.read(bytes, position + bytes.position()) < 0) {
-                throw new EOFException("it ends at byte " + (position + bytes.position()));
+                throw new EOFException("unexpected end of file at byte "
+                        + (position + bytes.position()));
             }
         }
         return bytes.flip();

@@ -93,7 +93,7 @@ final class BackupReader implements AutoCloseable {
 
     private BackupException damaged(final long position) {
         return new BackupException(path + " is damaged in the block at byte " + position
-                + "; use another copy, or another back-up");
+                + "; use another copy, or another backup");
     }
 
     @Override

@@ -81,16 +81,18 @@ final class BackupRestorer {
         }
         if (!plan.knowsHistories(backup)) {
             progress.onWarning("the backup is of a cluster that was not upgraded, so the restored"
-                    + " one keeps its sessions and does not wait before it grants locks; stop all"
-                    + " clients and lock owners of the original before you start it");
+                    + " cluster keeps its sessions and does not wait before it grants locks; stop"
+                    + " all clients and lock owners of the original cluster before you start the"
+                    + " restored one");
         }
     }
 
     private static void requireFree(final Path directory) throws IOException {
         if (Files.exists(directory) && !Files.exists(MemberDirectory.restoreMarker(directory))
                 && !contents(directory).isEmpty()) {
-            throw new ConfigException(directory + " is not empty, and a restore replaces nothing;"
-                    + " stop its member and move it away, or name another directory");
+            throw new ConfigException(directory + " is not empty, and a restore never overwrites"
+                    + " data; stop the member and move the directory away, or specify another"
+                    + " directory");
         }
     }
 
@@ -225,7 +227,7 @@ final class BackupRestorer {
         private void markUpgraded(final int version) {
             if (version > Message.NEWEST_VERSION) {
                 throw new BackupException(
-                        "the back-up is of a cluster that a newer version of Quorate"
+                        "the backup is of a cluster that a newer version of Quorate"
                                 + " has upgraded; restore it with that version");
             }
             while (version > Message.VERSION && !storage.votes().markUpgraded(version)) {
@@ -246,9 +248,9 @@ final class BackupRestorer {
 
         private void pause() {
             if (writer.state() == SnapshotWriter.State.DAMAGED) {
-                throw new BackupException(group.disk().directory() + " cannot take the snapshot of "
-                        + offer.length()
-                        + " bytes; make room or check the disk, and restore again");
+                throw new BackupException("cannot store the snapshot of " + offer.length()
+                        + " bytes in " + group.disk().directory() + "; free up space or check the"
+                        + " disk, and run the restore again");
             }
             LockSupport.parkNanos(PAUSE_NS);
         }

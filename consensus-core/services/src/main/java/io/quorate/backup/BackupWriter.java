@@ -36,7 +36,7 @@ final class BackupWriter {
     /** Saves one shard through each client in {@code shards}, in order. */
     BackupInfo save(final List<QuorateClient> shards) throws IOException {
         requireReplaceable();
-        try (ExclusiveFile file = ExclusiveFile.open(unfinished, "another back-up")) {
+        try (ExclusiveFile file = ExclusiveFile.open(unfinished, "another backup")) {
             try {
                 final BackupIndex index = fetch(shards, file.channel().truncate(0));
                 progress.onProgress("syncing", 0, 0);
@@ -55,8 +55,8 @@ final class BackupWriter {
 
     private void requireReplaceable() throws IOException {
         if (Files.exists(path) && !(Files.isRegularFile(path) && isBackupOrEmpty())) {
-            throw new BackupException(path + " exists and is not a back-up, so it is not replaced;"
-                    + " name another file");
+            throw new BackupException(path + " exists and is not a backup, so it will not be"
+                    + " overwritten; specify another file");
         }
     }
 

@@ -62,7 +62,7 @@ final class ExclusiveFile implements AutoCloseable {
     }
 
     private static BackupException inUse(final Path path, final String other) {
-        return new BackupException(path + " is in use by " + other + "; wait for its end");
+        return new BackupException(path + " is in use by " + other + "; wait for it to finish");
     }
 
     FileChannel channel() {

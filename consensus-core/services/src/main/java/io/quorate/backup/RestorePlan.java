@@ -40,7 +40,8 @@ final class RestorePlan {
     RestorePlan(final BackupIndex index, final List<NodeConfig> members, final String name,
             final long tokenFloor) {
         this.tokenFloor = tokenFloor;
-        require(!members.isEmpty(), "no member is named; give the settings of each");
+        require(!members.isEmpty(), "no members were specified; pass the configuration of each"
+                + " member to restore");
         this.index = index;
         this.name = name == null ? UUID.randomUUID().toString() : name;
         final Set<Integer> missing = new TreeSet<>();
@@ -49,29 +50,32 @@ final class RestorePlan {
         for (final NodeConfig member : members) {
             requireFit(member, members.get(0));
             require(missing.remove(member.memberId()),
-                    "member " + member.memberId() + " is named twice; name each once");
+                    "member " + member.memberId() + " is specified twice; specify each member"
+                            + " once");
             require(directories.add(member.disk().directory().toAbsolutePath().normalize()),
-                    "two members have directory = " + member.disk().directory() + "; give each its"
-                            + " own, or restore each on its host");
+                    "two members have directory = " + member.disk().directory() + "; give each"
+                            + " member its own directory, or restore each member on its own host");
         }
         require(name != null || missing.isEmpty(), "the settings of members " + missing
-                + " are missing; name them too, or restore each member on its host, and give all"
-                + " the same new name, such as --name " + Long.toHexString(
+                + " are missing; specify them too, or restore each member on its own host and use"
+                + " the same new name for all of them, such as --name " + Long.toHexString(
                         ThreadLocalRandom.current().nextLong() >>> Integer.SIZE));
     }
 
     private void requireFit(final NodeConfig member, final NodeConfig first) {
         final String who = "member " + member.memberId();
         require(member.disk().durability() != Durability.MEMORY,
-                who + " keeps nothing on disk; give it a directory and a storage with files");
-        require(!member.roles().isJoining(), who + " has join = true; remove that line, as a"
-                + " restored member is there from the start");
+                who + " keeps nothing on disk; configure a directory and a file-based storage"
+                        + " for it");
+        require(!member.roles().isJoining(), who + " has join = true; remove that line, because a"
+                + " restored member belongs to the cluster from the start");
         require(member.shards() == index.shards().size(), who + " has shards = " + member.shards()
-                + ", and the back-up has " + index.shards().size() + "; set that number");
+                + ", but the backup has " + index.shards().size() + "; set shards to match the"
+                + " backup");
         require(member.clusterId() == first.clusterId()
                 && member.raft().configuration().equals(first.raft().configuration()),
                 who + " and member " + first.memberId() + " differ in cluster.id or in the members"
-                        + " that they list; give all the same");
+                        + " that they list; use the same values for all members");
     }
 
     private static void require(final boolean holds, final String otherwise) {
@@ -89,9 +93,9 @@ final class RestorePlan {
     /** Throws if a floor was named, and a shard's snapshot is from before floors were known. */
     void requireFloorFits(final BackupReader backup) {
         require(tokenFloor == 0 || knowsHistories(backup), "the backup is of a cluster that was not"
-                + " upgraded, so it cannot take a token floor; restore it without one, and before"
-                + " any client starts run \"quorate client FILE upgrade\" and \"quorate client FILE"
-                + " locks --token-floor " + tokenFloor + "\"");
+                + " upgraded, so it cannot take a token floor; restore it without one, and then,"
+                + " before any client starts, run \"quorate client FILE upgrade\" and \"quorate"
+                + " client FILE locks --token-floor " + tokenFloor + "\"");
     }
 
     /** Returns the initial state that all restored members of a shard share. */

@@ -47,8 +47,9 @@ final class SnapshotFetcher {
     BackupSnapshotOffer into(final FileChannel file, final long start) throws IOException {
         final MemberStatus status = join(client.status());
         if (status.upgrade() == UpgradeState.OLD_BUILD) {
-            throw new BackupException("member " + status.id() + " runs an old build, which gives"
-                    + " no back-ups; start it with the new build, or let another member lead");
+            throw new BackupException("member " + status.id() + " runs an old build, which does not"
+                    + " support backups; restart it with the new build, or transfer leadership to"
+                    + " another member");
         }
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             number = ThreadLocalRandom.current().nextLong();
@@ -58,8 +59,9 @@ final class SnapshotFetcher {
                 return offer;
             }
         }
-        throw new BackupException("the back-up had to begin again " + ATTEMPTS + " times, as"
-                + " leaders changed or other back-ups ran; try again when the cluster is calm");
+        throw new BackupException("the backup was interrupted " + ATTEMPTS + " times by leader"
+                + " changes or other backups; try again when the leader is stable and no other"
+                + " backup is running");
     }
 
     private BackupSnapshotOffer awaitOffer() {
@@ -73,9 +75,9 @@ final class SnapshotFetcher {
                 seen = reply.index();
                 seenNs = System.nanoTime();
             } else if (System.nanoTime() - seenNs > timeout.toNanos()) {
-                throw new BackupException("no snapshot came closer for " + timeout.toMillis()
-                        + " ms, as there is no leader or the member cannot write one; look at the"
-                        + " status, and at the member's log");
+                throw new BackupException("the snapshot made no progress for " + timeout.toMillis()
+                        + " ms, because there is no leader or the member cannot write a snapshot;"
+                        + " check the cluster's status and the member's log");
             }
             progress.onProgress("waiting for a snapshot", 0, 0);
             LockSupport.parkNanos(PAUSE_NS);
@@ -109,7 +111,8 @@ final class SnapshotFetcher {
         }
         if (!check.isWhole() || check.digest() != offer.digest()) {
             throw new BackupException("the member's snapshot of entry " + offer.lastIndex()
-                    + " has arrived damaged; check its disk, and let another member lead");
+                    + " arrived damaged; check that member's disk, and transfer leadership to"
+                    + " another member");
         }
         return true;
     }

@@ -41,7 +41,7 @@ public final class JmxMetrics implements AutoCloseable {
                     .registerMBean(new MetricsBean(node.metrics()), name);
             return new JmxMetrics(name);
         } catch (final InstanceAlreadyExistsException e) {
-            throw new IllegalStateException(text + " is registered already; close the JmxMetrics"
+            throw new IllegalStateException(text + " is already registered; close the JmxMetrics"
                     + " of the earlier node first", e);
         } catch (final JMException e) {
             throw new IllegalStateException("cannot register " + text + ": " + e.getMessage(), e);

@@ -33,7 +33,8 @@ public record KeyPage(List<byte[]> keys, boolean hasMore) {
      */
     public static KeyPage of(final byte[] reply) {
         if (KeyValue.status(reply) != Status.OK) {
-            throw new IllegalArgumentException("the store says " + KeyValue.status(reply));
+            throw new IllegalArgumentException("the store replied with status "
+                    + KeyValue.status(reply));
         }
         final UnsafeBuffer bytes = new UnsafeBuffer(reply);
         final List<byte[]> keys = new ArrayList<>();

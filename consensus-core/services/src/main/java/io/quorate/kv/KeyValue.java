@@ -170,8 +170,8 @@ public final class KeyValue {
             final int flags, final int keyLength, final int valueLength,
             final int expectedLength) {
         if (keyLength > KEY_LENGTH_MAX) {
-            throw new IllegalArgumentException("a key must have " + KEY_LENGTH_MAX
-                    + " bytes or less, not " + keyLength);
+            throw new IllegalArgumentException("a key must be at most " + KEY_LENGTH_MAX
+                    + " bytes long, not " + keyLength);
         }
         target.putByte(at + OP, (byte) op);
         target.putByte(at + FLAGS, (byte) (flags | keyLength >>> LOW_KEY_BITS << 1));

@@ -41,8 +41,9 @@ public final class KeyValueMachine implements StateMachine {
     public KeyValueMachine(final int maxEntries, final int entryBytes) {
         if (maxEntries < 1 || maxEntries > 1 << 24 || !BitUtil.isPowerOfTwo(entryBytes)
                 || entryBytes < ENTRY_MIN || entryBytes > ENTRY_MAX) {
-            throw new IllegalArgumentException("a store holds 1 to 2^24 entries of a power of two"
-                    + " from 64 to 65536 bytes, not " + maxEntries + " of " + entryBytes);
+            throw new IllegalArgumentException("maxEntries must be 1 to 2^24, and entryBytes must"
+                    + " be a power of two from 64 to 65536; got " + maxEntries + " and "
+                    + entryBytes);
         }
         table = new OffHeapHashTable(maxEntries, entryBytes);
     }

@@ -228,7 +228,7 @@ final class OffHeapHashTable {
      */
     UnsafeBuffer[] freeze() {
         if (frozen != null) {
-            throw new IllegalStateException("a view of this store is open already; close it first");
+            throw new IllegalStateException("a view of this store is already open; close it first");
         }
         frozen = pages.clone();
         for (int i = 0; i < pages.length; i++) {

@@ -96,7 +96,7 @@ final class SortedTable {
     /** Returns a snapshot view of the table as it is now. Only one view may be open. */
     SnapshotView snapshot() {
         if (view != null) {
-            throw new IllegalStateException("a view of this store is open already; close it first");
+            throw new IllegalStateException("a view of this store is already open; close it first");
         }
         view = new SortedTableSnapshot(inOrder, values, epoch++, () -> view = null);
         return view;

@@ -90,8 +90,8 @@ public final class ShardedNode implements AutoCloseable {
     /** Stores the number of shards if the member bootstraps or joins; otherwise only checks it. */
     private static void found(final NodeConfig config) {
         if (config.shards() == 1) {
-            throw new ConfigException("shards = 1 is one group; launch it by RaftNode, or set"
-                    + " shards to 2 or more");
+            throw new ConfigException("shards = 1 means a single Raft group; launch it with"
+                    + " RaftNode, or set shards to 2 or more");
         }
         if (config.disk().isBootstrap() || config.roles().isJoining()) {
             MemberDirectory.foundWithShards(config.disk().directory(), config.shards());
@@ -214,8 +214,9 @@ public final class ShardedNode implements AutoCloseable {
             if (count > 0 && nowNs - notBeforeNs >= 0) {
                 reported += count;
                 notBeforeNs = nowNs + PAUSE_NS;
-                final String text = group + " was too far behind to take " + count + " messages,"
-                        + " which are sent again; see what keeps its state machine or disk busy";
+                final String text = group + " was too far behind to accept " + count + " messages,"
+                        + " which will be sent again; check what is keeping its state machine or"
+                        + " disk busy";
                 ForkJoinPool.commonPool().execute(
                         () -> System.getLogger(ShardedNode.class.getName())
                                 .log(Level.WARNING, text));

@@ -187,7 +187,8 @@ final class Cbor {
     }
 
     private static CodecException malformed(final ByteBuffer in) {
-        return new CodecException("the bytes are not of Codec.records(), at byte " + in.position()
-                + " of " + in.limit() + "; give members and clients the same codec");
+        return new CodecException("the data is not in the format of Codec.records(), at byte "
+                + in.position() + " of " + in.limit() + "; use the same codec on members and"
+                + " clients");
     }
 }

@@ -132,7 +132,7 @@ final class CborTreeBuilder {
     }
 
     private void warnOfLoss(final String what) {
-        Warnings.once((field == null ? "a value" : field) + " is changed: "
+        Warnings.once((field == null ? "a value" : field) + " will not be stored exactly: "
                 + (encoding == Encoding.DIRECT
                         ? "Codec.records().encode cannot store " + what + "; use"
                                 + " Codec.exactRecords() once all readers have this build"

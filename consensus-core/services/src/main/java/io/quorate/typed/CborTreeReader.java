@@ -16,7 +16,7 @@ import java.util.Optional;
  */
 record CborTreeReader(boolean refusesUnknownFields, boolean isComplete, boolean isNew) {
     private static final String KEEP_TYPE =
-            "; keep the type of a field, and add a new field instead";
+            "; do not change the type of a field, but add a new field instead";
 
     Object value(final Object tree, final StoredType type) {
         if (tree == null && !type.isPrimitive()) {
@@ -47,8 +47,8 @@ record CborTreeReader(boolean refusesUnknownFields, boolean isComplete, boolean 
 
     private static <T> T as(final Class<T> stored, final Object tree, final StoredType type) {
         if (!stored.isInstance(tree)) {
-            throw new CodecException((tree == null ? "null" : "what is stored") + " is no " + type
-                    + KEEP_TYPE);
+            throw new CodecException((tree == null ? "null" : "the stored value") + " is not a"
+                    + " valid " + type + KEEP_TYPE);
         }
         return stored.cast(tree);
     }
@@ -87,7 +87,7 @@ record CborTreeReader(boolean refusesUnknownFields, boolean isComplete, boolean 
         try {
             return type.parse(text);
         } catch (final RuntimeException e) {
-            throw new CodecException("the stored text is no " + type + KEEP_TYPE, e);
+            throw new CodecException("the stored text is not a valid " + type + KEEP_TYPE, e);
         }
     }
 
@@ -145,8 +145,8 @@ record CborTreeReader(boolean refusesUnknownFields, boolean isComplete, boolean 
         final RecordShape shape = RecordShape.of(type.raw());
         for (final Object name : stored.keySet()) {
             if (refusesUnknownFields && name != null && !shape.has(name, isComplete)) {
-                throw new CodecException(type + " has no field " + name + "; update this"
-                        + " member, or, if the field was renamed, give it @StoredAs");
+                throw new CodecException(type + " has no field " + name + "; update this member or,"
+                        + " if the field was renamed, annotate it with @StoredAs");
             }
         }
         final Map<?, ?> defaults =
@@ -176,7 +176,8 @@ record CborTreeReader(boolean refusesUnknownFields, boolean isComplete, boolean 
 
     private Object variant(final Map<?, ?> stored, final StoredType sealed) {
         if (stored.size() != 1 || stored.containsValue(null)) {
-            throw new CodecException("what is stored names no class of " + sealed + KEEP_TYPE);
+            throw new CodecException("the stored value does not name a subclass of " + sealed
+                    + KEEP_TYPE);
         }
         final Map.Entry<?, ?> only = stored.entrySet().iterator().next();
         final String name = as(String.class, only.getKey(), sealed);

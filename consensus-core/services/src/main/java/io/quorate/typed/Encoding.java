@@ -28,7 +28,7 @@ enum Encoding {
     static final int COMPLETE_SINCE = 6;
 
     static CodecException needsUpgrade(final String what) {
-        return new CodecException("the cluster's present format cannot store " + what
+        return new CodecException("the cluster's current format cannot store " + what
                 + "; run \"quorate client FILE upgrade\" or call QuorateClient.upgrade() once all"
                 + " members have this build of Quorate");
     }

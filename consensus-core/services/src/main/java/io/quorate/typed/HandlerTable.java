@@ -27,14 +27,15 @@ final class HandlerTable {
     <C> void add(final Class<C> type, final Type reply,
             final TypedStateMachine.Handler<C, ?> handler) {
         if (Modifier.isAbstract(type.getModifiers()) && !type.isEnum()) {
-            throw new IllegalArgumentException(type.getName() + " is abstract; name a"
-                    + " handler for each class that implements it");
+            throw new IllegalArgumentException(type.getName() + " is abstract; register a handler"
+                    + " for each class that implements it");
         }
         final Route<?> other =
                 routes.putIfAbsent(StoredNames.of(type), new Route<>(type, reply, handler));
         if (other != null) {
             throw new IllegalArgumentException(type.getName() + " and " + other.type.getName()
-                    + " have one name in the log; keep one handler, or use @StoredAs");
+                    + " have the same name in the log; remove one handler, or rename one class with"
+                    + " @StoredAs");
         }
         final String place = method + "(" + type.getName() + "): ";
         try {
@@ -50,7 +51,7 @@ final class HandlerTable {
         final Route<?> route = routes.get(request.name());
         if (route == null) {
             throw new CodecException(machine.getName() + " has no handler for " + request.name()
-                    + ", only for " + new TreeSet<>(routes.keySet()) + "; add one by " + method
+                    + ", only for " + new TreeSet<>(routes.keySet()) + "; add one with " + method
                     + ", or update this member");
         }
         return route;
@@ -78,7 +79,7 @@ final class HandlerTable {
     Class<?> check(final RequestFormat request) {
         if (RecordCodec.decodeNew(() -> decode(request)) == null) {
             throw new CodecException("the bytes of " + request.name() + " are decoded as null;"
-                    + " give members and clients the same codec");
+                    + " use the same codec on members and clients");
         }
         return route(request).type;
     }

@@ -122,7 +122,8 @@ final class InOrderSubmitter {
     /** Fails queued commands without asking, as each round trip would hold up the valid ones. */
     private void refuseAll(final Predicate<EncodedCall> isLike, final CodecException refusal) {
         final CompletableFuture<EncodedCall.Form> failed = CompletableFuture
-                .failedFuture(new CodecException("a command like this one was refused", refusal));
+                .failedFuture(new CodecException("an earlier command of the same kind was refused",
+                        refusal));
         waiting.stream().filter(each -> isLike.test(each.command))
                 .forEach(each -> each.check = failed);
     }

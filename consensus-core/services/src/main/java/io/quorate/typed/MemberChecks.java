@@ -179,8 +179,8 @@ final class MemberChecks {
         }
         // A refusal with an index names a missing right, which tells nothing of the command.
         return reply.outcome() != Outcome.REFUSED || reply.index() != 0 ? NO_ANSWER
-                : new ResponseFormat.Check("nothing was executed, as its check failed: "
-                        + reply.text(), 0, "", "");
+                : new ResponseFormat.Check("nothing was executed, because the check of the command"
+                        + " failed: " + reply.text(), 0, "", "");
     }
 
     /**
@@ -212,7 +212,8 @@ final class MemberChecks {
                 throw conflict(type, owner);
             } else if (!handledClass.isEmpty()) {
                 Warnings.once(type.getName() + " goes to the handler of " + handledClass
-                        + ", as both are stored as " + StoredNames.of(type) + "; " + remedy(type));
+                        + ", because both are stored as " + StoredNames.of(type) + "; "
+                        + remedy(type));
             }
         }
 
@@ -257,13 +258,14 @@ final class MemberChecks {
 
         private static CodecException conflict(final Class<?> type, final Class<?> other) {
             return new CodecException(type.getName()
-                    + " was not sent, because members cannot tell it"
-                    + " from " + other.getName() + ", which has the same name; " + remedy(type));
+                    + " was not sent, because members cannot distinguish it from " + other.getName()
+                    + ", which has the same name; " + remedy(type));
         }
 
         private static String remedy(final Class<?> type) {
-            return "if the two are one call, say so with @StoredAs(\"" + StoredNames.of(type)
-                    + "\"); if not, give it another name there, and a handler";
+            return "if both classes are the same call, annotate this one with @StoredAs(\""
+                    + StoredNames.of(type) + "\"); otherwise give it a different name with"
+                    + " @StoredAs, and its own handler";
         }
     }
 }

@@ -103,7 +103,8 @@ final class RecordShape {
             return constructor.newInstance(values);
         } catch (final ReflectiveOperationException e) {
             throw new CodecException("the constructor of " + constructor.getName()
-                    + " refuses stored values; it must accept all that were ever sent", causeOf(e));
+                    + " rejected the stored values; it must accept every value that was ever sent",
+                    causeOf(e));
         }
     }
 

@@ -21,7 +21,7 @@ final class ReplyTypeResolver extends ClassValue<Type> {
     protected Type computeValue(final Class<?> call) {
         final Type reply = find(call);
         if (reply == null || reply instanceof TypeVariable) {
-            throw new CodecException(call.getName() + " does not name the type of its reply; let it"
+            throw new CodecException(call.getName() + " does not declare its reply type; make it"
                     + " implement " + marker.getSimpleName() + "<Long>, for example");
         }
         return reply;

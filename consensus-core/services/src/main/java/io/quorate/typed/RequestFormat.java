@@ -44,8 +44,8 @@ record RequestFormat(boolean isCheck, boolean isComplete, String name, ByteBuffe
     static String nameOf(final Class<?> type) {
         final String name = StoredNames.of(type);
         if (name.isEmpty() || name.getBytes(UTF_8).length > NAME_MAX) {
-            throw new CodecException("the name '" + name + "' must have 1 to " + NAME_MAX
-                    + " bytes; give the class another one, or @StoredAs");
+            throw new CodecException("the name '" + name + "' must be 1 to " + NAME_MAX
+                    + " bytes long; rename the class, or set its name with @StoredAs");
         }
         return name;
     }

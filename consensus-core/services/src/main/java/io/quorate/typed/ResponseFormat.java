@@ -134,8 +134,8 @@ final class ResponseFormat {
     }
 
     private static CodecException notTyped() {
-        return new CodecException("the members' state machine is no TypedStateMachine; call it"
-                + " with bytes, by a QuorateClient");
+        return new CodecException("the members' state machine is not a TypedStateMachine; send it"
+                + " raw bytes with a QuorateClient");
     }
 
     private static byte[] rest(final ByteBuffer source) {

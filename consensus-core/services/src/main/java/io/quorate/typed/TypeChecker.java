@@ -56,7 +56,7 @@ final class TypeChecker {
     private void checkElements(final StoredType type, final String place) {
         type.arguments().forEach(argument -> check(argument, place));
         if (type.isSorted() && !Comparable.class.isAssignableFrom(type.element().raw())) {
-            throw new CodecException("a comparator cannot be stored; let " + type.element()
+            throw new CodecException("a comparator cannot be stored; make " + type.element()
                     + " implement Comparable");
         }
     }

@@ -30,8 +30,8 @@ final class TypedCommandValidator implements CommandValidator {
     public void onStart(final Versions known, final boolean asked) {
         if (!asked) {
             Warnings.once("a wrapper may change the commands of " + machine.getName() + ", so the"
-                    + " leader cannot refuse one that would stop the members; if it passes them on"
-                    + " as they are, let its changesCommands() return false");
+                    + " leader cannot refuse a command that would stop the members; if the wrapper"
+                    + " forwards commands unchanged, make its changesCommands() return false");
         }
         isAsked = asked;
         versions = known;
@@ -70,9 +70,9 @@ final class TypedCommandValidator implements CommandValidator {
     /** Answers a client's check. */
     ResponseFormat.Check answer(final RequestFormat request) {
         if (versions == null) {
-            Warnings.once(machine.getName() + " is wrapped in a state machine that does not pass"
-                    + " on ability(), so it keeps the old format of typed commands; let the wrapper"
-                    + " extend ForwardingStateMachine, and wrap no second state machine");
+            Warnings.once(machine.getName() + " is wrapped in a state machine that does not forward"
+                    + " ability(), so it keeps the old format of typed commands; make the wrapper"
+                    + " extend ForwardingStateMachine and wrap only one state machine");
         }
         return check(request);
     }

@@ -66,8 +66,9 @@ public abstract class TypedStateMachine implements StateMachine {
         validator = new TypedCommandValidator(commands, queries, type);
         if (overrides(type, "snapshot") && !(overrides(type, "beginRestore")
                 && overrides(type, "restore", DirectBuffer.class, int.class, int.class))) {
-            throw new IllegalArgumentException(type.getName() + " could not start from its own"
-                    + " snapshots; override beginRestore() and restore() too, or use onSnapshot");
+            throw new IllegalArgumentException(type.getName() + " overrides snapshot() but cannot"
+                    + " restore its own snapshots; override beginRestore() and restore() too, or"
+                    + " use onSnapshot");
         }
     }
 
@@ -104,8 +105,9 @@ public abstract class TypedStateMachine implements StateMachine {
             final Consumer<S> restore) {
         final String place = "onSnapshot(" + type.getName() + "): ";
         if (snapshots != null) {
-            Warnings.once(place + "it replaces an earlier call, whose state no snapshot will have;"
-                    + " call it once, with a record of the whole state");
+            Warnings.once(place + "this replaces an earlier call, whose state will be missing"
+                    + " from snapshots; call onSnapshot once, with a record that holds the whole"
+                    + " state");
         }
         TypeChecker.warn(codec, type, place + "snapshots can fail, and then the log grows: ");
         snapshots = new SingleValueSnapshotter<>(codec, type, state, restore);
@@ -246,8 +248,9 @@ public abstract class TypedStateMachine implements StateMachine {
 
     private SingleValueSnapshotter<?> snapshots() {
         if (snapshots == null) {
-            throw new UnsupportedOperationException(getClass().getName() + " was given a snapshot;"
-                    + " call onSnapshot, or override both beginRestore and restore");
+            throw new UnsupportedOperationException(getClass().getName() + " was given a snapshot"
+                    + " but cannot restore it; call onSnapshot, or override both beginRestore and"
+                    + " restore");
         }
         return snapshots;
     }

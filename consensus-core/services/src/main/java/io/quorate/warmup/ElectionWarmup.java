@@ -169,7 +169,7 @@ public final class ElectionWarmup {
     private void runUntil(final BooleanSupplier isDone) {
         for (int cycles = 0; !isDone.getAsBoolean(); cycles++) {
             if (cycles == CYCLES_MAX) {
-                throw new IllegalStateException("the members of the warm-up make no progress: "
+                throw new IllegalStateException("the warm-up cluster is making no progress: "
                         + members.stream().map(NodeAgent::raft).toList());
             }
             long waitNs = Long.MAX_VALUE;

@@ -245,8 +245,8 @@ class BackupRestoreTest {
         final List<NodeConfig> copy = configs("copy", 1, 2);
 
         assertRefused(configs("original", 1), "is not empty");
-        assertRefused(clusters.configs("copy", 7, 2, 1), "the back-up has 1");
-        assertRefused(List.of(copy.get(0), copy.get(0)), "named twice");
+        assertRefused(clusters.configs("copy", 7, 2, 1), "the backup has 1");
+        assertRefused(List.of(copy.get(0), copy.get(0)), "specified twice");
         assertRefused(List.of(copy.get(0), configs("copy", 1, 2, 3).get(1)), "differ");
         final byte[] bytes = Files.readAllBytes(home.resolve("out"));
         bytes[bytes.length / 2] ^= 1;

@@ -165,7 +165,7 @@ class BackupSaveTest {
         final String refusal = assertThrows(BackupException.class,
                 () -> Backup.at(file).save(client)).getMessage();
 
-        assertTrue(refusal.contains("exists and is not a back-up"), refusal);
+        assertTrue(refusal.contains("exists and is not a backup"), refusal);
         assertEquals("cluster.id = 1 and so on", Files.readString(file));
     }
 

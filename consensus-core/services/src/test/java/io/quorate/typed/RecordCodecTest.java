@@ -197,7 +197,7 @@ class RecordCodecTest {
 
     @Test
     void aValueThatAChangedTypeWouldAlterIsRefused() {
-        Map.of("null is no int", new Loose(null, List.of(), 0),
+        Map.of("null is not a valid int", new Loose(null, List.of(), 0),
                 "would drop duplicates", new Loose(0, List.of("a", "a"), 0),
                 "0.1 does not fit", new Loose(0, List.of(), 0.1))
                 .forEach((words, value) -> assertFails(words,
