@@ -96,12 +96,13 @@ public final class AeronTransportFactory implements TransportFactory {
     private void requireUsable(final AeronOptions options) {
         if (options.directory() != null) {
             throw new TransportException("transport.aeron.directory = " + options.directory()
-                    + " contradicts the driver given in code, in " + given.directory()
-                    + "; remove one of them");
+                    + " conflicts with the media driver passed in code, which runs in "
+                    + given.directory() + "; remove one of them");
         }
         if (!options.usesOffload()) {
-            throw new TransportException("transport.aeron.offload = off contradicts the driver"
-                    + " given in code, in " + given.directory() + "; remove one of them");
+            throw new TransportException("transport.aeron.offload = off conflicts with the media"
+                    + " driver passed in code, which runs in " + given.directory() + "; remove one"
+                    + " of them");
         }
         if (given.whyDead() != null) {
             throw new TransportException("the Aeron media driver in " + given.directory()

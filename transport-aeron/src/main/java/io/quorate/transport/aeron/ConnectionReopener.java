@@ -72,8 +72,8 @@ final class ConnectionReopener<C extends AeronResources> {
         } catch (final TransportException | AeronException failure) {
             errors.onError(failure);
             if (nowNs - lostAtNs >= timeoutNs) {
-                throw new TransportException(reason + "; see that it runs and is not starved of"
-                        + " processor time, then start this node again", failure);
+                throw new TransportException(reason + "; check that the driver is running and is"
+                        + " not starved of CPU time, then restart this node", failure);
             }
         }
         return current;
@@ -82,7 +82,7 @@ final class ConnectionReopener<C extends AeronResources> {
     private void lose(final long nowNs) {
         lostAtNs = nowNs;
         reason = current.whyLost();
-        errors.onError(new TransportException(reason + "; its connections are reopened"));
+        errors.onError(new TransportException(reason + "; reconnecting"));
         final C lost = current;
         current = null;
         try {

@@ -107,9 +107,9 @@ class AeronTransportTest {
             assertTrue(taken.isBound());
             final String refusal = refusal(AeronTransportFactory.UDP, 2, Map.of());
 
-            assertEquals("member.2 = 127.0.0.1:" + port + " cannot be listened on: Address already"
-                    + " in use; stop what uses the port, or give member 2 a free port of this host;"
-                    + " behind NAT, set transport.listen", refusal);
+            assertEquals("cannot listen on member.2 = 127.0.0.1:" + port + ": Address already in"
+                    + " use; stop the process that uses the port, or give member 2 a free port on"
+                    + " this host; behind NAT, set transport.listen", refusal);
         }
         Await.until("nothing to be left behind", () -> driverThreads() == 0);
     }
@@ -120,7 +120,8 @@ class AeronTransportTest {
             final TransportException refusal = assertThrows(TransportException.class,
                     () -> new MemberAddresses(new Settings(AeronTransportFactory.UDP, CLUSTER_ID, 1,
                             List.of(new Peer(1, address)), Map.of())));
-            assertTrue(refusal.getMessage().startsWith("member.1 = " + address + " is no address"),
+            assertTrue(refusal.getMessage().startsWith("member.1 = " + address + " is not a valid"
+                    + " address"),
                     refusal.getMessage());
         }
     }
@@ -191,7 +192,7 @@ class AeronTransportTest {
         driver.close();
 
         final String reason = awaitDeath(one);
-        assertTrue(reason.contains(driver.directory() + " is lost: it was closed"), reason);
+        assertTrue(reason.contains(driver.directory() + " was lost: it was closed"), reason);
     }
 
     /**

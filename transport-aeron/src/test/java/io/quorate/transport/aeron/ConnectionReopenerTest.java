@@ -105,7 +105,8 @@ class ConnectionReopenerTest {
             }
         });
 
-        assertTrue(failure.getMessage().startsWith("the driver is lost: killed; see that it runs"),
+        assertTrue(failure.getMessage().startsWith("the driver is lost: killed; check that the"
+                + " driver is running"),
                 failure.getMessage());
         assertEquals(TIMEOUT_NS, nowNs - lostNs);
     }

@@ -76,7 +76,7 @@ class SealedMembersTest {
 
         assertFalse(net.received.contains("clear") || net.received.contains("secret"));
         assertNull(two.memberKey(1));
-        assertTrue(NoAeronErrors.lines().peek().contains("it sends clear text"));
+        assertTrue(NoAeronErrors.lines().peek().contains("it sends unencrypted messages"));
     }
 
     @Test
@@ -84,7 +84,7 @@ class SealedMembersTest {
         final Transport one = net.member(1, KEYS.ofMember(1, ACCEPTED));
         net.member(2, Keyring.OFF);
         net.awaitExchange();
-        assertEquals(List.of("it has security = off, or is of an older build"), reasons(one));
+        assertEquals(List.of("it has security = off, or runs an older build"), reasons(one));
 
         net.member(2, KEYS.ofMember(2, REQUIRED));
         net.awaitExchange();

@@ -118,7 +118,8 @@ class StuckSocketTest {
             });
         }
         assertTrue(NoAeronErrors.lines().peek().startsWith("member 1 receives the messages of"
-                + " member 2, but none of its own arrive at UDP " + members.get(1).address()),
+                + " member 2, but none of its own messages arrive at UDP "
+                + members.get(1).address()),
                 NoAeronErrors.lines()::toString);
     }
 }

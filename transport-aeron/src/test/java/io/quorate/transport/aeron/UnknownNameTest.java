@@ -162,6 +162,6 @@ class UnknownNameTest {
                 () -> new MemberAddresses(settings(3), this::find));
 
         assertEquals("member.3 = " + members.get(2).address() + " names a host that cannot be"
-                + " resolved; correct it, or see to the name service", refusal.getMessage());
+                + " resolved; correct the name, or check DNS", refusal.getMessage());
     }
 }

@@ -89,7 +89,7 @@ final class Endpoint {
         try {
             return new AddressResolver(tcp.addressOf(member.address()));
         } catch (final TransportException e) {
-            warn("member " + member.id() + " cannot be called: " + e.getMessage());
+            warn("cannot connect to member " + member.id() + ": " + e.getMessage());
             return null;
         }
     }

@@ -63,8 +63,8 @@ final class FallbackClientTransport implements ClientTransport {
             } catch (final RuntimeException e) {
                 isOtherUnusable = true;
                 System.getLogger(getClass().getPackageName()).log(Level.WARNING, "a member does not"
-                        + " answer by TCP, and its own transport cannot be tried: "
-                        + e.getMessage());
+                        + " answer over TCP, and the fallback to the members' own transport cannot"
+                        + " be opened: " + e.getMessage());
             }
         }
         return other != null;

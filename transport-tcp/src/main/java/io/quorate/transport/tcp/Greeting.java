@@ -85,13 +85,14 @@ record Greeting(int version, Lane lane, int flags, int answer, long clusterId, i
                     + VERSION + "; upgrade the older of the two";
             case OTHER_CLUSTER -> "a member of cluster " + clusterId + " answers there; correct"
                     + " the address or cluster.id";
-            case UNREACHABLE -> "member " + from + " answers there, and cannot pass the connection"
-                    + " on to member " + called;
+            case UNREACHABLE -> "member " + from + " answers there, but cannot forward the"
+                    + " connection to member " + called;
             case UNKNOWN_CALLER -> "it does not know this member, or its transport is not tcp";
             case NEEDS_KEYS -> "it requires keys; set security, security.key and security.keys";
-            case FULL -> "it has no room for another client; raise its transport.tcp.max-clients,"
-                    + " or its limit of open files";
-            default -> "it refuses with code " + answer + ", which this version does not know";
+            case FULL -> "it cannot accept more clients; raise its transport.tcp.max-clients or its"
+                    + " open file limit";
+            default -> "it refused the connection with code " + answer + ", which this version does"
+                    + " not know";
         };
     }
 }

@@ -129,9 +129,10 @@ final class IncomingLink implements Connection.Owner {
     void refuse(final Greeting of, final int answer) {
         if (answer == Greeting.NEEDS_KEYS) {
             sealing.reject();
-            sealing.warn(endpoint.sockets.nowNs, () -> "no sealed connection with "
-                    + (of.from() == 0 ? "a client" : "what calls as member " + of.from()) + " at "
-                    + connection.remoteAddress() + ": it has no keys, and they are required");
+            sealing.warn(endpoint.sockets.nowNs, () -> "cannot establish an encrypted connection"
+                    + " with " + (of.from() == 0 ? "a client" : "a peer that claims to be member "
+                    + of.from()) + " at " + connection.remoteAddress() + ": it has no keys, but"
+                    + " security is required");
         }
         answer(of, answer);
         connection.finish();

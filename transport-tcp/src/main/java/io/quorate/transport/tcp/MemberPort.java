@@ -174,7 +174,8 @@ final class MemberPort {
             }
         } catch (final IOException e) {
             endpoint.counters.onError();
-            warn("cannot accept a TCP connection: " + e.getMessage() + "; allow more open files");
+            warn("cannot accept a TCP connection: " + e.getMessage() + "; raise the open file"
+                    + " limit");
         }
         return count;
     }
@@ -267,8 +268,8 @@ final class MemberPort {
         if (clients >= limits.clients()
                 || isForOther && links.size() + relays >= limits.connections()) {
             endpoint.counters.onExpelled();
-            warn("refuses clients, as it has " + limits.clients() + " TCP connections of clients;"
-                    + " raise transport.tcp.max-clients, or the limit of open files");
+            warn("refusing new clients, because " + limits.clients() + " client TCP connections are"
+                    + " open; raise transport.tcp.max-clients or the open file limit");
             return Greeting.FULL;
         }
         return Greeting.WELCOME;
@@ -343,10 +344,11 @@ final class MemberPort {
         if (end == End.FOREIGN || end == End.SLOW || end == End.SILENT && link.isStranger) {
             endpoint.counters.onExpelled();
             warn("closed a TCP connection from " + link.connection.remoteAddress() + switch (end) {
-                case FOREIGN -> " that does not keep to the protocol; see what is pointed at "
+                case FOREIGN -> " that does not follow the protocol; check what is connecting to "
                         + Sockets.format(listener.address);
-                case SLOW -> " that does not read its replies, or whose buffers others need";
-                default -> " that did not show in time who it is";
+                case SLOW -> " that does not read its replies, or whose buffers are needed for"
+                        + " other connections";
+                default -> " that did not identify itself in time";
             });
         }
     }

@@ -145,7 +145,7 @@ final class OutgoingLink implements Connection.Owner {
         final InetSocketAddress found = resolver.get();
         if (found == null) {
             if (!resolver.isLookingUp()) {
-                warn("the name service does not know that host; correct it");
+                warn("cannot resolve the host name; correct the name, or check DNS");
                 onClosed(End.BROKEN);
             }
             return;
@@ -154,7 +154,7 @@ final class OutgoingLink implements Connection.Owner {
             connection = new Connection(endpoint.sockets, SocketChannel.open(), this, false);
         } catch (final IOException e) {
             endpoint.counters.onError();
-            warn("no socket can be opened: " + e.getMessage() + "; allow more open files");
+            warn("cannot open a socket: " + e.getMessage() + "; raise the open file limit");
             onClosed(End.BROKEN);
             return;
         }
@@ -222,7 +222,8 @@ final class OutgoingLink implements Connection.Owner {
         } else if (answer.answer() != Greeting.WELCOME) {
             onRefusal(answer);
         } else if (sealing != null && !answer.has(Greeting.HAS_KEYS) && !sealing.acceptsClear()) {
-            refuse("it has no keys, and security = required here; turn security on there");
+            refuse("it has no keys, but security = required is set here; enable security on that"
+                    + " member");
         } else {
             onWelcome(answer);
         }

@@ -68,7 +68,7 @@ final class Sockets implements Wakeable {
             selector = Selector.open();
         } catch (final IOException e) {
             throw new TransportException("transport = tcp cannot open a selector: " + e.getMessage()
-                    + "; allow this process more open files", e);
+                    + "; raise the open file limit (ulimit -n)", e);
         }
     }
 

@@ -311,15 +311,15 @@ final class ClientConnection {
             listenAnew();
             connect(nowNs);
         } else if (silences == 2 && sealing != null && sealing.whySilent() != null) {
-            AeronErrors.warn("this client has no sealed connection with member "
+            AeronErrors.warn("this client cannot establish an encrypted connection with member "
                     + target.member().id() + " at " + target.endpoint() + ": "
                     + sealing.whySilent());
         } else if (silences == 2 && !port.endpoint().isEmpty()) {
             AeronErrors.warn("member " + target.member().id() + " at " + target.endpoint()
                     + " receives this client's requests, but no reply arrives at UDP "
                     + port.endpoint() + ", where the client listens; unless the member is still"
-                    + " starting or overloaded, see that it can reach that address, without a"
-                    + " firewall or an address translation in between");
+                    + " starting or overloaded, check that it can reach that address, with no"
+                    + " firewall or NAT in between");
         }
     }
 

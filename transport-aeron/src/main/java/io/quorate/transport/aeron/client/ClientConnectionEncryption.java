@@ -132,9 +132,9 @@ final class ClientConnectionEncryption implements FragmentHandler {
         }
         final String known = keys.initiator.whyNoKeys();
         return known != null ? known : "it does not answer the handshake; unless it is still"
-                + " starting or overloaded, see that it has security on, that its security.keys"
-                + " lists " + sealing.keyring().own().publicKey()
-                + ", and that this client's list has its present key";
+                + " starting or overloaded, check that it has security enabled, that its"
+                + " security.keys lists " + sealing.keyring().own().publicKey() + ", and that this"
+                + " client's security.keys lists the member's current key";
     }
 
     @Override

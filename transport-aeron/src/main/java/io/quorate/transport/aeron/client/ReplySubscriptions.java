@@ -78,8 +78,9 @@ final class ReplySubscriptions {
         while (endpoint == null) {
             if (System.nanoTime() - startNs > TIMEOUT_NS) {
                 subscription.close();
-                throw new TransportException("no port was given to a client by the Aeron media"
-                        + " driver in " + connection.driver().directory());
+                throw new TransportException("the Aeron media driver in "
+                        + connection.driver().directory() + " did not assign a port to this"
+                        + " client");
             }
             connection.driver().runner().run();
             connection.aeron().conductorAgentInvoker().invoke();

@@ -68,12 +68,12 @@ final class AeronDirectory {
         if (Files.isWritable(memory) && freeBytes >= ENOUGH_BYTES) {
             return true;
         }
-        AeronErrors.warn("the media driver's files go to " + disk + ", which is slower if it is on"
-                + " a disk: " + (Files.isWritable(memory)
-                        ? memory + " has " + (freeBytes >> 20) + " MiB free, and "
-                                + (ENOUGH_BYTES >> 20) + " MiB are wanted; make room there, in a"
-                                + " container by a larger /dev/shm"
-                        : "this user may not write to " + memory + "; allow it"));
+        AeronErrors.warn("the media driver's files are placed in " + disk + ", which is slower if"
+                + " it is on a disk: " + (Files.isWritable(memory)
+                        ? memory + " has " + (freeBytes >> 20) + " MiB free, but "
+                                + (ENOUGH_BYTES >> 20) + " MiB are needed; free up space there or,"
+                                + " in a container, increase the size of /dev/shm"
+                        : "this user cannot write to " + memory + "; grant write access"));
         return false;
     }
 
@@ -151,7 +151,7 @@ final class AeronDirectory {
             return channel;
         } catch (final IOException failure) {
             throw new TransportException("cannot lock " + lock + ": " + failure.getMessage()
-                    + "; make room there", failure);
+                    + "; check free space and permissions there", failure);
         }
     }
 

@@ -51,18 +51,19 @@ public record AeronOptions(String directory, boolean isInvoked, Idle idle, boole
     private static AeronOptions parse(final Map<String, String> options, final int defaultMtu) {
         for (final String key : options.keySet()) {
             if (!KEYS.contains(key) && !TcpSettings.isKey(key) && !key.equals(ListenAddress.KEY)) {
-                throw new TransportException(PREFIX + key + " is unknown to Aeron transports; they"
-                        + " know " + PREFIX + String.join(", " + PREFIX, KEYS));
+                throw new TransportException(PREFIX + key + " is not a setting of the Aeron"
+                        + " transports; their settings are " + PREFIX
+                        + String.join(", " + PREFIX, KEYS));
             }
         }
         final String directory = options.get(DIRECTORY);
         if (directory != null && (options.containsKey(THREADING) || options.containsKey(IDLE))) {
-            throw new TransportException(PREFIX + DIRECTORY + " names a media driver that runs by"
-                    + " itself; remove " + PREFIX + THREADING + " and " + PREFIX + IDLE);
+            throw new TransportException(PREFIX + DIRECTORY + " names an external media driver;"
+                    + " remove " + PREFIX + THREADING + " and " + PREFIX + IDLE);
         }
         if (directory != null && options.containsKey(OFFLOAD)) {
-            throw new TransportException(PREFIX + DIRECTORY + " names a media driver that runs by"
-                    + " itself, and never uses offload; remove " + PREFIX + OFFLOAD);
+            throw new TransportException(PREFIX + DIRECTORY + " names an external media driver,"
+                    + " which never uses offload; remove " + PREFIX + OFFLOAD);
         }
         return new AeronOptions(directory, isInvoked(options),
                 Idle.valueOf(choice(options, IDLE, "backoff", "yield", "spin")

@@ -151,7 +151,7 @@ public final class DriverConnection implements AutoCloseable {
     public String whyLost() {
         final String reason = reason();
         return reason == null ? null : "the connection to the Aeron media driver in "
-                + lease.driver().directory() + " is lost: " + reason;
+                + lease.driver().directory() + " was lost: " + reason;
     }
 
     private String reason() {
@@ -167,7 +167,7 @@ public final class DriverConnection implements AutoCloseable {
             return cause.getMessage();
         }
         return aeron.isClosed() || !aeron.conductorAgentInvoker().isRunning()
-                ? "its client in this process has ended" : null;
+                ? "the Aeron client in this process has stopped" : null;
     }
 
     /** Closes the client with all that is open on it, and gives the driver back. Idempotent. */
@@ -218,7 +218,7 @@ public final class DriverConnection implements AutoCloseable {
         boolean look() {
             final Object key = key();
             if (change == null && !Objects.equals(key, firstKey)) {
-                change = key == NO_FILE ? "its files were removed" : "it was started again";
+                change = key == NO_FILE ? "its files were removed" : "it was restarted";
             }
             return change != null;
         }

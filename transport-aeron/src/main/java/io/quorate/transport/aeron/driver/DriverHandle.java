@@ -172,7 +172,8 @@ public final class DriverHandle implements AutoCloseable {
             CloseHelper.quietClose(driver);
             throw new TransportException("cannot start an Aeron media driver in "
                     + context.aeronDirectoryName() + ": " + failure.getMessage()
-                    + "; make room there or name a running driver by transport.aeron.directory",
+                    + "; free up space there, or set transport.aeron.directory to the directory of"
+                    + " a running driver",
                     failure);
         }
     }
@@ -318,8 +319,8 @@ public final class DriverHandle implements AutoCloseable {
             return "it was closed";
         }
         if (streamMemory != null && streamMemory.isDirectoryRemoved()) {
-            return "its files were removed, as systemd does when their user logs out (RemoveIPC in"
-                    + " logind.conf)";
+            return "its files were removed, which systemd does when their owner logs out (RemoveIPC"
+                    + " in logind.conf)";
         }
         if (runner.hasTerminated()) {
             return "it has terminated";          // as after an interrupt of the thread that ran it

@@ -72,7 +72,7 @@ public final class DriverSettings {
             return context;
         } catch (final ReflectiveOperationException failure) {
             throw new TransportException("cannot configure the Aeron media driver: " + failure
-                    + "; use a version of Aeron that docs/operations/HOSTS.md names", failure);
+                    + "; use a version of Aeron listed in docs/operations/HOSTS.md", failure);
         }
     }
 

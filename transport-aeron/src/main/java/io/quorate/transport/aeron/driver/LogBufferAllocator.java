@@ -129,9 +129,9 @@ public final class LogBufferAllocator implements AutoCloseable {
             for (final UnsafeBuffer term : buffers.duplicateTermBuffers()) {
                 for (int step = 0; step < term.capacity() && !isClosed; step += STEP) {
                     if (SharedMemorySpaceCheck.free(driver) < STEP) {
-                        errors.onError(new TransportException("no room is left in " + driver
-                                + " for a stream that was just made; make room there at once: a"
-                                + " store to it may end this process"));
+                        errors.onError(new TransportException("no space is left in " + driver
+                                + " for a new stream; free up space there immediately, because"
+                                + " writing to the stream may crash this process"));
                         return;
                     }
                     touch(term, step, Math.min(term.capacity(), step + STEP));

@@ -44,8 +44,8 @@ public final class SharedDrivers {
         Shared shared = isForIpc ? find(known -> known.servesIpc) : null;
         if (shared != null && !threading.equals(INVOKER) && !threading.equals(shared.threading)) {
             AeronErrors.warn("transport.aeron.threading and transport.aeron.idle have no effect"
-                    + " here, because all of aeron-ipc in a JVM uses the media driver that started"
-                    + " first; give all its members and clients the same values");
+                    + " here, because all aeron-ipc members and clients in a JVM share the media"
+                    + " driver that started first; use the same values for all of them");
         }
         if (shared == null) {
             shared = find(known -> known.threading.equals(threading)

@@ -52,8 +52,8 @@ public final class SharedMemorySpaceCheck {
         final long free = free(place);
         if (free < needed) {
             throw new TransportException(who + " needs " + mib(needed) + " in " + place + parts
-                    + "; " + free / MIB + " MiB are free; make room there, in a container by a"
-                    + " larger /dev/shm");
+                    + "; only " + free / MIB + " MiB are free; free up space there or, in a"
+                    + " container, increase the size of /dev/shm");
         }
     }
 

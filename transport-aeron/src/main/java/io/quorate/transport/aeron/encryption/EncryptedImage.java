@@ -114,7 +114,8 @@ public abstract class EncryptedImage {
         } else if (!SealedFrameHeader.isClear(frame, offset, length)) {
             onOther(frame, offset, length);
         } else if (!isClear()) {
-            responder.refuse("it sends clear text, and security is required", System.nanoTime());
+            responder.refuse("it sends unencrypted messages, but security is required",
+                    System.nanoTime());
         } else if (sealing.isFrom(sender, frame, offset, length)) {
             onMessage(frame, offset, length);
         }

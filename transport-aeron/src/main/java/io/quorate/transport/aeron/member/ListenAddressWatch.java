@@ -63,10 +63,10 @@ final class ListenAddressWatch {
         unheardLooks.put(peer, looks);
         if (looks == LOOKS_BEFORE_WARNING && endpoint != null) {
             log.accept("member " + peer + " receives the messages of member " + self.id()
-                    + ", but none of its own arrive at UDP " + endpoint + ", where member "
+                    + ", but none of its own messages arrive at UDP " + endpoint + ", where member "
                     + self.id() + " listens (member." + self.id() + " = " + self.address()
-                    + "); see that member " + peer + " sends to that address, and that no firewall"
-                    + " drops it");
+                    + "); check that member " + peer + " sends to that address, and that no"
+                    + " firewall drops the packets");
         }
     }
 
@@ -97,6 +97,6 @@ final class ListenAddressWatch {
      */
     String whyMoved() {
         return newEndpoint == null ? null : "member." + self.id() + " = " + self.address()
-                + " means " + newEndpoint + " now, not " + endpoint;
+                + " now resolves to " + newEndpoint + ", not " + endpoint;
     }
 }

@@ -130,10 +130,10 @@ public final class MemberTransportStartup {
         opened.clients(clientEndpoint(opened));
         opened.watchBy(new ListenAddressWatch(endpoints.self(), endpoints, AeronErrors::warn));
         if (endpoints.loopbackEndpoint() != null) {
-            AeronErrors.info(name + ": " + endpoints.self().address() + " means "
+            AeronErrors.info(name + ": " + endpoints.self().address() + " resolves to "
                     + endpoints.loopbackEndpoint()
-                    + " on this host, which other hosts cannot reach; it listens at "
-                    + endpoints.channel(settings.self()).endpoint() + ", too");
+                    + " on this host, which other hosts cannot reach; the member also listens at "
+                    + endpoints.channel(settings.self()).endpoint());
         }
         opened.links(links.toArray(PeerConnection[]::new), lookups,
                 (peer, endpoint) -> link(peer, endpoint, opened), this::publishAt);
@@ -169,8 +169,8 @@ public final class MemberTransportStartup {
         try {
             return clients.listen(connection.aeron(), settings.self());
         } catch (final AeronException refused) {
-            throw new TransportException(endpoints.describe(settings.self())
-                    + " cannot be listened on for clients: " + reason(refused), refused);
+            throw new TransportException("cannot listen for clients on "
+                    + endpoints.describe(settings.self()) + ": " + reason(refused), refused);
         }
     }
 
@@ -206,10 +206,11 @@ public final class MemberTransportStartup {
                         sealing == null ? null : link.sealing().receiving(lane, frames));
             } catch (final AeronException refused) {
                 if (!isPassing(refused) || System.nanoTime() - startNs > TIMEOUT_NS) {
-                    throw new TransportException(endpoints.describe(settings.self())
-                            + " cannot be listened on: " + reason(refused) + "; stop what uses the"
-                            + " port, or give member " + settings.self() + " a free port of this"
-                            + " host; behind NAT, set transport.listen", refused);
+                    throw new TransportException("cannot listen on "
+                            + endpoints.describe(settings.self()) + ": " + reason(refused)
+                            + "; stop the process that uses the port, or give member "
+                            + settings.self() + " a free port on this host; behind NAT, set"
+                            + " transport.listen", refused);
                 }
                 Thread.onSpinWait();
             }
@@ -236,8 +237,8 @@ public final class MemberTransportStartup {
                 connection.errors().onError(refused);
                 return;
             }
-            throw new TransportException(endpoints.describe(link.peer()) + " cannot be sent to: "
-                    + reason(refused) + "; correct the address, or make room in "
+            throw new TransportException("cannot send to " + endpoints.describe(link.peer()) + ": "
+                    + reason(refused) + "; correct the address, or free up space in "
                     + lease.driver().directory(), refused);
         }
     }

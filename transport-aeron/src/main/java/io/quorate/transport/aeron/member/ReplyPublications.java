@@ -151,10 +151,9 @@ final class ReplyPublications {
      */
     boolean hasRoomBeside(final int clients) {
         if (clients >= ClientFacingEndpoint.CLIENTS_MAX) {
-            errors.onError(new TransportException("a client is not served, as "
-                    + ClientFacingEndpoint.CLIENTS_MAX
-                    + " are connected; let some share a connection, or"
-                    + " leave"));
+            errors.onError(new TransportException("cannot serve another client, because "
+                    + ClientFacingEndpoint.CLIENTS_MAX + " are already connected; make some clients"
+                    + " share a connection, or disconnect some"));
         }
         return clients < ClientFacingEndpoint.CLIENTS_MAX;
     }

@@ -80,11 +80,11 @@ public final class IncomingStreams {
             isGivenUp = isHeld && gap.onFrame(length, window.rttNs(), nowNs);
             if (isGivenUp) {
                 givenUpNs = nowNs;
-                errors.onError(new TransportException("a message from " + from.getHostString()
-                        + " does not arrive although short ones do, so it is dropped. The path"
-                        + " probably drops long datagrams: see that every link and switch port"
-                        + " carries packets of " + (mtu + IP_AND_UDP) + " bytes, or lower the"
-                        + " sender's transport.aeron.mtu"));
+                errors.onError(new TransportException("dropped a message from "
+                        + from.getHostString() + " that failed to arrive although short messages"
+                        + " do; the network path probably drops large datagrams: check that every"
+                        + " link and switch port carries packets of " + (mtu + IP_AND_UDP)
+                        + " bytes, or lower the sender's transport.aeron.mtu"));
             }
             return !isGivenUp;
         }

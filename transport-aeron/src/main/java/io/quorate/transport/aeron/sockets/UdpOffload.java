@@ -40,7 +40,7 @@ final class UdpOffload {
                             int.class));
         } catch (final InaccessibleObjectException closed) {
             final Module own = UdpOffload.class.getModule();
-            AeronErrors.warn("each UDP datagram takes a system call of its own; for about twice"
+            AeronErrors.warn("each UDP datagram needs a separate system call; for about twice"
                     + " the throughput with long commands, start java with"
                     + " --add-opens=java.base/sun.nio.ch="
                     + (own.isNamed() ? own.getName() : "ALL-UNNAMED"));

@@ -87,7 +87,8 @@ public final class AeronErrors implements ErrorHandler {
         repeated.loggedAtNs = nowNs;
         repeated.unlogged = 0;
         return source + ": " + text
-                + (unlogged == 0 ? "" : " (and " + unlogged + " times before)");
+                + (unlogged == 0 ? ""
+                        : " (repeated " + unlogged + " times since it was last logged)");
     }
 
     private static boolean isShortOfRoom(final Throwable error) {
@@ -110,9 +111,10 @@ public final class AeronErrors implements ErrorHandler {
         final String whole = cause == error || text.contains(first)
                 ? text : text + ", caused by " + first;
         if (OsErrorClassifier.isOutOfFiles(cause)) {
-            return whole + "; let this process open more files (ulimit -n): each client takes some";
+            return whole + "; raise the open file limit (ulimit -n), because each client needs"
+                    + " several files";
         }
         return error instanceof StorageSpaceException || isShortOfRoom(error)
-                ? whole + "; make room there: each client takes 6 MiB" : whole;
+                ? whole + "; free up space there: each client needs 6 MiB" : whole;
     }
 }

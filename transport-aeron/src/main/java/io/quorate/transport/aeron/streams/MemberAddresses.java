@@ -217,8 +217,8 @@ public final class MemberAddresses {
      */
     private static TransportException linkLocal(final Peer member) {
         return new TransportException("member." + member.id() + " = " + member.address()
-                + " is a link-local IPv6 address, over which members cannot connect; give a global"
-                + " or unique local one, such as [fd00::7]:9100");
+                + " is a link-local IPv6 address, which members cannot connect to; use a global or"
+                + " unique local address, such as [fd00::7]:9100");
     }
 
     private static int portOf(final Peer member) {
@@ -227,7 +227,7 @@ public final class MemberAddresses {
         final int port = colon > 0 ? port(address.substring(colon + 1)) : -1;
         if (port < 0) {
             throw new TransportException("member." + member.id() + " = " + address
-                    + " is no address; give it as host:port with a port from 1 to " + PORT_MAX
+                    + " is not a valid address; use host:port with a port from 1 to " + PORT_MAX
                     + ", as in 10.0.0.7:9100");
         }
         return port;
@@ -251,8 +251,8 @@ public final class MemberAddresses {
             return found;
         } catch (final UnknownHostException unknown) {
             throw new TransportException("member." + member.id() + " = " + member.address()
-                    + " names a host that cannot be resolved; correct it, or see to the name"
-                    + " service", unknown);
+                    + " names a host that cannot be resolved; correct the name, or check DNS",
+                    unknown);
         }
     }
 }

@@ -81,7 +81,7 @@ class AeronOptionsTest {
     void anUnknownKeyIsRejectedWithTheKnownOnes() {
         final String refusal = refusal(Map.of("aeron.dir", "/dev/shm/x"));
 
-        assertTrue(refusal.startsWith("transport.aeron.dir is unknown"), refusal);
+        assertTrue(refusal.startsWith("transport.aeron.dir is not a setting"), refusal);
         assertTrue(refusal.contains("transport.aeron.directory"), refusal);
     }
 

@@ -102,7 +102,7 @@ class LostDriverTest {
         Await.until(who + "to notice the loss", () -> {
             poll.run();
             return NoAeronErrors.lines().stream()
-                    .anyMatch(line -> line.startsWith(who) && line.contains(" is lost: "));
+                    .anyMatch(line -> line.startsWith(who) && line.contains(" was lost: "));
         });
     }
 
@@ -183,7 +183,7 @@ class LostDriverTest {
         launch(BRIEF_NS);
 
         awaitLoss(() -> one.poll(DEAF, 10), "member 1 ");
-        assertTrue(NoAeronErrors.lines().stream().anyMatch(line -> line.contains("started again")
+        assertTrue(NoAeronErrors.lines().stream().anyMatch(line -> line.contains("was restarted")
                 || line.contains("files were removed")), NoAeronErrors.lines()::toString);
         killed.close();                          // a process that ends frees its ports
         awaitEntries(one, open(2), 1);

@@ -112,10 +112,10 @@ class LastingGapTest {
                 return hasReceived[0];
             });
 
-            assertTrue(NoAeronErrors.lines().peek().endsWith("a message from 127.0.0.1 does not"
-                    + " arrive although short ones do, so it is dropped. The path probably drops"
-                    + " long datagrams: see that every link and switch port carries packets of 8220"
-                    + " bytes, or lower the sender's transport.aeron.mtu"),
+            assertTrue(NoAeronErrors.lines().peek().endsWith("dropped a message from 127.0.0.1 that"
+                    + " failed to arrive although short messages do; the network path probably"
+                    + " drops large datagrams: check that every link and switch port carries"
+                    + " packets of 8220 bytes, or lower the sender's transport.aeron.mtu"),
                     NoAeronErrors.lines()::toString);
         }
     }

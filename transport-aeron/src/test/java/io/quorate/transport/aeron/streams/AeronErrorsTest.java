@@ -31,7 +31,7 @@ class AeronErrorsTest {
         nowNs += TimeUnit.MINUTES.toNanos(1);
         errors.onError(new IllegalStateException("no route to port 9001"));
         assertEquals("the driver: IllegalStateException: no route to port 9001"
-                + " (and 99 times before)", log.get(2));
+                + " (repeated 99 times since it was last logged)", log.get(2));
     }
 
     /** A member without free file descriptors for a new client did not report that. */
@@ -43,8 +43,10 @@ class AeronErrorsTest {
         errors.onError(new StorageSpaceException("no room in /dev/shm"));
 
         assertEquals("the driver: IllegalStateException: channel error, caused by Too many open"
-                + " files; let this process open more files (ulimit -n): each client takes some",
+                + " files; raise the open file limit (ulimit -n), because each client needs several"
+                + " files",
                 log.get(0));
-        assertTrue(log.get(1).endsWith("; make room there: each client takes 6 MiB"), log.get(1));
+        assertTrue(log.get(1).endsWith("; free up space there: each client needs 6 MiB"),
+                log.get(1));
     }
 }
