@@ -108,8 +108,8 @@ final class FailureExcerpt<S, C> {
         told.stream().sorted(Comparator.comparingLong(Operation::callNs))
                 .forEach(operation -> lines.add(operation.toString()));
         if (!older.isEmpty()) {
-            lines.add("(older operations that had no answer by then and do not explain it: "
-                    + older.size() + ")");
+            lines.add("(older unanswered operations, omitted because they do not explain the"
+                    + " violation: " + older.size() + ")");
         }
         return lines;
     }

@@ -67,7 +67,7 @@ public record KeyValueCall(Kind kind, long value, long expect, long result) {
         if (result == UNANSWERED) {
             return "";
         }
-        return result == 1 ? " -> done" : " -> found another";
+        return result == 1 ? " -> done" : " -> mismatch";
     }
 
     private static String tell(final long value) {

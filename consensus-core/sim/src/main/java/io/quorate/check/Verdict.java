@@ -42,10 +42,11 @@ public record Verdict(Result result, int operations, long steps, String key,
             case LINEARIZABLE -> String.format(Locale.ROOT,
                     "linearizable: %,d operations, %,d steps", operations, steps);
             case VIOLATION -> String.format(Locale.ROOT,
-                    "not linearizable: key %s, as no order explains this:%n  %s", key,
+                    "not linearizable: key %s, because no order of these operations explains their"
+                            + " results:%n  %s", key,
                     String.join(System.lineSeparator() + "  ", excerpt));
             case UNDECIDED -> String.format(Locale.ROOT,
-                    "undecided: key %s was given up after %,d steps", key, steps);
+                    "undecided: gave up on key %s after %,d steps", key, steps);
         };
     }
 }

@@ -7,9 +7,9 @@ public enum Event {
     /** A node's process starts: its storage was opened. */
     START("starts incarnation %2$d: term=%3$d last=%4$d"),
     /** A node's process ends. */
-    CRASH("%1$s: entries lost %2$d, removed ones that come back %3$d"),
+    CRASH("%1$s: %2$d entries lost, %3$d removed entries reappear"),
     /** A node's process pauses. */
-    PAUSE("pauses for %2$d us, its clock %1$s"),
+    PAUSE("pauses for %2$d us, and its clock %1$s"),
     /** A duty cycle has changed the node's positions. */
     SETTLE("is %1$s term=%2$d last=%3$d durable=%4$d commit=%5$d"),
     /** The transport accepts a message. */
@@ -41,7 +41,7 @@ public enum Event {
     /** A leader's answer to such a request arrives. */
     HEAR_READ_REPLY("receives ReadReply from %2$d in its incarnation %3$d"),
     /** A frame arrives that is damaged, or of another cluster. */
-    HEAR_DAMAGED("receives a frame that is damaged or foreign"),
+    HEAR_DAMAGED("receives a frame that is damaged or from another cluster"),
     /** The disk has made entries durable. */
     SYNC_LOG("has entries up to %2$d on disk"),
     /** The disk has made a snapshot durable. */
@@ -53,7 +53,7 @@ public enum Event {
     /** The disk takes its time. */
     STALL("has a disk that stalls for %2$d us"),
     /** Entries are removed from the log's end. */
-    TRUNCATE("removes %3$d entries, from %2$d on"),
+    TRUNCATE("removes %3$d entries, starting at %2$d"),
     /** A client submits a command. */
     SUBMIT("is given command %2$d"),
     /** A client is answered. */
@@ -65,7 +65,7 @@ public enum Event {
     /** The state machine is fed. */
     APPLY("applies entry %2$d, command %3$d"),
     /** An unhealthy leader begins to transfer its leadership. */
-    HAND_OVER("transfers leadership, being %1$s"),
+    HAND_OVER("transfers leadership because its health is %1$s"),
     /** Something happens to the network, or to all nodes at once. */
     WEATHER("%1$s %2$d %3$d");
 

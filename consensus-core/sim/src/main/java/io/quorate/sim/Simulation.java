@@ -145,7 +145,8 @@ public final class Simulation {
             final byte[] bytes = SimulatedCalls.encode(command, codec);
             if (bytes.length > COMMAND_MAX) {
                 throw new IllegalArgumentException("a " + command.getClass().getName() + " has "
-                        + bytes.length + " bytes; make commands of " + COMMAND_MAX + " at most");
+                        + bytes.length + " bytes; commands may have at most " + COMMAND_MAX
+                        + " bytes");
             }
             return bytes;
         });

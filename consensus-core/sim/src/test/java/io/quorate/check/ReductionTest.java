@@ -131,7 +131,8 @@ class ReductionTest {
                 Linearizability.check(history.operations(), MODEL, STEPS).excerpt();
         assertEquals(List.of("put 2", "get -> 2", "get -> 1"), excerpt.subList(0, 3).stream()
                 .map(line -> line.substring(line.indexOf(" k ") + 3)).toList());
-        assertEquals("(older operations that had no answer by then and do not explain it: 1)",
+        assertEquals("(older unanswered operations, omitted because they do not explain the"
+                + " violation: 1)",
                 excerpt.get(3));
     }
 

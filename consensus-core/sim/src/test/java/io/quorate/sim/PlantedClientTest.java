@@ -23,7 +23,7 @@ class PlantedClientTest {
      */
     @Test
     void aCommandWithoutAnAnswerThatCountsAsNotExecutedIsFound(final TestInfo test) {
-        new BugHunt(test).assertFound("I12 .* (was told|and again) .*", seed -> Simulation.of(seed)
+        new BugHunt(test).assertFound("I12 .* (outcome|and again) .*", seed -> Simulation.of(seed)
                 .nodes(1).minutes(1).with(Fault.CLIENT).plant(new MessageForger() {
                     @Override
                     void onCycle(final SimulatedNode node) {

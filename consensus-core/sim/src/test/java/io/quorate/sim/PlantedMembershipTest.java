@@ -47,7 +47,8 @@ class PlantedMembershipTest {
 
     @Test
     void aTransferToAMemberThatHasLeftIsFound(final TestInfo test) {
-        assertFoundInChurn(test, "transfer: .* to vote no more", PlantedRaft::transfersToRemoved);
+        assertFoundInChurn(test, "transfer: .* no longer be a voter",
+                PlantedRaft::transfersToRemoved);
     }
 
     private static PlantedBug inEveryCycle(final Consumer<Raft> wrong) {

@@ -42,7 +42,7 @@ class PlantedRecoveryTest {
 
     @Test
     void aFollowerThatKeepsALostHistoryIsFound(final TestInfo test) {
-        assertFound(test, "which was given up", new MessageForger() {
+        assertFound(test, "which was abandoned", new MessageForger() {
             @Override
             boolean forge(final SimulatedNode node, final AppendEntries message) {
                 return message.prevIndex() == 0 && message.bodyLength() == 0
@@ -61,7 +61,7 @@ class PlantedRecoveryTest {
 
     @Test
     void aCandidateThatTakesARefusalForAnAbsenceIsFound(final TestInfo test) {
-        assertFound(test, "a more complete log has started with it", new MessageForger() {
+        assertFound(test, "a more complete log was started at the same time", new MessageForger() {
             @Override
             boolean forge(final SimulatedNode node, final VoteReply message) {
                 return message.refusal() != VoteRefusal.LOG_BEHIND;

@@ -28,8 +28,8 @@ final class CheckQuorumChecker {
         final long boundNs = node.sim().cluster.electionNsMin();
         if (node.isLeader() && !NaiveQuorum.areReached(node.raft().configuration(),
                 id -> id == node.id() || node.cycleBeganNs() - heardNs[id] <= boundNs)) {
-            throw new RuleViolation("check-quorum: node {} still leads in term {}, and it is more"
-                    + " than {} us since a quorum of {} spoke to it", node.id(),
+            throw new RuleViolation("check-quorum: node {} still leads in term {}, although for"
+                    + " more than {} us it has not heard from a quorum of {}", node.id(),
                     node.raft().term(), boundNs / 1000, node.raft().configuration());
         }
     }

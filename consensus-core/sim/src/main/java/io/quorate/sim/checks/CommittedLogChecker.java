@@ -50,8 +50,8 @@ public final class CommittedLogChecker {
     private void commit(final SimulatedNode node, final SimulatedEntry entry) {
         if (entry.index() > lastIndex() + 1) {
             throw new RuleViolation("I7 committed entries never change: node {} committed index {}"
-                    + " and nobody has committed those from {} on", node.id(), entry.index(),
-                    lastIndex() + 1);
+                    + ", but no node has committed the entries from {} on", node.id(),
+                    entry.index(), lastIndex() + 1);
         }
         if (entry.index() > lastIndex()) {
             committed.add(entry);
@@ -61,8 +61,8 @@ public final class CommittedLogChecker {
         final SimulatedEntry before = get(entry.index());
         if (!before.isSame(entry)) {
             throw new RuleViolation("I7 committed entries never change: at index {} node {}"
-                    + " committed one of term {}, and before it one of term {} was", entry.index(),
-                    node.id(), entry.term(), before.term());
+                    + " committed an entry of term {}, but an entry of term {} was committed there"
+                    + " earlier", entry.index(), node.id(), entry.term(), before.term());
         }
     }
 
@@ -78,7 +78,7 @@ public final class CommittedLogChecker {
         }
         if (!isQuorum(node, newest.index(), holders)) {
             throw new RuleViolation("I6 committed on a quorum: node {} committed index {} of term"
-                    + " {}, which is durable on only {} nodes, and {} are members", node.id(),
+                    + " {}, which is durable on only {} nodes; the members are {}", node.id(),
                     newest.index(), newest.term(), Integer.bitCount(holders),
                     node.raft().configuration());
         }
@@ -112,7 +112,7 @@ public final class CommittedLogChecker {
         }
         final EntryList log = node.disk().log().live();
         if (index > 0 && index >= log.firstIndex() - 1 && log.termAt(index) != get(index).term()) {
-            throw new RuleViolation("I4 leader completeness: node {} was elected in term {} and"
+            throw new RuleViolation("I4 leader completeness: node {} was elected in term {} but"
                     + " lacks the entry at {}, committed in term {}", node.id(), term, index,
                     terms.get((int) index - 1));
         }
@@ -122,8 +122,8 @@ public final class CommittedLogChecker {
         final boolean isCommitted = index <= lastIndex()
                 && node.disk().log().live().termAt(index) == get(index).term();
         if (isCommitted) {
-            throw new RuleViolation("I7 committed entries never change: node {} removes the one at"
-                    + " {}", node.id(), index);
+            throw new RuleViolation("I7 committed entries never change: node {} removes the"
+                    + " committed entry at {}", node.id(), index);
         }
     }
 

@@ -24,8 +24,8 @@ final class ElectionSafetyChecker {
 
     void onTruncate(final SimulatedNode node, final long index) {
         if (node.isLeader()) {
-            throw new RuleViolation("I2 leader append-only: node {} leads and removes entries from"
-                    + " {} on", node.id(), index);
+            throw new RuleViolation("I2 leader append-only: node {} is the leader but removes"
+                    + " entries from {} on", node.id(), index);
         }
     }
 

@@ -32,8 +32,8 @@ final class HardStateChecker {
     void onStart(final SimulatedNode node) {
         final SimulatedVoteStore.HardState hardState = node.stored().hardState;
         if (hardState.term() < sentTerms[node.id()]) {
-            throw new RuleViolation("I8 terms never fall: node {} begins a life in term {} and has"
-                    + " spoken of {}", node.id(), hardState.term(), sentTerms[node.id()]);
+            throw new RuleViolation("I8 terms never fall: node {} restarts in term {} after it sent"
+                    + " a message in term {}", node.id(), hardState.term(), sentTerms[node.id()]);
         }
     }
 
@@ -48,12 +48,12 @@ final class HardStateChecker {
         final long term = isPreVote ? message.term() - 1 : message.term();
         final SimulatedVoteStore.HardState hardState = node.stored().hardState;
         if (term > hardState.term()) {
-            throw new RuleViolation("I10 nothing before it is durable: node {} speaks of term {}"
-                    + " while its disk has {}", node.id(), term, hardState.term());
+            throw new RuleViolation("I10 nothing before it is durable: node {} sends a message in"
+                    + " term {} while its disk has term {}", node.id(), term, hardState.term());
         }
         if (term < sentTerms[node.id()]) {
-            throw new RuleViolation("I8 terms never fall: node {} speaks in term {} after it spoke"
-                    + " in {}", node.id(), term, sentTerms[node.id()]);
+            throw new RuleViolation("I8 terms never fall: node {} sends a message in term {} after"
+                    + " it sent one in term {}", node.id(), term, sentTerms[node.id()]);
         }
         sentTerms[node.id()] = term;
         if (message instanceof AppendReply reply) {
@@ -73,8 +73,8 @@ final class HardStateChecker {
         final SimulatedVoteStore.HardState hardState = node.stored().hardState;
         if (!NaiveQuorum.areReached(node.raft().configuration(), bits) || hardState.term() < term) {
             throw new RuleViolation("I1 elected by a quorum (§5.2): node {} leads in term {} with"
-                    + " {} votes, which are none of {}", node.id(), term, Integer.bitCount(bits),
-                    node.raft().configuration());
+                    + " {} votes, which are not a quorum of {}", node.id(), term,
+                    Integer.bitCount(bits), node.raft().configuration());
         }
     }
 
@@ -100,8 +100,8 @@ final class HardStateChecker {
         votedTerms[id] = term;
         votes[id] = candidate;
         if (hardState.term() != term || hardState.votedFor() != candidate) {
-            throw new RuleViolation("I10 nothing before it is durable: node {} tells its vote for"
-                    + " {} in term {} while its disk has one for {} in term {}", id, candidate,
+            throw new RuleViolation("I10 nothing before it is durable: node {} sends its vote for"
+                    + " {} in term {} while its disk has a vote for {} in term {}", id, candidate,
                     term, hardState.votedFor(), hardState.term());
         }
     }

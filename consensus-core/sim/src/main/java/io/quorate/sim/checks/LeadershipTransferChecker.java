@@ -39,8 +39,8 @@ final class LeadershipTransferChecker {
             number = node.raft().status().transferAttempts();
             beganNs = node.clock().nanoTime();
         } else if (node.cycleBeganNs() - beganNs > boundNs) {
-            throw new RuleViolation("transfer: node {} still hands over in term {}, more than {}"
-                    + " us after it began to", node.id(), term, boundNs / 1000);
+            throw new RuleViolation("transfer: node {} is still transferring leadership in term {},"
+                    + " more than {} us after the transfer began", node.id(), term, boundNs / 1000);
         }
         final boolean isToEnd = isUnderWay(node) && target != 0
                 && askedFor == node.raft().status().transferAttempts()
@@ -48,8 +48,8 @@ final class LeadershipTransferChecker {
         if (isToEnd && !hasLeft) {
             leftNs = node.clock().nanoTime();
         } else if (isToEnd && node.cycleBeganNs() - leftNs > node.sim().cluster.heartbeatNs()) {
-            throw new RuleViolation("transfer: node {} still hands over to node {}, which is to"
-                    + " vote no more", node.id(), target);
+            throw new RuleViolation("transfer: node {} is still transferring leadership to node {},"
+                    + " which will no longer be a voter", node.id(), target);
         }
         hasLeft = isToEnd;
     }

@@ -22,7 +22,7 @@ final class LogMatchingChecker {
                 seen.computeIfAbsent(key, absent -> new Seen(entry.crc(), termBefore, node.id()));
         if (before.crc != entry.crc() || before.termBefore != termBefore) {
             throw new RuleViolation("I3 log matching: node {} and node {} hold different entries,"
-                    + " or what is before them differs, at index {} in term {}", before.node,
+                    + " or different preceding entries, at index {} in term {}", before.node,
                     node.id(), entry.index(), entry.term());
         }
     }

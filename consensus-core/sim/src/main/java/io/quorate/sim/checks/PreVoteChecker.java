@@ -53,14 +53,14 @@ final class PreVoteChecker {
         final long term = request.term();
         terms[id] = term;
         if (request.isTransfer() && asked[id] != term) {
-            throw new RuleViolation("transfer: node {} stands in term {} as if a leader had asked"
-                    + " it to", id, term);
+            throw new RuleViolation("transfer: node {} starts a transfer election in term {}, but"
+                    + " no leader asked it to", id, term);
         }
         if (!request.isTransfer()
                 && !NaiveQuorum.areReached(node.raft().configuration(), granted[id])) {
-            throw new RuleViolation("pre-vote: node {} stands in term {} with {} words, which are"
-                    + " no quorum of {}", id, term, Integer.bitCount(granted[id]),
-                    node.raft().configuration());
+            throw new RuleViolation("pre-vote: node {} starts an election in term {} with {}"
+                    + " pre-votes, which are not a quorum of {}", id, term,
+                    Integer.bitCount(granted[id]), node.raft().configuration());
         }
     }
 }

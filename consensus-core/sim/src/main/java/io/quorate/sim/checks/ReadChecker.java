@@ -27,8 +27,8 @@ public final class ReadChecker {
             final ReadLevel level, final long index, final long value) {
         final Long before = shown.put(node.processId(), index);
         if (before != null && index < before) {
-            throw new RuleViolation("I8 reads: node {} answered read {} from index {}, after one"
-                    + " from {}", node.id(), number, index, before);
+            throw new RuleViolation("I8 reads: node {} answered read {} from index {}, after it"
+                    + " answered one from index {}", node.id(), number, index, before);
         }
         all.add(new Seen(number, node.id(), key, level, index, value));
     }
@@ -43,8 +43,8 @@ public final class ReadChecker {
                     states.getOrDefault(seen.key, new TreeMap<>()).floorEntry(seen.index);
             final long expected = state == null ? KeyValueCall.ABSENT : state.getValue();
             if (seen.value != expected) {
-                throw new RuleViolation("I11 reads: {} read {} of {} at node {} gave {} at index"
-                        + " {}, where the state is {}", seen.level, seen.number, seen.key,
+                throw new RuleViolation("I11 reads: {} read {} of {} at node {} returned {} at"
+                        + " index {}, but the state there is {}", seen.level, seen.number, seen.key,
                         seen.node, seen.value, seen.index, expected);
             }
         }

@@ -41,15 +41,15 @@ public final class ReplicatedClockChecker {
         if (firstMs == null) {
             onFirstApply(index, dateMs);
         } else if (firstMs != dateMs) {
-            throw new RuleViolation("date: node {} applied the entry at {} at the date {}, and"
-                    + " another at {}", node.id(), index, dateMs, firstMs);
+            throw new RuleViolation("date: node {} applied the entry at {} with the date {}, but"
+                    + " another node used {}", node.id(), index, dateMs, firstMs);
         }
     }
 
     private void onFirstApply(final long index, final long dateMs) {
         if (dateMs < newestMs) {
-            throw new RuleViolation("date: it runs back by {} ms at entry {}", newestMs - dateMs,
-                    index);
+            throw new RuleViolation("date: the replicated date goes back by {} ms at entry {}",
+                    newestMs - dateMs, index);
         }
         newestMs = dateMs;
         if (after != null && Math.abs(dateMs - rightMs.getAsLong()) > TOLERANCE_MS) {

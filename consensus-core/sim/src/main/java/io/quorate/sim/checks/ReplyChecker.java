@@ -76,8 +76,9 @@ public final class ReplyChecker {
                     rule(number), number, command.appliedAt, index);
         }
         if (index <= command.notBefore) {
-            throw new RuleViolation("I11 real time: command {} was applied at {}, and one at {}"
-                    + " was answered before it was submitted", number, index, command.notBefore);
+            throw new RuleViolation("I11 real time: command {} was applied at {}, but the command"
+                    + " at {} had been answered before this one was submitted", number, index,
+                    command.notBefore);
         }
         final long lastSeq =
                 command.session == 0 ? 0 : executedSeqs.put(command.session, command.seq);
@@ -92,7 +93,7 @@ public final class ReplyChecker {
     /** Checks that a command was executed at the index that its answer names. */
     public void checkIndex(final long number, final Answer answer) {
         if (appliedAt(number) != answer.index()) {
-            throw new RuleViolation("{}: command {} was answered as committed at {}, and was"
+            throw new RuleViolation("{}: command {} was answered as committed at {}, but was"
                     + " executed at {}", rule(number), number, answer.index(), appliedAt(number));
         }
     }
@@ -101,8 +102,8 @@ public final class ReplyChecker {
     public void onCommitted(final long number, final Answer answer) {
         checkIndex(number, answer);
         if (command(number).reply != hash(answer.reply(), answer.reply().capacity())) {
-            throw new RuleViolation("{}: command {} was not given the state machine's reply",
-                    rule(number), number);
+            throw new RuleViolation("{}: command {} got a reply that differs from the state"
+                    + " machine's", rule(number), number);
         }
         if (number > 0) {
             newestAnswered = Math.max(newestAnswered, answer.index());

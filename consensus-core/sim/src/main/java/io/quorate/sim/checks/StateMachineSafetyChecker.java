@@ -62,9 +62,9 @@ final class StateMachineSafetyChecker {
                     entry.term(), expected, first.term);
         }
         if (first.reply != reply) {
-            throw new RuleViolation("I5 state machine safety: the state machine of node {} replied"
-                    + " to the entry at {} unlike an earlier one: it is not deterministic",
-                    node.id(), index);
+            throw new RuleViolation("I5 state machine safety: the state machine of node {} gave a"
+                    + " different reply to the entry at {} than an earlier execution did: it is not"
+                    + " deterministic", node.id(), index);
         }
         return false;
     }
@@ -72,8 +72,8 @@ final class StateMachineSafetyChecker {
     private void requireNoneSkipped(final SimulatedNode node, final long index) {
         final long last = applied.isEmpty() ? 0 : applied.lastKey();
         if (index <= last) {
-            throw new RuleViolation("I5 state machine safety: node {} applied the entry at {} once"
-                    + " more", node.id(), index);
+            throw new RuleViolation("I5 state machine safety: node {} applied the entry at {}"
+                    + " twice", node.id(), index);
         }
         final EntryList log = node.disk().log().live();
         for (long between = last + 1; between < index; between++) {

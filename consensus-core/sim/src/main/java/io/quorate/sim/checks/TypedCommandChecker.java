@@ -70,7 +70,7 @@ public final class TypedCommandChecker {
     public void check() {
         if (hasUntyped && !hasHandled) {
             throw new RuleViolation("typed commands: no command reached a handler, because a"
-                    + " TypedStateMachine was given plain bytes; make its commands with"
+                    + " TypedStateMachine was given plain bytes; create its commands with"
                     + " commands(Codec.records(), random -> new YourCommand(...))");
         }
     }

@@ -22,13 +22,15 @@ final class UnhealthyLeaderHandoverChecker {
         final Health health = node.counters().health();
         node.sim().note(Event.HAND_OVER, node, health.name(), 0);
         if (health == Health.HEALTHY && !node.raft().stall().forbidsLeading()) {
-            throw new RuleViolation("health gate: node {} hands over and is healthy", node.id());
+            throw new RuleViolation("health gate: node {} transfers leadership although it is"
+                    + " healthy", node.id());
         }
         final long quietNs = node.sim().health.quietNs();
         final long sinceNs = node.clock().nanoTime() - newestNs;
         if (count > 1 && sinceNs < quietNs) {
-            throw new RuleViolation("health gate: node {} hands over again after {} us, with {} us"
-                    + " as the bound", node.id(), sinceNs / 1000, quietNs / 1000);
+            throw new RuleViolation("health gate: node {} transfers leadership again after {} us,"
+                    + " but the minimum interval is {} us", node.id(), sinceNs / 1000,
+                    quietNs / 1000);
         }
         counted = count;
         newestNs = node.cycleBeganNs();

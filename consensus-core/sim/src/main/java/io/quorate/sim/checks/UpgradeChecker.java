@@ -48,7 +48,7 @@ final class UpgradeChecker {
     private void requireMark(final SimulatedNode node, final int version) {
         final boolean runsOlder = sim.builds.versionOf(node) < version;
         if (runsOlder || version > Message.VERSION && node.stored().hardState.version() < version) {
-            throw new RuleViolation("upgrade: node {} holds the upgrade, and an old build {}",
+            throw new RuleViolation("upgrade: node {} has stored the upgrade, but an old build {}",
                     node.id(), runsOlder ? "runs there" : "would open its disk");
         }
     }
@@ -56,8 +56,8 @@ final class UpgradeChecker {
     private void requireAgreement(final SimulatedNode node, final long index) {
         final int version = node.raft().upgrade().versionAt(index);
         if (version != versions.floorEntry(index).getValue()) {
-            throw new RuleViolation("upgrade: node {} takes entry {} for one of version {}",
-                    node.id(), index, version);
+            throw new RuleViolation("upgrade: node {} treats entry {} as version {}, which is the"
+                    + " wrong version", node.id(), index, version);
         }
     }
 }

@@ -68,8 +68,8 @@ public final class HashChainMachine implements StateMachine {
             within.restore(record, offset, length);
         } else if (record.getLong(offset + length - Long.BYTES)
                 != HashChainSnapshot.content(hash, restored)) {
-            throw new IllegalStateException("record " + restored + " of a snapshot is not what was"
-                    + " put there");
+            throw new IllegalStateException("record " + restored + " of a snapshot differs from"
+                    + " what was written");
         }
         restored++;
     }

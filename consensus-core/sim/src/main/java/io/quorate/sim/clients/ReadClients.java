@@ -108,13 +108,13 @@ public final class ReadClients implements SimulatedClientGroup {
             return;
         }
         if (read.isAtLength) {
-            throw new RuleViolation("answers: a query was answered by node {} at more length than"
-                    + " an answer may have", node.id());
+            throw new RuleViolation("answers: node {} answered a query with a reply that exceeds"
+                    + " the size limit", node.id());
         }
         final long seen = answer.index();
         if (seen < read.mustSee()) {
-            throw new RuleViolation("I11 reads: a {} read at node {} saw entries up to {}, and"
-                    + " must see the one at {}", read.level(), node.id(), seen, read.mustSee());
+            throw new RuleViolation("I11 reads: a {} read at node {} saw entries up to {}, but must"
+                    + " see the entry at {}", read.level(), node.id(), seen, read.mustSee());
         }
         if (read.level() == ReadLevel.LOCAL) {
             seenLocally.merge(node.processId(), seen, Math::max);

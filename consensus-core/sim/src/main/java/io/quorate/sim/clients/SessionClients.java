@@ -232,11 +232,11 @@ public final class SessionClients implements SimulatedClientGroup {
             if (node.isUp() && first.isUp()
                     && node.agent().appliedIndex() == first.agent().appliedIndex()
                     && !areAlike(node.agent().sessions(), first.agent().sessions())) {
-                throw new RuleViolation("I12 sessions: nodes {} and {} have applied the same and"
-                        + " remember different sessions", first.id(), node.id());
+                throw new RuleViolation("I12 sessions: nodes {} and {} have applied the same"
+                        + " entries but have different sessions", first.id(), node.id());
             }
         }
-        sim.announce(0, "commands of sessions executed", commands.stream()
+        sim.announce(0, "session commands executed:", commands.stream()
                 .filter(command -> replies.appliedAt(-command.number) != 0).count());
     }
 

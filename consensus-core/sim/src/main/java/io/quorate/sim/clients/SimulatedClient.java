@@ -98,9 +98,9 @@ public final class SimulatedClient extends SimulatedClientChannel {
         final Outcome outcome = reply.outcome();
         sim.countIf(Fault.CLIENT, outcome.isDone());
         if (outcome != Outcome.INDETERMINATE && outcome.isDone() != (executedAt != 0)) {
-            violation = new RuleViolation("I12 exactly once: the client was told {} of its command"
-                    + " {}, which was executed {}", outcome, number,
-                    executedAt == 0 ? "by nobody" : "at " + executedAt);
+            violation = new RuleViolation("I12 exactly once: the client got the outcome {} for its"
+                    + " command {}, which was {}", outcome, number,
+                    executedAt == 0 ? "never executed" : "executed at " + executedAt);
         }
     }
 

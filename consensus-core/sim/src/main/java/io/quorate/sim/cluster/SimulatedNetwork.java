@@ -266,7 +266,7 @@ public final class SimulatedNetwork {
         final int host = SimulatedTransport.hostOf(frame);
         if (hostsOfClones.contains(host)) {
             throw new RuleViolation("addresses: node {} sends to a clone of node {}, at an address"
-                    + " that only the clone has named", from, to);
+                    + " that only the clone has announced", from, to);
         }
         if (cuts[from][to] > 0
                 || host != SimulatedAddresses.ANY_HOST && host != addresses.hostOf(to)) {

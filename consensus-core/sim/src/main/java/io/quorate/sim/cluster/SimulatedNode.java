@@ -168,7 +168,8 @@ public final class SimulatedNode {
         runner.alarm.stand(durationNs);
         isClockStopped = isSuspended && clock.suspend(durationNs);
         sim.struck(isClockStopped ? Fault.SUSPENSION : Fault.PAUSE, this);
-        sim.note(Event.PAUSE, this, isClockStopped ? "too" : "goes on", durationNs / 1000);
+        sim.note(Event.PAUSE, this, isClockStopped ? "stops too" : "keeps running",
+                durationNs / 1000);
     }
 
     /** Blocks the running duty cycle for {@code durationNs}, as one slow call would. */
@@ -250,7 +251,7 @@ public final class SimulatedNode {
             sim.struck(Fault.DISK_ERROR, this);
             crash(random.chance(0.5));
         } else if (reason instanceof LostHistoryException && sim.observer.mayLoseWrites()) {
-            sim.announce(id, "holds a history that was given up", 0);
+            sim.announce(id, "holds a history that the cluster has abandoned", 0);
             isGivenUp = true;
             stayAway();
         } else if (reason instanceof RuleViolation violation) {

@@ -90,7 +90,7 @@ public final class SimulatedDisk {
         host.struck(Fault.STOP);
         host.note(Event.CRASH, "ends cleanly", 0, 0, 0, 0);
         if (log.trueDurableIndex() < log.lastIndex() || !votes.cache.unsynced().isEmpty()) {
-            throw misused("it was closed and not all of it is durable");
+            throw misused("the storage was closed before all its data was durable");
         }
     }
 

@@ -91,8 +91,8 @@ public final class SimulatedLog implements LogStorage {
             chunk.putBytes(chunkUsed, frames, at, frameLength);
             final long index = live.lastIndex() + 1;
             if (EntryFrame.check(chunk, chunkUsed, chunkUsed + frameLength, index) < 0) {
-                throw disk.misused("what was appended as entry " + index
-                        + " is another, or damaged");
+                throw disk.misused("the data appended as entry " + index + " is damaged or belongs"
+                        + " to another entry");
             }
             add(SimulatedEntry.at(chunk, chunkUsed, index));
             chunkUsed += frameLength;
@@ -163,7 +163,7 @@ public final class SimulatedLog implements LogStorage {
     public void truncateFrom(final long index) {
         disk.touch();
         if (live.get(index).nth() > 0) {
-            throw disk.misused("the log is cut at " + index + ", in the midst of a frame");
+            throw disk.misused("the log is truncated at " + index + ", in the middle of a frame");
         }
         disk.host.onTruncate(index, live.lastIndex());
         disk.host.onPerilousMoment();
@@ -175,8 +175,8 @@ public final class SimulatedLog implements LogStorage {
     public void purgeTo(final long index) {
         disk.touch();
         if (index > durableIndex) {
-            throw disk.misused("entries up to " + index + " are purged and only those up to "
-                    + durableIndex + " durable");
+            throw disk.misused("entries up to " + index + " are purged, but only those up to "
+                    + durableIndex + " are durable");
         }
         requireSnapshotOf(index);
         live.purgeTo(index);
@@ -198,7 +198,7 @@ public final class SimulatedLog implements LogStorage {
 
     private void requireSnapshotOf(final long index) {
         if (index > disk.content().snapshotIndex()) {
-            throw disk.misused("entries up to " + index + " are dropped and no snapshot beyond "
+            throw disk.misused("entries up to " + index + " are dropped, but no snapshot beyond "
                     + disk.content().snapshotIndex() + " is durable");
         }
     }

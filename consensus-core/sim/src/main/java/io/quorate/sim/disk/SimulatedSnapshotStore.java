@@ -33,8 +33,8 @@ final class SimulatedSnapshotStore implements SnapshotStore {
         disk.host.onPerilousMoment();
         final long newest = disk.content().snapshotIndex();
         if (lastIndex <= newest) {
-            throw disk.misused("a snapshot of entry " + lastIndex + " is begun after one of "
-                    + newest);
+            throw disk.misused("a snapshot of entry " + lastIndex + " was started after a snapshot"
+                    + " of entry " + newest);
         }
         if (writer != null) {
             writer.abandon();

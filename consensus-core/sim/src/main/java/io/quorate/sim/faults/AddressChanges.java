@@ -86,7 +86,7 @@ public final class AddressChanges extends OptionalFaultInjector {
     private void moveAll() {
         final List<SimulatedNode> up = sim.nodes.stream().filter(SimulatedNode::isUp).toList();
         sim.struck(Fault.MOVED_MEMBER, up);
-        sim.announce(0, "all move, of whom are up", up.size());
+        sim.announce(0, "all members move to new addresses; members that are up:", up.size());
         pending = Move.ALL;
         up.forEach(node -> node.crash(false));
         sim.nodes.forEach(node -> addresses.write(node.id(), node.id(), addresses.newHost()));

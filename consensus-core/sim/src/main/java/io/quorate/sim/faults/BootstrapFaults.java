@@ -56,7 +56,7 @@ public final class BootstrapFaults extends OptionalFaultInjector {
         if (!voters.isEmpty() && (sim.time.nowNs() > TIMEOUTS_MAX * timeoutNs
                 || sim.nodes.stream().anyMatch(SimulatedNode::isAway))) {
             final SimulatedNode asked = voters.get(operator.below(voters.size()));
-            sim.announce(asked.id(), "is ordered to found the cluster", 0);
+            sim.announce(asked.id(), "is told to bootstrap the cluster", 0);
             final var unused = asked.agent().found();    // a refusal is followed by the next order
             asked.wakeSoon();
         }

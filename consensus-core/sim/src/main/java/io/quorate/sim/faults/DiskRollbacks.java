@@ -77,7 +77,7 @@ public final class DiskRollbacks extends OptionalFaultInjector {
                 && copy.content.hardState.promiseNs() == node.stored().hardState.promiseNs()
                 && isExpendable(node);
         if (isWhole) {
-            struck(node, "has its disk put back to its life", copy.content.openings);
+            struck(node, "has its disk rolled back to incarnation", copy.content.openings);
             node.crash(true);
             node.disk().replace(copy.content);
             node.start();

@@ -38,7 +38,7 @@ public final class FailedFounder extends OptionalFaultInjector {
             sim.time.after(sim.cluster.heartbeatNs(), this::awaitFounder);
             return;
         }
-        struck(founder, "ends before it has sent its first entry", 0);
+        struck(founder, "crashes before it has sent its first entry", 0);
         founder.crash(false);
         sim.nodes.forEach(node -> sim.network.loseLong(node.id(), false));
         sim.time.after(random.exponential(sim.cluster.electionNsMax()), founder::startIfDown);

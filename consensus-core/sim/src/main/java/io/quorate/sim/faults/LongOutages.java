@@ -33,14 +33,14 @@ public final class LongOutages extends OptionalFaultInjector {
     public void strike() {
         sim.struck(Fault.LONG_OUTAGE, sim.nodes);
         sim.nodes.stream().filter(SimulatedNode::isUp).forEach(node -> node.crash(false));
-        skipHours("all members are down, for seconds");
+        skipHours("all members are down; duration in seconds:");
         sim.nodes.forEach(SimulatedNode::startIfDown);
     }
 
     /** Lets hours pass in which the processes run and no command arrives. */
     public void passQuietHours() {
         sim.struck(Fault.QUIET_HOURS, sim.nodes);
-        skipHours("no command comes, for seconds");
+        skipHours("no commands arrive; duration in seconds:");
     }
 
     private void skipHours(final String what) {

@@ -44,7 +44,7 @@ public final class MajorityLoss extends OptionalFaultInjector {
             }
         }
         final SimulatedNode first = survivors.get(random.below(survivors.size()));
-        struck(first, "is recovered; survivors", survivors.size());
+        struck(first, "is recovered; survivors:", survivors.size());
         final Set<Integer> ids =
                 survivors.stream().map(SimulatedNode::id).collect(Collectors.toSet());
         final RaftConfig config = first.config();

@@ -66,7 +66,7 @@ public final class MembershipChurn {
         if (reliesOnUnnoticedLoss(leader, change)) {
             return;
         }
-        sim.announce(leader.id(), "is to change members", view.index());
+        sim.announce(leader.id(), "is asked to change the membership at index", view.index());
         asked.add(leader.change(change));
         if (transfers.chance(0.3)) {
             sim.time.after(transfers.logUniform(RunParameters.MICROS,

@@ -51,8 +51,8 @@ final class MixedSecurityFault extends OptionalFaultInjector {
         }
         final String first = senders.putIfAbsent(index, sender);
         if (first != null && !first.equals(sender)) {
-            throw new RuleViolation("owners: node {} takes the command at {} for one of '{}', and"
-                    + " another for one of '{}'", node.id(), index, sender, first);
+            throw new RuleViolation("owners: node {} attributes the command at {} to '{}', but"
+                    + " another node attributes it to '{}'", node.id(), index, sender, first);
         }
         if (first == null && number < 0 && !sender.isEmpty()) {
             struck(node);

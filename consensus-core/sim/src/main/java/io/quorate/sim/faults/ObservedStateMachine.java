@@ -158,8 +158,8 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
         try {
             return snapshotCall.get();
         } catch (final RuntimeException e) {
-            throw new RuleViolation("snapshots: the state machine of node {} cannot give its"
-                    + " state: {}", node.id(), e);
+            throw new RuleViolation("snapshots: the state machine of node {} cannot take a"
+                    + " snapshot: {}", node.id(), e);
         }
     }
 

@@ -52,7 +52,8 @@ public final class OversizedReplies extends OptionalFaultInjector {
             struck(node);
         }
         if (outcome == (isOf(number) ? Outcome.COMMITTED : Outcome.ANSWER_TOO_LONG)) {
-            throw new RuleViolation("answers: command {} was answered {}", number, outcome);
+            throw new RuleViolation("answers: command {} got the wrong outcome {}", number,
+                    outcome);
         }
     }
 }

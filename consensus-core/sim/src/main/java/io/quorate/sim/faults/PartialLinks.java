@@ -63,7 +63,7 @@ public final class PartialLinks {
     /** Leaves only the links of the hub. */
     public Runnable star(final SimulatedNode hub) {
         sim.struck(Fault.PARTIAL_PARTITION, hub);
-        sim.announce(hub.id(), "is the only one that the others reach", 0);
+        sim.announce(hub.id(), "is the only node that the others can reach", 0);
         return cut((one, other) -> one != hub && other != hub);
     }
 

@@ -50,8 +50,8 @@ public final class ReplyCacheOverflowFault extends OptionalFaultInjector {
             return false;
         }
         if (!isRepeated) {
-            throw new RuleViolation("answers: the command at {} was sent once, and its reply was"
-                    + " lost", answer.index());
+            throw new RuleViolation("answers: the command at {} was sent only once, but its reply"
+                    + " was lost", answer.index());
         }
         struck(node);
         return true;

@@ -80,8 +80,8 @@ public final class StateSizeLimitFault extends OptionalFaultInjector {
         sizes.put(index, more == 0 ? before / 2 : before + more);
         if (more > 0 && before + more > limitBytes && node.isUp()
                 && node.raft().upgrade().isInEffectAt(index)) {
-            throw new RuleViolation("max-state: the command at {} takes the state to {} bytes,"
-                    + " beyond {}", index, before + more, limitBytes);
+            throw new RuleViolation("max-state: the command at {} grows the state to {} bytes,"
+                    + " above the limit of {}", index, before + more, limitBytes);
         }
     }
 

@@ -43,7 +43,7 @@ public final class WallClockSteps extends OptionalFaultInjector {
             sim.time.after(RunParameters.SECONDS, () -> step(node, byMs));
             return;
         }
-        struck(node, "has its wall clock set, in ms by", byMs);
+        struck(node, "has its wall clock stepped; offset in ms:", byMs);
         node.clock().stepWall(byMs);
     }
 }

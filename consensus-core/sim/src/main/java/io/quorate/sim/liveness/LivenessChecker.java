@@ -94,7 +94,7 @@ public final class LivenessChecker {
         }
         goesOn(sim.nodes);
         if (sim.network.addresses.isOn()) {
-            awaitCatchUp("every member's address into every log", TIMEOUTS,
+            awaitCatchUp("every member's address to be in every log", TIMEOUTS,
                     () -> moves.areRecorded() && isLevel(sim.nodes));
         }
         awaitCatchUp("an answer to every command", TIMEOUTS,
@@ -109,7 +109,7 @@ public final class LivenessChecker {
         new OutageDateChecker(sim, checks.dates, outages, this).run();
         final MajorityLoss loss = new MajorityLoss(sim);
         if (loss.isDue()) {
-            awaitCatchUp("the same log and state", TIMEOUTS, () -> isLevel(sim.nodes));
+            awaitCatchUp("the same log and state on all nodes", TIMEOUTS, () -> isLevel(sim.nodes));
             goesOn(loss.strike());
         }
     }
@@ -146,7 +146,7 @@ public final class LivenessChecker {
     }
 
     private void heal(final List<SimulatedNode> members) {
-        sim.announce(0, "all trouble is over, for nodes", members.size());
+        sim.announce(0, "all faults are over; nodes:", members.size());
         sim.network.heal();
         members.forEach(SimulatedNode::heal);
     }
@@ -178,7 +178,7 @@ public final class LivenessChecker {
             awaitCatchUp("an answer", TIMEOUTS, () -> checks.replies.isAnswered(id));
             read(members);
         }
-        awaitCatchUp("the same log and state", TIMEOUTS, () -> isLevel(members));
+        awaitCatchUp("the same log and state on all nodes", TIMEOUTS, () -> isLevel(members));
     }
 
     /**
@@ -201,8 +201,8 @@ public final class LivenessChecker {
             waited = least > held ? 0 : waited;
             held = Math.max(held, least);
         }
-        throw new RuleViolation("I13 liveness: a majority reaches each other, and {} election"
-                + " timeouts have not brought a commit: {}", COMMIT_TIMEOUTS, sim.describe());
+        throw new RuleViolation("I13 liveness: a majority is connected, but nothing was committed"
+                + " in {} election timeouts: {}", COMMIT_TIMEOUTS, sim.describe());
     }
 
     /** Reads at a random member, and retries refusals, as the leader may still change. */
@@ -219,12 +219,12 @@ public final class LivenessChecker {
             }
             sim.time.runFor(timeoutNs / ATTEMPTS);
         }
-        throw new RuleViolation("I13 liveness: with trouble over, {} attempts to read were"
+        throw new RuleViolation("I13 liveness: after the faults ended, {} attempts to read were"
                 + " refused: {}", ATTEMPTS, sim.describe());
     }
 
     SimulatedNode awaitLeader(final List<SimulatedNode> members) {
-        await("a leader that all of them know", () -> leader(members) != null);
+        await("a leader that all members know", () -> leader(members) != null);
         return leader(members);
     }
 
@@ -264,8 +264,8 @@ public final class LivenessChecker {
                 return;
             }
         }
-        throw new RuleViolation("I13 liveness: with trouble over, logs grow and grow, and do not"
-                + " bring {}", what);
+        throw new RuleViolation("I13 liveness: after the faults ended, the logs kept growing during"
+                + " the whole wait for {}", what);
     }
 
     private long heldByAll() {
@@ -284,8 +284,8 @@ public final class LivenessChecker {
         final long deadlineNs = sim.time.nowNs() + timeouts * timeoutNs;
         while (!isThere.getAsBoolean()) {
             if (!sim.time.next(deadlineNs)) {
-                throw new RuleViolation("I13 liveness: with trouble over, {} election timeouts"
-                        + " have not brought {}: {}", timeouts, what, sim.describe());
+                throw new RuleViolation("I13 liveness: after the faults ended, timed out after {}"
+                        + " election timeouts waiting for {}: {}", timeouts, what, sim.describe());
             }
         }
     }

@@ -61,7 +61,7 @@ final class SlowRestoreChecker {
             final SimulatedNode leader = liveness.awaitLeader(members);
             final CompletableFuture<ChangeAnswer> answer = leader.change(
                     new MembershipChange(leader.agent().membership().index(), wanted.members()));
-            liveness.await("the end of a change of members",
+            liveness.await("a membership change to finish",
                     LivenessChecker.GRACE_TIMEOUTS
                             + (int) (SlowRestores.RESTORE_NS_MAX / timeoutNs),
                     answer::isDone);
@@ -69,12 +69,12 @@ final class SlowRestoreChecker {
                 return;
             }
             if (answer.join().state() == ChangeState.ABORTED && isRestoring(member)) {
-                throw new RuleViolation("restore: with trouble over, a change was aborted while"
-                        + " node {} restored its snapshot", member.id());
+                throw new RuleViolation("restore: after the faults ended, a membership change was"
+                        + " aborted while node {} restored its snapshot", member.id());
             }
             sim.time.runFor(timeoutNs);
         }
-        throw new RuleViolation("I13 liveness: with trouble over, {} attempts to remove or add"
+        throw new RuleViolation("I13 liveness: after the faults ended, {} attempts to remove or add"
                 + " node {} have failed: {}", ATTEMPTS, member.id(), sim.describe());
     }
 

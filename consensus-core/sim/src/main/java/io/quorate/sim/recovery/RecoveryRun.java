@@ -132,8 +132,8 @@ public final class RecoveryRun {
         requireOneState();
         if (sim.nodes.size() > 2 && (clients.newest().history() != before.history()
                 || running().size() < sim.nodes.size())) {
-            throw new RuleViolation("I14 one history: node {} was recovered beside a healthy"
-                    + " majority, and the cluster has given up {}", node.id(), before);
+            throw new RuleViolation("I14 one history: node {} was recovered while a majority was"
+                    + " healthy, but the cluster has abandoned {}", node.id(), before);
         }
     }
 
@@ -202,7 +202,8 @@ public final class RecoveryRun {
         final long last = best.log.lastIndex();
         if (last >= log.firstIndex() && log.termAt(last) != best.log.termAt(last)) {
             throw new RuleViolation("I14 one history: node {} leads without entry {}, although a"
-                    + " member with a more complete log has started with it", leader.id(), last);
+                    + " member with a more complete log was started at the same time", leader.id(),
+                    last);
         }
     }
 
@@ -214,7 +215,7 @@ public final class RecoveryRun {
     /** The member keeps an older state of its disk, or all of it, and stays down. */
     private DiskContent loseAndRecover(final SimulatedNode node, final DiskContent writtenBack) {
         sim.struck(Fault.ACCEPTED_LOSS, node);
-        sim.announce(node.id(), "is recovered, and loses what follows entry",
+        sim.announce(node.id(), "is recovered, and loses everything after entry",
                 writtenBack.log.lastIndex());
         node.stayAway();
         final DiskContent left = (random.chance(0.8) ? writtenBack : node.stored())
@@ -248,7 +249,7 @@ public final class RecoveryRun {
 
     private void recoverWithMembers(final SimulatedNode node, final Set<Integer> ids) {
         sim.struck(Fault.ACCEPTED_LOSS, node);
-        sim.announce(node.id(), "is recovered; survivors", ids.size());
+        sim.announce(node.id(), "is recovered; survivors:", ids.size());
         node.disk().replace(node.stored().afterLossOf(node.stored(), random));
         node.disk().whileStopped(disk -> LastResort.prepare(node.config(), disk, ids));
         node.disk().whileStopped(disk -> LastResort.force(node.config(), disk, ids));
@@ -261,7 +262,7 @@ public final class RecoveryRun {
         }
         pass(2);
         sim.nodes.forEach(SimulatedNode::stayAway);
-        sim.announce(0, "is restored from a back-up of entry", backup.lastIndex());
+        sim.announce(0, "is restored from a backup of entry", backup.lastIndex());
         sim.coverage.count(Fault.ACCEPTED_LOSS);
         checks.onOtherCluster();
         restores++;
@@ -279,7 +280,7 @@ public final class RecoveryRun {
         sim.nodes.forEach(SimulatedNode::heal);
         final State before = clients.newest();
         await("an answer to a new command", () -> !clients.newest().equals(before));
-        await("one state on all members", () -> {
+        await("the same state on all members", () -> {
             running().stream().filter(this::isOfOtherCluster).forEach(SimulatedNode::stayAway);
             return running().stream().allMatch(node -> isSettled(node)
                     && machines.get(node.id()).state().history() == clients.newest().history()
@@ -305,8 +306,8 @@ public final class RecoveryRun {
         final long deadlineNs = sim.time.nowNs() + TIMEOUTS * timeoutNs;
         while (!isThere.getAsBoolean()) {
             if (!sim.time.next(deadlineNs)) {
-                throw new RuleViolation("I13 liveness: after a recovery, {} election timeouts have"
-                        + " not brought {}: {}", TIMEOUTS, what, sim.describe());
+                throw new RuleViolation("I13 liveness: after a recovery, timed out after {}"
+                        + " election timeouts waiting for {}: {}", TIMEOUTS, what, sim.describe());
             }
         }
     }
@@ -464,11 +465,11 @@ public final class RecoveryRun {
             final State seen = states.get(answer.reply().getInt(0));
             if (seen.history() < before.history()) {
                 throw new RuleViolation("I14 one history: node {} answers from {}, which was"
-                        + " given up for {}", node.id(), seen, before);
+                        + " abandoned in favour of {}", node.id(), seen, before);
             }
             if (seen.history() == before.history() && !states.contains(seen, before)) {
-                throw new RuleViolation("I14 one history: node {} answers from {} without {}, and"
-                        + " no new history has begun", node.id(), seen, before);
+                throw new RuleViolation("I14 one history: node {} answers from {} without {},"
+                        + " although no new history has begun", node.id(), seen, before);
             }
             if (seen.history() > newest.history()
                     || seen.history() == newest.history() && seen.index() > newest.index()) {
