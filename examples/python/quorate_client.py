@@ -7,9 +7,9 @@
     quorate_client.py CLUSTER_ID HOST:PORT[,HOST:PORT...] count KEY TIMES
 
 The addresses are TCP ports of members, or a balancer in front of them. Each write is executed
-exactly once, even if the leader dies meanwhile. The client has one request under way at a time,
-and uses no keys. It needs an address of a member that belongs to the cluster, and a link that
-carries each request and its reply within the response timeout.
+exactly once, even if the leader dies meanwhile. The client sends one request at a time, and does
+not support security keys. It needs the address of at least one current member of the cluster, and
+a network that delivers each request and its reply within the response timeout.
 """
 import os
 import socket
@@ -64,7 +64,7 @@ class Connection:
             self.send(GREETING.pack(b"QRTE", 1, 0, 0, 0, cluster_id, 0, member, 0, 0))
             greeting = self.receive(time.monotonic() + timeout)
             if len(greeting) < GREETING.size or greeting[:4] != b"QRTE" or greeting[7] != 0:
-                raise OSError(f"{address} refuses the greeting: {greeting[:8]!r}")
+                raise OSError(f"{address} refused the greeting: {greeting[:8]!r}")
         except OSError:
             self.socket.close()
             raise
@@ -77,7 +77,7 @@ class Connection:
         while time.monotonic() < deadline:
             (length,) = struct.unpack("<I", self._read(4))
             if length > 2 << 20:
-                raise OSError("that is not the TCP port of a member")
+                raise OSError("that address is not the TCP port of a member")
             if length > 0:
                 return self._read(length)
         raise OSError("no reply in time")
@@ -87,7 +87,7 @@ class Connection:
         while len(data) < length:
             piece = self.socket.recv(length - len(data))
             if not piece:
-                raise OSError("the connection has ended")
+                raise OSError("the connection was closed")
             data += piece
         return bytes(data)
 
@@ -127,7 +127,7 @@ class Client:
     @staticmethod
     def _command(op, key, value=b"", expected=b"", expects_nothing=False):
         if len(key) >= 1 << 15:
-            raise QuorateError("this example takes keys of up to 32,767 bytes")
+            raise QuorateError("this example supports keys of up to 32,767 bytes")
         flags = EXPECTS_NOTHING if expects_nothing else 0
         head = STORE_COMMAND.pack(op, flags, len(key), len(value), len(expected))
         return head + key + value + expected
@@ -135,7 +135,7 @@ class Client:
     @staticmethod
     def _value(reply):
         if reply[0] not in (OK, NOT_FOUND, MISMATCH):
-            raise QuorateError(f"the store refuses with status {reply[0]}")
+            raise QuorateError(f"the store refused the request with status {reply[0]}")
         return reply[0], reply[2:] if reply[1] else None
 
     def _write(self, command):
@@ -180,7 +180,7 @@ class Client:
                 self.member = leader
             time.sleep(0.02)
         doubt = "; it may have been executed" if kind == COMMAND and is_repeated else ""
-        raise QuorateError(f"the request has failed: {problem}{doubt}")
+        raise QuorateError(f"the request failed: {problem}{doubt}")
 
     def _ask(self, kind, body, level):
         self.is_sent = False
@@ -205,14 +205,14 @@ class Client:
 
     def _replies(self, frame):
         if len(frame) < REPLIES_START or frame[5] != CLIENT_REPLIES:
-            raise OSError("a frame is no reply")
+            raise OSError("received a frame that is not a reply")
         _, _, _, _, _, is_committed, _, _, _, crc, _, identity = HEADER.unpack_from(frame)
         if (crc, *struct.unpack_from("<I", frame, HEADER.size)) != (
                 crc32c(frame[:20] + frame[24:REPLIES_START]), crc32c(frame[REPLIES_START:])):
-            raise OSError("a reply is damaged")
+            raise OSError("received a damaged reply")
         if is_committed:
             if self.identity not in (0, identity):
-                raise OSError("another cluster with the same id answers")
+                raise OSError("the reply came from another cluster with the same id")
             self.identity = identity
         at = REPLIES_START
         while at < len(frame):
@@ -234,7 +234,7 @@ def count(client, key, times):
     for _ in range(int(times)):
         following = b"%d" % (int(value or 0) + 1)
         if not client.cas(key, value, following):
-            raise QuorateError(f"somebody else has changed the value from {value!r}")
+            raise QuorateError(f"another client has changed the value from {value!r}")
         value = following
     return value
 

@@ -25,7 +25,7 @@ public final class Main {
 
     public static void main(String[] args) {
         if (args.length < 3 || !args[0].matches("member|put|work")) {
-            System.err.println("arguments: member ID, put TEXT or work NAME; then all addresses");
+            System.err.println("usage: jobs.jar (member ID | put TEXT | work NAME) ADDRESS...");
             System.exit(2);
         }
         ClusterConfig cluster = ClusterConfig.of(5, Arrays.copyOfRange(args, 2, args.length));
