@@ -141,8 +141,8 @@ public final class BenchmarkCatalogue {
         benchmarks.forEach(benchmark -> known.addAll(defaults(benchmark).keySet()));
         for (final String name : names) {
             if (!known.contains(name)) {
-                throw new BadInputException("no benchmark that would run has a parameter " + name
-                        + "; they have " + String.join(", ", known));
+                throw new BadInputException("no selected benchmark has a parameter " + name
+                        + "; their parameters are " + String.join(", ", known));
             }
         }
     }
@@ -157,10 +157,10 @@ public final class BenchmarkCatalogue {
         final int threads = typed.getThreads().orElse(1);
         for (final BenchmarkListEntry benchmark : benchmarks) {
             if (threads != 1 && benchmark.getThreadGroups().length < 2) {
-                throw new BadInputException("-t does not fit "
+                throw new BadInputException("-t cannot be used with "
                         + benchmark.getUsername().replaceFirst(".*\\.(\\w+\\.\\w+)$", "$1")
-                        + ": one thread owns its state. Leave -t out; ProducersBenchmark has"
-                        + " clients on several threads, by -p producers=1,2,4");
+                        + ", which is single-threaded; leave it out, or run ProducersBenchmark with"
+                        + " -p producers=1,2,4 for clients on several threads");
             }
         }
     }
@@ -181,9 +181,10 @@ public final class BenchmarkCatalogue {
                         .collect(Collectors.joining("",
                                 benchmark.getUsername() + "-" + benchmark.getMode(), ""));
                 if (name.length() > LONGEST_FILE_NAME) {
-                    throw new BadInputException("-prof async can't name a directory after all"
-                            + " parameters of " + benchmark.getUsername() + "; use \"quorate run"
-                            + " --flame\", which brings async-profiler along");
+                    throw new BadInputException("-prof async cannot be used with "
+                            + benchmark.getUsername() + ", because JMH puts all parameters into a"
+                            + " directory name that would be too long; use \"quorate run --flame\","
+                            + " which includes async-profiler");
                 }
             }
         }
@@ -201,8 +202,8 @@ public final class BenchmarkCatalogue {
                                 ? Integer.parseInt(value) : Long.parseLong(value);
                     } catch (final NumberFormatException e) {
                         throw new IllegalArgumentException(field.getName() + "=" + value
-                                + " is no whole number that fits; give digits alone, such as "
-                                + field.getName() + "="
+                                + " is not a whole number, or is too large; use only digits, such"
+                                + " as " + field.getName() + "="
                                 + field.getAnnotation(Param.class).value()[0], e);
                     }
                 });
@@ -260,8 +261,8 @@ public final class BenchmarkCatalogue {
         final Map<String, List<String>> typed = new TreeMap<>();
         for (final String param : params) {
             if (!param.matches("\\w+=[^,]+(,[^,]+)*")) {
-                throw new BadInputException("-p " + param + " is not KEY=VALUES; an example:"
-                        + " -p window=1,64");
+                throw new BadInputException("-p " + param + " is not KEY=VALUES; for example: -p"
+                        + " window=1,64");
             }
             final String[] words = param.split("=", 2);
             typed.put(words[0], List.of(words[1].split(",", -1)));

@@ -21,25 +21,27 @@ import picocli.CommandLine.Option;
  * {@code quorate history}: records and checks the history of a real cluster's clients under faults.
  */
 @Command(name = "history",
-        header = "Records what clients of a real cluster see under faults, and checks it.",
+        header = "Checks that a real cluster's client history under faults is linearizable.",
         synopsisHeading = "%nUsage: ",
         description = """
 
-        Three members with logs of Chronicle Queue; 8 clients that get, put and
-        compare-and-set on 5 keys, each one thing at a time, while members crash, restart and
-        are cut off. The history is written as one JSON object a line and checked for
-        linearizability. Exit code 0: it is, and every kind of fault had an effect.
+        Runs three members with Chronicle Queue logs. Eight clients get, put and compare-and-set
+        five keys, one operation at a time each, while members crash, restart and are cut off. The
+        history is written as one JSON object per line, and checked for linearizability.
+
+        Exits with code 0 if the history is linearizable and every kind of fault had an effect.
         """,
         footer = """
 
         Examples:
           quorate history --ops 50000 --faults standard --out history.jsonl
-          quorate history --check history.jsonl      any file of such lines
+          quorate history --check history.jsonl      check any file in this format
 
-        A line: {"client":3,"op":"cas","key":"k1","value":17,"expect":12,"result":true,
-                 "call":1200345,"return":1400678,"outcome":"ok"}
-        op is get, put or cas; outcome ok, fail (it surely never happened) or unknown (return is
-        null). A client whose operation stays unknown goes on under a new number.""")
+        Each line of a history file looks like this:
+          {"client":3,"op":"cas","key":"k1","value":17,"expect":12,"result":true,
+           "call":1200345,"return":1400678,"outcome":"ok"}
+        op is get, put or cas. outcome is ok, fail (the operation certainly had no effect) or
+        unknown (return is null). After an unknown outcome, the client gets a new number.""")
 final class ClientHistoryCommand extends Verb {
     private static final long MAX_STEPS = 200_000_000;
 
@@ -47,21 +49,24 @@ final class ClientHistoryCommand extends Verb {
     private Integer operations;
 
     @Option(names = "--faults", paramLabel = "SET", defaultValue = "standard",
-            description = "standard: crash, restart and partition; or none.")
+            description = "The faults to inject: standard (crashes, restarts and partitions) or"
+            + " none; default: standard.")
     private String faults;
 
     @Option(names = "--seed", paramLabel = "S", defaultValue = "42",
-            description = "Seeds the clients and the faults; default 42.")
+            description = "The seed for the clients and the faults; default: 42.")
     private long seed;
 
     @Option(names = "--transport", paramLabel = "NAME", defaultValue = "aeron-udp",
-            description = "Of members and clients: aeron-udp (the default) or tcp.")
+            description = "The transport of members and clients: aeron-udp or tcp; default:"
+            + " aeron-udp.")
     private String transport;
 
     @Option(names = "--out", paramLabel = "FILE", description = "Where the history is written.")
     private Path file;
 
-    @Option(names = "--check", paramLabel = "FILE", description = "Only checks such a file.")
+    @Option(names = "--check", paramLabel = "FILE",
+            description = "Checks an existing history file, and runs nothing.")
     private Path checked;
 
     @Override
@@ -76,7 +81,8 @@ final class ClientHistoryCommand extends Verb {
         say("faults struck: " + lowercase(run.struck()));
         final boolean isLinearizable = check(file);
         if (faults.equals("standard") && run.struck().containsValue(0)) {
-            say("a kind of fault never struck, so this proves little: use more operations");
+            say("at least one kind of fault never occurred, so this run proves little; run it again"
+                    + " with a larger --ops");
             return ExitCode.FAILED;
         }
         return isLinearizable ? ExitCode.OK : ExitCode.FAILED;
@@ -91,7 +97,7 @@ final class ClientHistoryCommand extends Verb {
         require(transport.matches("aeron-udp|tcp"),
                 "--transport must be aeron-udp or tcp, not '" + transport + "'");
         require(file.toAbsolutePath().getParent().toFile().isDirectory(),
-                "--out " + file + " lies in no directory that is there; make it first");
+                "the directory of --out " + file + " does not exist; create it first");
     }
 
     private static void require(final boolean holds, final String otherwise) {

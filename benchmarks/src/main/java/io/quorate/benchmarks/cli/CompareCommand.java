@@ -36,23 +36,28 @@ import picocli.CommandLine.Parameters;
 
 /** {@code quorate compare}: configurations or recorded runs, with a verdict on each figure. */
 @Command(name = "compare",
-        header = "Sets configurations, builds or recorded runs side by side, with a verdict each.",
+        header = "Compares configurations, builds or recorded runs, and says which is faster.",
         synopsisHeading = "%nUsage: ",
         description = """
 
-        Configurations are run first, interleaved: single forks in seeded ABBA order. Each is a
-        preset, a file of TOML, or a list such as heartbeatMs=10,nodes=5. So are builds, all with
-        the configuration --config: checkouts, commits of this repository, or jars of benchmarks.
-        Folders of recorded runs are only read. Everything is compared with the first.
+        Compares each side with the first. The sides must all be of one kind:
+          configurations   presets, TOML files, or lists such as heartbeatMs=10,nodes=5
+          builds           checkouts, commits of this repository, or benchmark jars
+          recorded runs    folders of earlier runs, which are only read
 
-        It ends with a sentence for each headline: the ratio with its interval, and whether B is
-        faster, slower, the same, or how many more forks would tell.
+        Configurations and builds are measured first, with their forks interleaved in a seeded
+        ABBA order. All builds use the configuration from --config.
+
+        The output ends with a sentence for each headline (a main result, such as the median
+        failover time). It gives the ratio with its confidence interval, and says whether B is
+        faster, slower or the same, or how many more forks are needed to decide.
         """,
         footer = """
 
-        Runs of unequal durability, links or driver threading, or on unequal machines, are refused:
-        no log in memory is a faster log on disk. Configurations that you name may differ in links
-        and threading. Runs made at different times are also compared by their floors.
+        Runs that differ in durability, links, driver threading or machine are refused, because
+        the result would mislead: a log in memory is not a faster version of a log on disk.
+        Configurations that you name may differ in links and threading. Runs made at different
+        times are also compared by their floors (what the machine achieves without any protocol).
 
         Examples:
           quorate compare raft-default raft-fast
@@ -79,17 +84,17 @@ final class CompareCommand extends Verb {
     }
 
     @Option(names = "--effect", paramLabel = "PERCENT", defaultValue = "5",
-            description = "The smallest difference of interest, 5 percent unless told.")
+            description = "The smallest difference that matters, in percent; default: 5.")
     private double effectPercent;
 
     @Option(names = "--headline", paramLabel = "ROW", split = ",",
-            description = "Which rows the comparison is about, by words of them such as"
-            + " 'failover p99'; the medians unless told. The fewer, the sooner they are settled.")
+            description = "Selects the headlines by words from their rows, such as 'failover p99';"
+            + " default: the medians. Fewer headlines need fewer forks for a verdict.")
     private List<String> headlines = List.of();
 
     @Option(names = "--config", paramLabel = "PRESET",
-            description = "The configuration of all builds; raft-default unless told, and with"
-            + " --benchmark each benchmark's own.")
+            description = "The configuration for all builds; default: raft-default, or each"
+            + " benchmark's own defaults with --benchmark.")
     private String config;
 
     @Mixin
@@ -98,46 +103,50 @@ final class CompareCommand extends Verb {
     @Mixin
     private HostsOptions hosts = new HostsOptions();
 
-    @Option(names = "--all", description = "Also prints tails, phases, noise and notes.")
+    @Option(names = "--all", description = "Also prints tail percentiles, phases, noise and notes.")
     private boolean isAll;
 
-    @Option(names = "--json", description = "Prints all rows as a line of JSON, times in ns.")
+    @Option(names = "--json", description = "Prints all rows as one line of JSON; times are in ns.")
     private boolean isJson;
 
     @Option(names = "--allow-different",
-            description = "Compares even across durability, links and machines, and says so.")
+            description = "Compares runs even if they differ in durability, links or machine, and"
+            + " notes the differences.")
     private boolean isDifferentAllowed;
 
     @Option(names = {"--ab-forks", "-f"}, paramLabel = "N", defaultValue = "8",
-            description = "Forks of each configuration, ${DEFAULT-VALUE} unless told.")
+            description = "The number of forks for each side; default: ${DEFAULT-VALUE}.")
     private int forks;
 
     @Option(names = "--budget", paramLabel = "TIME", defaultValue = "14m",
-            description = "No round of forks begins that would end later, but for the first two.")
+            description = "The time limit; default: ${DEFAULT-VALUE}. A round of forks that would"
+            + " exceed it is not started, but the first two rounds always run.")
     private String budget;
 
     @Option(names = "--seed", paramLabel = "N", defaultValue = "42",
-            description = "Decides the order of the forks, and their random choices.")
+            description = "The seed for the order of the forks and their random choices; default:"
+            + " ${DEFAULT-VALUE}.")
     private long seed;
 
     @Option(names = RESUME,
-            description = "Goes on with the newest comparison of the same words that was"
-            + " interrupted; forks that ended are not run again.")
+            description = "Resumes the latest interrupted comparison with the same arguments."
+            + " Completed forks are not run again.")
     private boolean isResumed;
 
     @Option(names = "--md", description = "Prints Markdown.")
     private boolean isMarkdown;
 
-    @Option(names = "--csv", description = "Prints comma-separated values, times in ns.")
+    @Option(names = "--csv", description = "Prints CSV; times are in ns.")
     private boolean isCsv;
 
     @Option(names = "--fail-on", paramLabel = "WHAT",
-            description = "Exits with 1 if no headline can be compared, or if one is:"
-            + " ${COMPLETION-CANDIDATES}.")
+            description = "Exits with code 1 if no headline can be compared, or if any headline has"
+            + " the given verdict: ${COMPLETION-CANDIDATES}.")
     private FailOn failOn;
 
     @Parameters(arity = "2..*", paramLabel = "A B",
-            description = "Presets, files, lists of key=value; builds; or folders of runs.")
+            description = "The sides to compare: configurations (presets, TOML files or key=value"
+            + " lists), builds, or folders of recorded runs.")
     private List<String> sides;
 
     private final List<String> notes = new ArrayList<>();
@@ -156,11 +165,12 @@ final class CompareCommand extends Verb {
         final long folders = builds.isEmpty()
                 ? sides.stream().filter(CompareCommand::isRun).count() : 0;
         if (isResumed && folders != 0) {
-            throw new BadInputException("runs that are there are only read: nothing to resume");
+            throw new BadInputException("there is nothing to resume, because recorded runs are only"
+                    + " read; leave out --resume");
         }
         if (folders != 0 && folders != sides.size()) {
-            throw new BadInputException("compare either runs or configurations: "
-                    + String.join(" ", sides) + " are some of both");
+            throw new BadInputException("cannot compare recorded runs with configurations: "
+                    + String.join(" ", sides) + "; name only one kind");
         }
         if (folders != 0) {
             noteIdle("recorded runs are only read", OF_FORKS);
@@ -242,8 +252,8 @@ final class CompareCommand extends Verb {
     /** Checks the input, builds what is compared, and settles the links. */
     private MeasurementPlan prepare() {
         if (forks < 2) {
-            throw new BadInputException("--ab-forks must be 2 or more: one JVM says nothing of the"
-                    + " next");
+            throw new BadInputException("--ab-forks must be 2 or more, because a single fork cannot"
+                    + " show how much results vary between JVMs");
         }
         final ComparisonRoundPlan round = stages.stages(sides);
         final MeasurementPlan asTyped =
@@ -255,9 +265,10 @@ final class CompareCommand extends Verb {
         Stream.concat(sides.stream(), Stream.ofNullable(config)).forEach(side ->
                 ParameterEffects.replaced(List.of(side.split(",", -1))).forEach(this::note));
         if (builds.isEmpty()) {
-            noteIdle("it is for builds, and these are configurations", List.of("--config"));
+            noteIdle("it applies only to builds, and these sides are configurations",
+                    List.of("--config"));
             round.replacedDifferences(named()).forEach(key -> note("the sides differ in " + key
-                    + ", but -p gives all of them the same"));
+                    + ", but -p sets the same value for all of them"));
         }
         builds.forEach(this::prepare);
         ofHosts.forEach(this::note);
@@ -291,8 +302,8 @@ final class CompareCommand extends Verb {
             build.prepare();
         }
         if (hosts.count() > 0 && !build.takesHosts()) {
-            throw new BadInputException(build.name() + " is older than --hosts, and can only run on"
-                    + " this machine; leave out that option");
+            throw new BadInputException(build.name() + " is too old to support --hosts, and can"
+                    + " only run on this machine; leave out --hosts");
         }
     }
 
@@ -337,10 +348,10 @@ final class CompareCommand extends Verb {
         if (build.lackingParams(cases).contains(Links.KEY) && TestHostLauncher.needHosts(cases
                 .stream().map(each -> BenchmarkCatalogue.defaults(each.benchmark())).toList())) {
             note("the benchmarks of " + build.name()
-                    + " do not notice a member that ends during a fork");
+                    + " do not notice if a member exits during a fork");
         }
         if (!build.profilers().equals(JmhFork.PROFILERS)) {
-            note(build.name() + " may record neither noise nor a missed rate");
+            note(build.name() + " may not record noise or a missed rate");
         }
         if (!build.seedsItsForks()) {
             noteFormerMethods(build, cases);
@@ -350,16 +361,16 @@ final class CompareCommand extends Verb {
     private void noteFormerMethods(final ComparedBuild build, final List<BenchmarkCase> cases) {
         if (cases.stream()
                 .anyMatch(each -> "0".equals(each.params().get(ParameterEffects.CHECK_INTERVAL)))) {
-            throw new BadInputException(build.name() + " does not take checkIntervalMs=0; compare"
-                    + " once with checks, and once without that parameter");
+            throw new BadInputException(build.name() + " does not support checkIntervalMs=0;"
+                    + " compare once with checks, and once without that parameter");
         }
         if (cases.stream()
                 .anyMatch(each -> !each.isOfTrials() && each.params().containsKey("rate"))) {
             note(build.name() + " counts a latency above 1 % of an iteration as a missed rate");
         }
         if (cases.stream().anyMatch(BenchmarkCase::isOfTrials)) {
-            note("the forks of " + build.name() + " repeat each other's random draws, so the"
-                    + " intervals of its trials are too narrow");
+            note("the forks of " + build.name() + " all use the same random numbers, so the"
+                    + " confidence intervals of its trials are too narrow");
         }
     }
 

@@ -9,15 +9,15 @@ import picocli.CommandLine.Option;
 /** The options of {@code compare} that say what each fork runs; JMH's have JMH's names. */
 final class CompareForkOptions {
     @Option(names = "--benchmark", paramLabel = "REGEX",
-            description = "Runs these benchmarks instead of failover and commits, each with its own"
-            + " iterations; \"quorate list\" names them.")
+            description = "Runs the matching benchmarks instead of failover and commits, each with"
+            + " its own iteration settings; see \"quorate list\".")
     private String benchmark;
 
     @Option(names = "-p", paramLabel = "KEY=V1,V2",
-            description = "A parameter's values for all sides, in each benchmark that has it.")
+            description = "Sets a parameter for all sides, in each benchmark that has it.")
     private List<String> params = List.of();
 
-    @Option(names = "-wi", paramLabel = "N", description = "Iterations of warm-up in each fork.")
+    @Option(names = "-wi", paramLabel = "N", description = "Warm-up iterations in each fork.")
     private Integer warmups;
 
     @Option(names = "-i", paramLabel = "N", description = "Measured iterations in each fork.")
@@ -31,8 +31,8 @@ final class CompareForkOptions {
     private String time;
 
     @Option(names = "--trials", paramLabel = "N",
-            description = "Failovers or other single trials in each fork, 40 of failover unless"
-            + " told; -wi and -i then apply to the other benchmarks alone.")
+            description = "The number of failovers or other single trials in each fork; default: 40"
+            + " for failover. With this option, -wi and -i apply only to the other benchmarks.")
     private Integer trials;
 
     /** Whether benchmarks were chosen. */
@@ -59,7 +59,7 @@ final class CompareForkOptions {
         for (final String key : typed.keySet()) {
             if (sides.stream().anyMatch(side -> ("," + side).contains("," + key + "="))) {
                 throw new BadInputException("-p " + key + " would replace the " + key
-                        + " that is compared; leave it out");
+                        + " that is being compared; leave it out");
             }
         }
         return new ComparisonRoundPlan(benchmark, typed,

@@ -145,7 +145,7 @@ record ComparedBuild(String name, Path home, Path jar, Git git) implements ForkS
             return file == null ? Optional.empty() : Optional.of(new String(
                     classes.getInputStream(file).readAllBytes(), StandardCharsets.ISO_8859_1));
         } catch (final IOException e) {
-            throw new BadInputException(jar + " is no jar of benchmarks: " + e.getMessage(), e);
+            throw new BadInputException(jar + " is not a benchmark jar: " + e.getMessage(), e);
         }
     }
 
@@ -185,7 +185,7 @@ record ComparedBuild(String name, Path home, Path jar, Git git) implements ForkS
             return list == null ? List.of()
                     : BenchmarkList.readBenchmarkList(classes.getInputStream(list));
         } catch (final IOException e) {
-            throw new BadInputException(jar + " is no jar of benchmarks: " + e.getMessage(), e);
+            throw new BadInputException(jar + " is not a benchmark jar: " + e.getMessage(), e);
         }
     }
 
@@ -274,7 +274,7 @@ record ComparedBuild(String name, Path home, Path jar, Git git) implements ForkS
             return 127;
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while " + command.get(0) + " ran", e);
+            throw new IllegalStateException("interrupted while running " + command.get(0), e);
         }
     }
 }

@@ -147,7 +147,7 @@ record ComparisonRoundPlan(String benchmark, Map<String, List<String>> typed,
             if (benchmark == null
                     && given.stream().anyMatch(key -> key.startsWith("electionTime"))) {
                 notes.add("commits are measured with election timeouts of " + COMMIT_TIMEOUT_MS
-                        + " ms or more, so that no pause of the machine deposes the leader");
+                        + " ms or more, so that a pause of the machine does not depose the leader");
             }
         }
         return List.copyOf(notes);

@@ -16,21 +16,22 @@ import picocli.CommandLine.Option;
 
 /** {@code quorate doctor}: examines this host. */
 @Command(name = "doctor",
-        header = "Examines this host for what disturbs members and measurements.",
+        header = "Checks this host for problems that disturb members and measurements.",
         synopsisHeading = "%nUsage: ",
         description = """
-        Measures for a minute how well threads keep time, alone and beside three nodes that commit
-        all they can, and how long a sync takes; looks at cores, governor, steal, pressure,
-        /dev/shm, socket buffers and the JVM, and says what to do. For heartbeat and election
-        timeout ask quorate tune.
+
+        Measures for a minute how late threads wake up, both on their own and while three members
+        commit at full speed, and how long a disk sync takes. Also checks the cores, CPU governor,
+        steal time, resource pressure, /dev/shm, socket buffers and the JVM, and says what to fix.
+        To choose a heartbeat and election timeout, use quorate tune.
         """)
 final class DoctorCommand extends Verb {
     @Option(names = "--dir", paramLabel = "DIR", defaultValue = ".",
-            description = "The directory whose disk is examined; this one unless told.")
+            description = "A directory on the disk to check; default: the current directory.")
     private Path directory;
 
     @Option(names = "--seconds", paramLabel = "S", defaultValue = "60",
-            description = "How long it takes, 1 to 600; 60 unless told.")
+            description = "How many seconds to measure, 1 to 600; default: 60.")
     private int seconds;
 
     @Option(names = "--json", description = "Prints JSON instead of a table.")
@@ -42,7 +43,7 @@ final class DoctorCommand extends Verb {
             throw new BadInputException("--seconds must be 1 to 600, not " + seconds);
         }
         if (!Files.isDirectory(directory) || !Files.isWritable(directory)) {
-            throw new BadInputException("--dir " + directory + " is no directory to write in");
+            throw new BadInputException("--dir " + directory + " is not a writable directory");
         }
         final long durationNs = TimeUnit.SECONDS.toNanos(seconds);
         final HostReport report = HostReport.of(directory, durationNs, line -> {
@@ -67,6 +68,7 @@ final class DoctorCommand extends Verb {
                 table.row(finding.what(), finding.value(), finding.advice()));
         out().println();
         out().println(table);
-        out().println("Heartbeat and election timeout for this host: ./quorate tune");
+        out().println("To choose a heartbeat and election timeout for this host, run"
+                + " ./quorate tune");
     }
 }

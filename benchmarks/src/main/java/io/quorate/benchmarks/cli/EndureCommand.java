@@ -18,15 +18,18 @@ import picocli.CommandLine.Option;
  * {@code quorate endure}: kills processes and loses their disks for minutes, under checked writes.
  */
 @Command(name = "endure",
-        header = "Kills processes, replaces disks and restores copies while clients write.",
+        header = "Kills processes, replaces disks and restores old data while clients write.",
         synopsisHeading = "%nUsage: ",
         description = """
 
-        Three "quorate node" processes on ports of 127.0.0.1. One member at a time is killed and
-        started again, given an empty disk by the steps of docs/operations/MEMBERS.md, or put back
-        to an older copy of its directory; the next one when it has caught up. Exit code 0: each
-        came back, no acknowledged write was lost, and no command was executed twice. 1: a failure;
-        the cause is printed, and the directory with the members' files and logs is kept.
+        Runs three "quorate node" processes on ports of 127.0.0.1, and injects one fault at a
+        time. It kills and restarts a member, replaces its disk with an empty one (by the steps in
+        docs/operations/MEMBERS.md), or resets it to an older copy of its directory. The next
+        fault follows when that member has caught up.
+
+        Exits with code 0 if every member came back, no acknowledged write was lost, and no
+        command was executed twice. Otherwise it prints the cause, keeps the directory with the
+        members' files and logs, and exits with code 1.
         """,
         footer = """
 
@@ -37,33 +40,34 @@ final class EndureCommand extends Verb {
     private static final List<String> STORAGES = List.of("chronicle", "mapped");
 
     @Option(names = "--minutes", paramLabel = "M", defaultValue = "10",
-            description = "No fault begins later; default ${DEFAULT-VALUE}.")
+            description = "Injects faults for this many minutes; default: ${DEFAULT-VALUE}.")
     private int minutes;
 
     @Option(names = "--strikes", paramLabel = "N", defaultValue = "1000000",
-            description = "Ends after N faults, if that is sooner.")
+            description = "Stops after N faults, even if --minutes has not passed.")
     private int strikes;
 
     @Option(names = "--seed", paramLabel = "S", defaultValue = "42",
-            description = "Seeds the faults and the writes; default ${DEFAULT-VALUE}.")
+            description = "The seed for the faults and the writes; default: ${DEFAULT-VALUE}.")
     private long seed;
 
     @Option(names = "--storage", paramLabel = "NAME", defaultValue = "chronicle",
-            description = "The storage of the members: chronicle, the default, or mapped.")
+            description = "The storage of the members: chronicle or mapped; default: chronicle.")
     private String storage;
 
     @Option(names = "--election-timeout", paramLabel = "MIN..MAX", defaultValue = "3s..5s",
-            description = "Of the members; default ${DEFAULT-VALUE}. Raise it on a host so busy"
-            + " that processes pause for longer. A killed member is noticed at once.")
+            description = "The members' election timeout; default: ${DEFAULT-VALUE}. Raise it if"
+            + " the host is so busy that processes pause for longer than that. A killed member is"
+            + " noticed at once.")
     private String electionTimeout;
 
     @Option(names = "--recovery", paramLabel = "SECONDS", defaultValue = "120",
-            description = "How long a step of a recovery may take; default ${DEFAULT-VALUE}.")
+            description = "The time limit for each step of a recovery; default: ${DEFAULT-VALUE}.")
     private int recoverySeconds;
 
     @Option(names = "--directory", paramLabel = "DIR",
-            description = "An empty directory, or a new one, for the members' files; by"
-            + " default a temporary one. Removed after a success.")
+            description = "An empty or new directory for the members' files; default: a temporary"
+            + " directory. It is deleted after a successful run.")
     private Path directory;
 
     @Override
@@ -93,11 +97,11 @@ final class EndureCommand extends Verb {
         }
         final Path named = directory.toAbsolutePath().normalize();
         require(!Files.exists(named) || Files.isDirectory(named), "--directory " + directory
-                + " is no directory");
+                + " is not a directory");
         Files.createDirectories(named);
         try (Stream<Path> found = Files.list(named)) {
             require(found.findAny().isEmpty(), "--directory " + directory
-                    + " is not empty; name another, or a new one");
+                    + " is not empty; name an empty or new directory");
         }
         return named;
     }

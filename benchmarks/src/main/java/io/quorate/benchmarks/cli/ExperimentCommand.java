@@ -27,17 +27,23 @@ import picocli.CommandLine.Option;
 
 /** {@code quorate experiment}: elections, failovers and commits by heartbeat, as one picture. */
 @Command(name = "experiment",
-        header = "Measures what heartbeat and leader checks cost and buy, and draws it.",
+        header = "Measures and plots the costs and benefits of heartbeats and leader checks.",
         synopsisHeading = "%nUsage: ",
         description = """
-        For each heartbeat and each interval of checks: elections of an idle cluster, elections
-        and failovers under load, and commits a second. Without checks the election timeout is 5
-        to 10 heartbeats; with them a leader is suspected after 3 checks, each given up after one
-        interval. On a network both timeouts grow by two round trips, and the default intervals
-        grow with the round trip. All cells take turns, a fork at a time. It ends with a table, a
-        picture with intervals (heartbeat.svg) and a report, in a folder of results/runs/.
+
+        For each combination of heartbeat and leader check interval, measures elections in an idle
+        cluster, elections and failovers under load, and commits per second.
+
+        Without checks, the election timeout is 5 to 10 heartbeats. With checks, a follower
+        suspects the leader after 3 failed checks, each of which times out after one interval. On
+        a network, both timeouts grow by two round trips, and the default intervals grow with the
+        round trip.
+
+        The forks of all cells are interleaved. The result is a table, a plot with confidence
+        intervals (heartbeat.svg) and a report, in a folder under results/runs/.
         """,
         footer = """
+
         Examples:
           quorate experiment --short
           quorate experiment --short --network three-regions
@@ -48,35 +54,36 @@ final class ExperimentCommand extends Verb {
     private static final double ROUND_TRIP_MS_PER_SCALE = 35;
     private static final int SCALE_MAX = 10;
 
-    @Option(names = "--short", description = "A small grid with few trials, in five minutes:"
-            + " heartbeats 5,15,40, checks 0,10, 3 forks of 5 trials, storage=mapped.")
+    @Option(names = "--short", description = "Runs a small grid with few trials, in about five"
+            + " minutes: heartbeats 5,15,40, checks 0,10, 3 forks of 5 trials, storage=mapped.")
     private boolean isShort;
 
     @Option(names = "--heartbeats", paramLabel = "MS", split = ",",
-            description = "Heartbeat intervals; 5,10,25,50,100 unless told.")
+            description = "Heartbeat intervals; default: 5,10,25,50,100.")
     private List<Integer> heartbeatsMs;
 
     @Option(names = "--checks", paramLabel = "MS", split = ",",
-            description = "Intervals of leader checks, 0 for none; 0,10,50 unless told.")
+            description = "Leader check intervals, or 0 for no checks; default: 0,10,50.")
     private List<Integer> checksMs;
 
     @Option(names = {"--forks", "-f"}, paramLabel = "N",
-            description =
-                    "JVMs for each point; 5 unless told. The more, the tighter the intervals.")
+            description = "The number of forks (JVMs) for each cell; default: 5. More forks give"
+            + " narrower confidence intervals.")
     private Integer forks;
 
     @Option(names = "--trials", paramLabel = "N", description =
-            "Crashes in a fork; 15 unless told.")
+            "Leader crashes in each fork; default: 15.")
     private Integer trials;
 
     @Option(names = "-p", paramLabel = "KEY=VALUE",
-            description = "Another parameter, such as nodes, storage, rate (1000) or window (64).")
+            description = "Sets another parameter, such as nodes, storage, rate (default: 1000) or"
+            + " window (default: 64).")
     private List<String> params = List.of();
 
     @Mixin
     private NetworkOptions networkOptions = new NetworkOptions();
 
-    @Option(names = RESUME, description = "Goes on with the interrupted run of the same words.")
+    @Option(names = RESUME, description = "Resumes the interrupted run with the same arguments.")
     private boolean isResumed;
 
     @Override
@@ -92,13 +99,14 @@ final class ExperimentCommand extends Verb {
         if (!network.isNone()) {
             out().println("The network is " + network.describe() + ".");
         }
-        out().println(plan.turns().size() + " forks in turns, about " + plan.seconds() + " s.");
+        out().println(plan.turns().size() + " interleaved forks, about " + plan.seconds() + " s.");
         out().flush();
         final Path folder = PlanRunner.record(plan, isResumed).get(0);
         final HtmlReport report = HtmlReport.of(List.of(folder));
         report.write(report.place());
         for (final Plot plot : report.plots()) {
-            out().println("\nMedians, with 95 % intervals by the forks:\n" + plot.table());
+            out().println("\nMedians, with 95 % confidence intervals across forks:\n"
+                    + plot.table());
             out().println("picture " + plot.writeSvg(folder));
         }
         RunNotes.of(RecordedRun.open(folder)).forEach(note -> out().println("note: " + note));
@@ -137,7 +145,8 @@ final class ExperimentCommand extends Verb {
     List<JmhStage> stages() {
         final int rounds = requireNonNullElse(forks, isShort ? 3 : 5);
         if (rounds < 1) {
-            throw new BadInputException("--forks must be 1 or more; intervals need 2");
+            throw new BadInputException("--forks must be 1 or more; confidence intervals need at"
+                    + " least 2");
         }
         final Map<String, List<String>> typed = BenchmarkCatalogue.parse(params);
         if (isShort) {
@@ -194,12 +203,13 @@ final class ExperimentCommand extends Verb {
             }
             if (trials < Quantile.needed(0.5)) {
                 throw new BadInputException("--trials must be " + Quantile.needed(0.5) + " or more,"
-                        + " for a median of each fork");
+                        + " so that each fork has a median");
             }
             typed.forEach((key, values) -> {
                 if (OF_THE_GRID.contains(key) || values.size() > 1) {
-                    throw new BadInputException("-p " + key + " can't be: the grid is set by"
-                            + " --heartbeats and --checks, and any other parameter has one value");
+                    throw new BadInputException("-p " + key + " is not allowed: the grid is set by"
+                            + " --heartbeats and --checks, which also set the timeouts and the"
+                            + " detector, and any other parameter takes only one value");
                 }
             });
         }

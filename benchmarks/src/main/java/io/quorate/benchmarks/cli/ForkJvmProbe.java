@@ -90,7 +90,8 @@ public final class ForkJvmProbe {
             facts.put("arguments", String.join(" ", all));
             return facts;
         } catch (final IOException e) {
-            throw new IllegalStateException("cannot ask the forks' JVM what it is: " + e, e);
+            throw new IllegalStateException("cannot read the properties of the forks' JVM: " + e,
+                    e);
         } finally {
             delete(file);
         }
@@ -116,7 +117,7 @@ public final class ForkJvmProbe {
                     .redirectOutput(output.toFile()).start();
             if (!process.waitFor(SECONDS_MAX, TimeUnit.SECONDS)) {
                 process.destroyForcibly();
-                throw new BadInputException("the forks' JVM does not start within " + SECONDS_MAX
+                throw new BadInputException("the forks' JVM did not start within " + SECONDS_MAX
                         + " s: " + String.join(" ", command));
             }
             if (process.exitValue() != 0) {
@@ -124,8 +125,8 @@ public final class ForkJvmProbe {
                         + reason(Files.readAllLines(output)));
             }
         } catch (final IOException e) {
-            throw new BadInputException("-jvm " + java + " is no JVM that can be started: name the"
-                    + " program, as in -jvm /usr/lib/jvm/jdk-25/bin/java", e);
+            throw new BadInputException("cannot start -jvm " + java + "; give the path of a java"
+                    + " executable, as in -jvm /usr/lib/jvm/jdk-25/bin/java", e);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted before anything was measured", e);
@@ -139,7 +140,7 @@ public final class ForkJvmProbe {
         final List<String> said = lines.stream().filter(line -> !line.contains("warning"))
                 .map(line -> line.replaceFirst("Error: (Could not|A fatal exc).*", "").strip())
                 .filter(line -> !line.isEmpty()).toList();
-        return said.isEmpty() ? "it does not say why" : String.join("; ", said);
+        return said.isEmpty() ? "it printed no reason" : String.join("; ", said);
     }
 
     private static void delete(final Path file) {

@@ -27,21 +27,21 @@ import picocli.CommandLine.Parameters;
 
 /** {@code quorate gate}: fails if a change made something slower. */
 @Command(name = "gate",
-        header = "Says whether a change may pass: 0 passed, 1 regressed, 2 inconclusive.",
+        header = "Checks for regressions. Exit codes: 0 passed, 1 regressed, 2 inconclusive.",
         synopsisHeading = "%nUsage: ",
         description = """
 
-        --exact counts messages, bytes on the wire, syncs and election rounds in virtual time, and
-        what is allocated and how often a command is copied, and compares them with a file: no
-        statistics, no noise, and any change is one.
+        --exact counts messages, bytes on the wire, syncs and election rounds in virtual time, as
+        well as allocations and copies of a command, and compares the counts with a baseline file.
+        The counts have no noise, so any difference fails the gate.
 
-        --deployed starts three members as processes on test hosts. For a thousand commits of 32
-        bytes and of 1 KiB, with 1 and with 1,024 outstanding, it counts their system calls (with
+        --deployed starts three members as processes on test hosts. For 1,000 commits of 32 bytes
+        and of 1 KiB, with 1 and with 1,024 outstanding, it counts their system calls (with
         strace), UDP sends and received datagrams. It also counts how often their threads wait in
         the kernel, and the bytes that they write with fsync. Each count has a limit in a file.
 
-        Two recorded runs are judged by "quorate compare A B --fail-on slower"; --baseline A B does
-        the same, and is inconclusive if a headline is not settled.
+        --baseline A B compares two recorded runs, like "quorate compare A B --fail-on slower".
+        If B is not slower but a headline has no clear verdict, the result is inconclusive.
         """,
         footer = """
 
@@ -60,23 +60,24 @@ final class GateCommand extends Verb {
     @Option(names = "--deployed", description = "Counts system calls, datagrams and writes.")
     private boolean isDeployed;
 
-    @Option(names = "--links", paramLabel = "LINKS", description = "With --deployed: hosts (the"
-            + " default where they can be made), loopback or loopback-64k. Datagrams are counted"
-            + " only on hosts.")
+    @Option(names = "--links", paramLabel = "LINKS", description = "The links for --deployed:"
+            + " hosts, loopback or loopback-64k; default: hosts if test hosts can be created,"
+            + " otherwise loopback. Datagrams are counted only with hosts.")
     private String links;
 
-    @Option(names = "--update", description = "With --exact: keeps today's numbers; with"
-            + " --deployed: limits half above them; a fifth for bytes, more for a window of"
-            + " 1,024.")
+    @Option(names = "--update", description = "Updates the baseline file. With --exact, it saves"
+            + " the current counts. With --deployed, it saves limits 50 %% above them (20 %% for"
+            + " bytes written, and more for a window of 1,024).")
     private boolean isUpdate;
 
     @Option(names = "--baseline", paramLabel = "PATH",
-            description = "What to compare with: a run; with --exact or"
-            + " --deployed, a file of numbers.")
+            description = "The baseline: a recorded run, or a file of counts with --exact or"
+            + " --deployed.")
     private Path baseline;
 
     @Option(names = "--max-slowdown", paramLabel = "PERCENT", defaultValue = "5",
-            description = "A smaller slowdown is no regression; default ${DEFAULT-VALUE}.")
+            description = "A smaller slowdown does not count as a regression; default:"
+            + " ${DEFAULT-VALUE}.")
     private double maxSlowdownPercent;
 
     @Parameters(arity = "0..1", paramLabel = "RUN", description = "The run to judge.")
@@ -115,8 +116,9 @@ final class GateCommand extends Verb {
             return TestHostLauncher.run(DeployedCostMeter.MEMBERS, typed());
         }
         if (isUpdate && chosen != Links.HOSTS && baseline == null) {
-            throw new BadInputException("the project's limits are for test hosts; update them where"
-                    + " those can be made, or name a file of your own with --baseline");
+            throw new BadInputException("the project's limits are for test hosts; update them with"
+                    + " --links hosts on a machine that can create test hosts, or name a file of"
+                    + " your own with --baseline");
         }
         return new SyscallAndDiskGate(out(), baselineOr("deployed.properties"), chosen)
                 .run(isUpdate);
@@ -126,9 +128,9 @@ final class GateCommand extends Verb {
         try {
             final Links wanted = links == null ? Links.HOSTS : Links.ofLabel(links);
             if (wanted != Links.HOSTS && wanted != Links.LOOPBACK && wanted != Links.LOOPBACK_64K) {
-                throw new BadInputException("--links " + links + " has no limits, as lost and"
-                        + " reordered datagrams are sent again; choose hosts, loopback or"
-                        + " loopback-64k");
+                throw new BadInputException("--links " + links + " is not supported, because"
+                        + " retransmitted datagrams would distort the counts; choose hosts,"
+                        + " loopback or loopback-64k");
             }
             return wanted == Links.HOSTS ? TestHosts.orLoopback(links != null, out()) : wanted;
         } catch (final IllegalArgumentException e) {
@@ -149,14 +151,14 @@ final class GateCommand extends Verb {
                 writeBaseline(file,
                         "What the protocol costs, counted in virtual time: quorate"
                                 + " gate --exact", counts);
-                out().println(counts.size() + " numbers kept in " + file);
+                out().println(counts.size() + " counts saved in " + file);
                 out().flush();
                 return ExitCode.OK;
             }
             return judge(before, counts, file);
         } catch (final IOException e) {
-            throw new BadInputException("cannot use the numbers in " + file + ": " + e
-                    + "; \"quorate gate --exact --update\" makes them", e);
+            throw new BadInputException("cannot use the baseline file " + file + ": " + e
+                    + "; to create it, run the same command with --update", e);
         }
     }
 
@@ -172,8 +174,9 @@ final class GateCommand extends Verb {
                     same ? "" : "CHANGED");
         }
         out().println(table);
-        out().println(isSame ? "passed" : "changed against " + file + "; if that is meant,"
-                + " \"quorate gate --exact --update\" keeps it, and the commit says why");
+        out().println(isSame ? "passed" : "the counts differ from " + file + "; if that is"
+                + " intended, run the same command with --update, and explain the change in your"
+                + " commit");
         out().flush();
         return isSame ? ExitCode.OK : REGRESSED;
     }
@@ -209,24 +212,25 @@ final class GateCommand extends Verb {
                 final SortedMap<String, Long> limits =
                         isUpdate ? new TreeMap<>() : readBaseline(file);
                 out.print(links.legend());
-                out.println("three members start, and commit with 1 and 1,024 outstanding ...");
+                out.println("starting three members, and committing with 1 and 1,024"
+                        + " outstanding ...");
                 out.flush();
                 final SortedMap<String, Long> counts = DeployedCostMeter.systemCalls(links);
-                out.println("three members with fsync start, and commit 48 MiB ...");
+                out.println("starting three members with fsync, and committing 48 MiB ...");
                 out.flush();
                 counts.putAll(DeployedCostMeter.writtenBytes(links));
                 if (isUpdate) {
                     counts.replaceAll(SyscallAndDiskGate::limit);
                     writeBaseline(file,
-                            "At most so much may a thousand commits cost deployed"
-                                    + " members: quorate gate --deployed", counts);
-                    out.println(counts.size() + " limits kept in " + file);
+                            "Upper limits for the cost of 1,000 commits on deployed members:"
+                            + " quorate gate --deployed", counts);
+                    out.println(counts.size() + " limits saved in " + file);
                     return ExitCode.OK;
                 }
                 return judge(limits, counts);
             } catch (final IOException e) {
                 throw new BadInputException("cannot use the limits in " + file + ": " + e
-                        + "; \"quorate gate --deployed --update\" makes them", e);
+                        + "; to create them, run the same command with --update", e);
             } finally {
                 out.flush();
             }
@@ -259,9 +263,9 @@ final class GateCommand extends Verb {
                     .count();
             final String passed = missing == 0 ? "passed" : "passed in part: " + missing + " of "
                     + limits.size() + " limits were not checked";
-            out.println(isWithin ? passed : "more than " + file + " allows; if that is meant,"
-                    + " \"quorate gate --deployed --update\" raises the limits, and the commit says"
-                    + " why");
+            out.println(isWithin ? passed : "the counts exceed the limits in " + file + "; if that"
+                    + " is intended, run the same command with --update, and explain the change in"
+                    + " your commit");
             return isWithin ? ExitCode.OK : REGRESSED;
         }
 
@@ -269,8 +273,8 @@ final class GateCommand extends Verb {
             if (name.endsWith("udp_sends") || name.endsWith("datagrams_received")) {
                 return "not counted: only a test host has counters of its own";
             }
-            return isWritten(name) ? "not counted: the kernel counts no writes here"
-                    : "not counted: strace is missing or may not trace";
+            return isWritten(name) ? "not counted: the kernel does not count writes here"
+                    : "not counted: strace is missing or not permitted";
         }
 
         private static boolean isWritten(final String name) {
@@ -296,7 +300,7 @@ final class GateCommand extends Verb {
             if (!line.startsWith("#") && words.length == 2 && words[1].matches("\\d{1,18}")) {
                 counts.put(words[0], Long.parseLong(words[1]));
             } else if (!line.startsWith("#")) {
-                throw new IOException("'" + line + "' is no name and number");
+                throw new IOException("'" + line + "' is not of the form NAME = NUMBER");
             }
         }
         return counts;

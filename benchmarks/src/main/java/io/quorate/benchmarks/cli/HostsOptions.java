@@ -19,12 +19,12 @@ public final class HostsOptions {
     private static final Pattern HOST = Pattern.compile("([^-=\\s][^=\\s]*)(?:=([^=\\s]+))?");
 
     @Option(names = "--hosts", paramLabel = "A,B,C", description = "Runs each member on one of"
-            + " these hosts by ssh, and the client here. HOST=ADDRESS says by which address the"
-            + " others reach a host; see docs/HOSTS.md.")
+            + " these hosts over ssh, and the client on this machine. HOST=ADDRESS sets the address"
+            + " at which the others reach a host; see docs/HOSTS.md.")
     private String hosts;
 
     @Option(names = "--ssh-config", paramLabel = "FILE",
-            description = "The configuration for ssh, instead of ~/.ssh/config.")
+            description = "The ssh configuration file to use instead of ~/.ssh/config.")
     private Path config;
 
     @Option(names = "--ssh-option", paramLabel = "KEY=VALUE",
@@ -32,11 +32,12 @@ public final class HostsOptions {
     private List<String> options = List.of();
 
     @Option(names = "--hosts-dir", paramLabel = "DIR",
-            description = "Where the hosts keep their files during the run; /tmp by default.")
+            description = "Where the hosts keep their files during the run; default: /tmp.")
     private String directory = "";
 
     @Option(names = "--hosts-java", paramLabel = "FILE",
-            description = "The hosts' bin/java, if it is not found or another is wanted.")
+            description = "The path of bin/java on the hosts, if it is not found automatically or"
+            + " you want another one.")
     private String java = "";
 
     /**
@@ -89,7 +90,7 @@ public final class HostsOptions {
         for (final String entry : hosts.split(",", -1)) {
             final Matcher host = HOST.matcher(entry.strip());
             if (!host.matches()) {
-                throw new BadInputException("--hosts has '" + entry + "' where a host belongs; an"
+                throw new BadInputException("the --hosts entry '" + entry + "' is not a host; for"
                         + " example: --hosts alpha,me@beta,gamma=10.0.0.3");
             }
             if (!names.add(host.group(1))) {
@@ -106,14 +107,13 @@ public final class HostsOptions {
         final List<String> words = new ArrayList<>();
         if (config != null) {
             if (!Files.isReadable(config) || Files.isDirectory(config)) {
-                throw new BadInputException("--ssh-config " + config + " is no file that can be"
-                        + " read");
+                throw new BadInputException("--ssh-config " + config + " is not a readable file");
             }
             add(words, "-F", config.toAbsolutePath().toString());
         }
         for (final String option : options) {
             if (!option.matches("\\w+[= ].+")) {
-                throw new BadInputException("--ssh-option " + option + " is not KEY=VALUE; an"
+                throw new BadInputException("--ssh-option " + option + " is not KEY=VALUE; for"
                         + " example: --ssh-option IdentityFile=my.key");
             }
             if (SshTarget.isForced(option)) {

@@ -32,12 +32,12 @@ final class JmhFailureLog {
 
     /** Describes the failure of a fork whose output the user has seen. */
     synchronized ForkStarter.Failure failure() {
-        return new ForkStarter.Failure(reason("JMH has no result"), "", isViolation);
+        return new ForkStarter.Failure(reason("JMH produced no result"), "", isViolation);
     }
 
     /** Describes the failure of a JMH that was a process of its own, with the lines kept. */
     synchronized ForkStarter.Failure failure(final int exitCode) {
-        final String end = "JMH ended with exit code " + exitCode;
+        final String end = "JMH exited with code " + exitCode;
         return new ForkStarter.Failure(reason(end), end + ":\n" + String.join("\n", lines),
                 isViolation);
     }

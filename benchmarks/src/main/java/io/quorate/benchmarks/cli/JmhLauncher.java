@@ -108,7 +108,7 @@ public final class JmhLauncher {
         if (obstacles.size() == cases.size()) {
             throw new BadInputException(obstacles.get(0));
         }
-        obstacles.stream().distinct().forEach(why -> notes.accept("a part will fail: " + why));
+        obstacles.stream().distinct().forEach(why -> notes.accept("some cases will fail: " + why));
         ParameterEffects.notes(cases, given).forEach(notes);
         ParameterEffects.notesOnOptions(cases, typed).forEach(notes);
         return obstacles.isEmpty();
@@ -157,9 +157,9 @@ public final class JmhLauncher {
 
     private static String whyLocked(final Path lock) {
         return Files.exists(lock) && !Files.isWritable(lock) ? foreignLock(lock)
-                : "another run of JMH is under way on this machine, and two at a time would measure"
-                        + " each other: nothing was run; wait until it has ended, and type the same"
-                        + " again (JAVA_TOOL_OPTIONS=-Djmh.ignoreLock=true runs all the same)";
+                : "another run of JMH is under way on this machine, and two runs would disturb each"
+                        + " other, so nothing was run; wait until it has ended and run the command"
+                        + " again, or set JAVA_TOOL_OPTIONS=-Djmh.ignoreLock=true to run anyway";
     }
 
     /** Returns the error message for a JMH lock file that belongs to another user. */
@@ -170,15 +170,16 @@ public final class JmhLauncher {
         } catch (final IOException e) {
             owner = "another user";
         }
-        return "JMH's lock " + lock + " belongs to " + owner + " and may not be opened: nothing"
-                + " was run; have it deleted, or set JAVA_TOOL_OPTIONS=-Djmh.ignoreLock=true";
+        return "JMH's lock " + lock + " belongs to " + owner + " and cannot be opened, so nothing"
+                + " was run; ask its owner to delete it, or set"
+                + " JAVA_TOOL_OPTIONS=-Djmh.ignoreLock=true";
     }
 
     static CommandLineOptions parse(final String... arguments) {
         try {
             return new CommandLineOptions(withProfilers(arguments));
         } catch (final CommandLineOptionException e) {
-            throw new BadInputException("JMH does not understand this: " + e.getMessage()
+            throw new BadInputException("JMH does not understand the arguments: " + e.getMessage()
                     + "; -h lists its options", e);
         }
     }
@@ -203,7 +204,7 @@ public final class JmhLauncher {
 
     static BadInputException noBenchmark(final List<String> includes, final Throwable cause) {
         return new BadInputException("no benchmark's name matches " + String.join(" or ", includes)
-                + "; \"quorate list\" names them all", cause);
+                + "; \"quorate list\" shows all benchmarks", cause);
     }
 
     /**

@@ -11,12 +11,12 @@ import picocli.CommandLine.Parameters;
 
 /** {@code quorate list}: lists the benchmarks with their questions and parameters. */
 @Command(name = "list",
-        header = "Names the benchmarks, the question each answers, and its parameters.",
+        header = "Lists the benchmarks, with the question that each answers and its parameters.",
         synopsisHeading = "%nUsage: ",
-        footer = "%nAny parameter takes several values: -p window=1,64,1024 runs all three.")
+        footer = "%nEvery parameter accepts several values: -p window=1,64,1024 runs all three.")
 final class ListCommand extends Verb {
     @Parameters(arity = "0..*", paramLabel = "REGEX",
-            description = "Only benchmarks whose names match.")
+            description = "Lists only the benchmarks whose names match.")
     private List<String> patterns = List.of();
 
     @Override
@@ -43,7 +43,7 @@ final class ListCommand extends Verb {
                     .getAnnotation(BenchmarkQuestion.class);
             return answers == null ? "" : answers.value();
         } catch (final ClassNotFoundException e) {
-            throw new IllegalStateException("JMH lists " + type + ", and it is not there", e);
+            throw new IllegalStateException("JMH lists " + type + ", but that class is missing", e);
         }
     }
 }

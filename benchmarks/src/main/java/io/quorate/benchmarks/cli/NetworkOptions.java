@@ -13,13 +13,15 @@ final class NetworkOptions {
     private static final String ROUND_TRIP = "--round-trip";
 
     @Option(names = NETWORK, paramLabel = "NAME",
-            description = "Delay, jitter and loss between the members: one-rack, three-zones,"
-            + " three-regions (round trips of 70 ms), or a file like examples/network.toml.")
+            description = "Adds delay, jitter and loss between the members. The choices are"
+            + " one-rack, three-zones, three-regions (round trips of 70 ms), or a file like"
+            + " examples/network.toml.")
     private String name;
 
     @Option(names = ROUND_TRIP, paramLabel = "MS",
-            description = "The round trip between all members, as ping prints it. With --network"
-            + " it replaces the round trips between the sites, and keeps jitter and loss.")
+            description = "The round-trip time between all members, as ping reports it. With"
+            + " --network, it replaces the round trips between the sites, and keeps jitter"
+            + " and loss.")
     private String roundTrip;
 
     /** Returns the network that these options ask for. */
@@ -37,7 +39,7 @@ final class NetworkOptions {
         final String millis = either(ROUND_TRIP, roundTrip, roundTripParam, "0");
         if (!millis.matches("(1000|\\d{1,3})(ms)?")) {
             throw new BadInputException(ROUND_TRIP + " must be 0 to 1000 whole milliseconds, such"
-                    + " as 70ms, not '" + millis + "'; a network file also takes fractions");
+                    + " as 70ms, not '" + millis + "'; for fractions, use a network file");
         }
         final int roundTripMs = Integer.parseInt(millis.replace("ms", ""));
         final String named = either(NETWORK, name, ofParam, Network.NONE.name());
@@ -55,7 +57,7 @@ final class NetworkOptions {
     private static String either(final String option, final String ofOption, final String ofParam,
             final String otherwise) {
         if (ofOption != null && ofParam != null) {
-            throw new BadInputException(option + " and a -p set the same thing; leave one out");
+            throw new BadInputException(option + " and -p set the same thing; leave one out");
         }
         return ofOption != null ? ofOption : ofParam != null ? ofParam : otherwise;
     }

@@ -23,8 +23,9 @@ import org.openjdk.jmh.runner.options.Options;
 final class ParameterEffects {
     static final String DETECTOR = "detector";
     static final String CHECK_INTERVAL = "checkIntervalMs";
-    static final String ONLY_THE_CLIENT = "JVM flags and profilers reach only the client's JVM,"
-            + " which the run records; members in processes of their own keep their flags";
+    static final String ONLY_THE_CLIENT = "JVM flags and profilers apply only to the client's JVM,"
+            + " which is the one that the run records; members that run as separate processes keep"
+            + " their own flags";
     static final String TIMES_OF_TRIALS =
             "-r and -w have no effect where an iteration is one trial";
 
@@ -133,11 +134,11 @@ final class ParameterEffects {
             notes.add(ONLY_THE_CLIENT);
         }
         if (typed.getMeasurementBatchSize().orElse(1) != 1) {
-            notes.add("with -bs, JMH's rates and times are those of a whole batch");
+            notes.add("with -bs, JMH reports rates and times for a whole batch");
         }
         if (typed.getOperationsPerInvocation().hasValue()) {
             notes.add("-opi replaces the benchmark's own count of operations, so rates and average"
-                    + " times are not those of a command");
+                    + " times are not per command");
         }
         return notes;
     }

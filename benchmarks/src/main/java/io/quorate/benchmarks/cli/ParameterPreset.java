@@ -64,7 +64,7 @@ public record ParameterPreset(String name, SortedMap<String, List<String>> param
         if (word.contains("=")) {
             return typed(word);
         }
-        throw new BadInputException(word + " is no preset, no file of TOML and no list such as"
+        throw new BadInputException(word + " is not a preset, a TOML file or a list such as"
                 + " heartbeatMs=10,nodes=5; did you mean " + TypoSuggestion.to(word, SHIPPED)
                 + "? Presets: " + String.join(", ", SHIPPED));
     }
@@ -84,7 +84,7 @@ public record ParameterPreset(String name, SortedMap<String, List<String>> param
             final int at = pair.indexOf('=');
             if (at < 1 || at == pair.length() - 1) {
                 throw new BadInputException("'" + pair + "' in " + word
-                        + " is not key=value; an example: heartbeatMs=10,nodes=5");
+                        + " is not key=value; for example: heartbeatMs=10,nodes=5");
             }
             requireKnown(pair.substring(0, at), word);
             params.put(pair.substring(0, at), List.of(pair.substring(at + 1)));
@@ -114,8 +114,9 @@ public record ParameterPreset(String name, SortedMap<String, List<String>> param
         try {
             return TOML.readTree(text);
         } catch (final JsonProcessingException e) {
-            throw new BadInputException(where + " is no TOML: line " + (e.getLocation() == null
-                    ? "?" : e.getLocation().getLineNr()) + ": " + e.getOriginalMessage(), e);
+            throw new BadInputException(where + " is not valid TOML: line "
+                    + (e.getLocation() == null ? "?" : e.getLocation().getLineNr())
+                    + ": " + e.getOriginalMessage(), e);
         }
     }
 
@@ -149,7 +150,7 @@ public record ParameterPreset(String name, SortedMap<String, List<String>> param
         params.forEach((key, values) -> {
             if (values.size() > 1) {
                 throw new BadInputException(name + ": " + key + " has several values, "
-                        + String.join(", ", values) + "; one is needed here");
+                        + String.join(", ", values) + "; only one is allowed here");
             }
             single.put(key, values.get(0));
         });

@@ -81,7 +81,8 @@ final class PerformanceGoals {
             return file.path("goal").valueStream().map(goal -> rule(goal, file.path("figure")))
                     .toList();
         } catch (final JsonProcessingException e) {
-            throw new IllegalArgumentException(FILE + " is no TOML: " + e.getOriginalMessage(), e);
+            throw new IllegalArgumentException(FILE + " is not valid TOML: "
+                    + e.getOriginalMessage(), e);
         }
     }
 
@@ -90,8 +91,9 @@ final class PerformanceGoals {
         final JsonNode bound = goal.path(isAtLeast ? "at_least" : "at_most");
         if (!goal.has("name") || !bound.isNumber() || isAtLeast == goal.has("at_most")
                 || !goal.propertyStream().allMatch(key -> KEYS.contains(key.getKey()))) {
-            throw new IllegalArgumentException(FILE + ": a goal takes only name, of, to and one"
-                    + " number as at_least or at_most, unlike " + goal);
+            throw new IllegalArgumentException(FILE + ": a goal needs a name and a number for"
+                    + " either at_least or at_most, and its only other keys are 'of' and 'to': "
+                    + goal);
         }
         return new Rule(goal.get("name").asText(), figure(goal.path("of"), figures),
                 goal.path("to").valueStream().map(to -> figure(to, figures)).toList(), isAtLeast,

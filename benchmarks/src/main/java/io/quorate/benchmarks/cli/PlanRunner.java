@@ -101,8 +101,9 @@ public final class PlanRunner implements AutoCloseable {
     /** Forks are known by their numbers, which would stand for other cases in another plan. */
     private static void requireSameCases(final MeasurementPlan.Side side, final Path run) {
         if (!RunJournal.read(run).cases().equals(side.caseIds())) {
-            throw new BadInputException(run + " began with other parameters, which its journal.json"
-                    + " lists; undo the change to your settings, or run without --resume");
+            throw new BadInputException(run + " was started with different parameters, which its"
+                    + " journal.json lists; undo the change to your settings, or run without"
+                    + " --resume");
         }
     }
 
@@ -117,9 +118,9 @@ public final class PlanRunner implements AutoCloseable {
 
     private static void requireSameCode(final MeasurementPlan.Side side, final Path run) {
         if (!hasSameCode(side, run)) {
-            throw new BadInputException(run + " began with other code, another JDK or other JVM"
-                    + " flags in the environment, and one figure must not mix the two; undo the"
-                    + " change, or begin a new run");
+            throw new BadInputException(run + " was started with different code, a different JDK or"
+                    + " different JVM flags in the environment, so its results cannot be combined"
+                    + " with new ones; undo the change, or start a new run");
         }
     }
 
@@ -142,7 +143,7 @@ public final class PlanRunner implements AutoCloseable {
             throw new IllegalStateException(turn.of().title() + " has failed; "
                     + folder(turn).path() + " stays INCOMPLETE"
                     + (failure.isViolation()
-                            ? " for good, because a safety check broke: " + failure.getMessage()
+                            ? " permanently, because a safety check failed: " + failure.getMessage()
                             : RunRecorder.resumeHint(plan.commandLine()))
                     + failure.output());
         });
@@ -174,7 +175,7 @@ public final class PlanRunner implements AutoCloseable {
         } finally {
             if (earlier > 0) {
                 output.println("# JMH's table lacks the forks from before the interruption ("
-                        + earlier + "); the summary below it has all");
+                        + earlier + "); the summary below it includes them");
             }
             output.endRun(results.entrySet().stream()
                     .map(each -> new RunResult(each.getKey(), each.getValue())).toList());
@@ -258,8 +259,8 @@ public final class PlanRunner implements AutoCloseable {
 
     private void requireWhole(final Path result, final RunFolder folder) {
         if (!JmhJson.isWhole(result)) {
-            throw new ResultsException(result + " is not whole: JMH could not write it, as on a"
-                    + " full disk, so make room there; " + folder.path() + " stays INCOMPLETE"
+            throw new ResultsException(result + " is incomplete, because JMH could not write it;"
+                    + " check that the disk has free space; " + folder.path() + " stays INCOMPLETE"
                     + RunRecorder.resumeHint(plan.commandLine()));
         }
     }
@@ -323,7 +324,7 @@ public final class PlanRunner implements AutoCloseable {
         CompletableFuture<Void> reportAfter(final Duration delay, final Consumer<String> report) {
             return CompletableFuture.runAsync(() -> report.accept("this fork has run for "
                     + delay.toSeconds() + " s, far longer than expected."
-                    + " If it is stuck, end it with:"
+                    + " If it is stuck, stop it with:"
                     + " kill -9" + find().stream().map(process -> " " + process.pid())
                             .collect(Collectors.joining())),
                     CompletableFuture.delayedExecutor(delay.toMillis(), TimeUnit.MILLISECONDS));

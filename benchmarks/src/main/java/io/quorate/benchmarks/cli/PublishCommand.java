@@ -29,10 +29,10 @@ import picocli.CommandLine.Parameters;
         synopsisHeading = "%nUsage: ",
         description = """
 
-        Each recorded run gets a README.md with its tables, and docs/authors/RESULTS.md lists the
-        runs. The results page docs/RESULTS.md shows the fullest run of each kind, and the newest
-        of equals. The project's README gets its summary. Without a run, the pages are made again
-        from what is recorded.
+        Each published run gets a README.md with its tables, and is listed in
+        docs/authors/RESULTS.md. The results page, docs/RESULTS.md, shows the most complete run of
+        each kind, or the newest if several are equally complete. The project's README gets that
+        page's summary. Without a RUN, the pages are regenerated from results/recorded/.
         """,
         footer = """
 
@@ -57,8 +57,8 @@ final class PublishCommand extends Verb {
             final RecordedRun finished = RecordedRun.open(run);
             final Path to = recorded.resolve(finished.path().getFileName());
             if (Files.exists(to)) {
-                throw new BadInputException(to + " is there already; nothing recorded is written"
-                        + " over");
+                throw new BadInputException(to + " already exists, and a published run is never"
+                        + " overwritten");
             }
             RedactedRunCopy.copy(finished, to, home);
             names.add(to.getFileName().toString());
@@ -69,13 +69,13 @@ final class PublishCommand extends Verb {
             final Path file = page.getKey();
             if (!Files.exists(file) || !Files.readString(file).equals(page.getValue())) {
                 AtomicFileWriter.replace(file, page.getValue());
-                out().println("figures in " + file);
+                out().println("updated the figures in " + file);
             }
         }
         names.stream().filter(name -> !pages.get(home.resolve(RESULTS)).contains(name))
-                .forEach(name -> out().println(name + " is not shown in " + RESULTS + ", which has"
-                        + " only the fullest run of each kind of 'peers' and of 'experiment'. Its"
-                        + " tables are in its own README.md."));
+                .forEach(name -> out().println(name + " is not shown in " + RESULTS + ", which"
+                        + " shows only the most complete 'peers' and 'experiment' run of each kind."
+                        + " Its tables are in its own README.md."));
         out().println("The pages match the recorded runs.");
         out().flush();
         return ExitCode.OK;
@@ -111,7 +111,7 @@ final class PublishCommand extends Verb {
         final int end = text.indexOf(END);
         if (begin < 0 || end < begin) {
             throw new BadInputException(page + " has no line '" + BEGIN + "' with a line '" + END
-                    + "' after it, between which the figures belong");
+                    + "' after it; add both lines to mark where the figures go");
         }
         return text.substring(0, begin) + BEGIN + "\n\n" + figures + "\n" + text.substring(end);
     }

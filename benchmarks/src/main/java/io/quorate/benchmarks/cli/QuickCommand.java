@@ -13,35 +13,37 @@ import picocli.CommandLine.Option;
 
 /** {@code quorate quick}: measures elections, failovers, commits and the floor in minutes. */
 @Command(name = "quick",
-        header = "Measures the headlines in three minutes, and records them.",
+        header = "Runs the main benchmarks in three minutes, and records the results.",
         synopsisHeading = "%nUsage: ",
         description = """
 
-        Three nodes over Aeron UDP on Chronicle Queue, in one JVM on this machine: the time of
-        an election and of a failover, the throughput and latency of commits, and the floor:
-        what the same machine could do without any protocol. The record is a folder in
+        Runs three members in one JVM on this machine, with Aeron UDP and Chronicle Queue.
+        Measures election time, failover time, commit throughput and latency, and the floor (what
+        this machine achieves without any protocol). The run is recorded in a folder under
         results/runs/.
         """)
 final class QuickCommand extends Verb {
     private static final String AFTERWORD = """
 
-            Next:
-              quorate run FailoverTime -f 10 -i 40             trials enough to speak of a p99
+            Next steps:
+              quorate run FailoverTime -f 10 -i 40             run enough trials for a p99
               quorate run Election -p heartbeatMs=10,50        does the heartbeat matter?
-              quorate run Commit -p storage=mapped,chronicle   does the storage?
-              quorate compare A B                              two folders of results/runs
+              quorate run Commit -p storage=mapped,chronicle   does the storage matter?
+              quorate compare A B                              compare two folders of results/runs
 
-            What this run cannot say: all nodes share one machine, and for commits one thread, so
-            there is no real network in it; page-cache survives a killed process, not a power cut;
-            few forks on a shared machine make figures of one digit; a closed loop's latencies are
-            those of its window.""";
+            Limits of this run:
+              - There is no real network: all members share one machine and, for commits, a thread.
+              - Data in the page cache survives a killed process, but not a power failure.
+              - With few forks on a shared machine, trust only the first digit of each figure.
+              - The load is a closed loop, so latencies depend on the window size.""";
 
     @Option(names = "--smoke",
-            description = "Only checks that all works, in a minute; its figures mean little.")
+            description = "Only checks that everything works, in a minute. The figures are not"
+            + " reliable.")
     private boolean isSmoke;
 
-    @Option(names = "--resume", description = "Goes on with an interrupted run of this kind: forks"
-            + " that ended are not run again.")
+    @Option(names = "--resume", description = "Resumes an interrupted run with the same arguments."
+            + " Completed forks are not run again.")
     private boolean isResumed;
 
     @Override

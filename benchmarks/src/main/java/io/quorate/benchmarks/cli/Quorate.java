@@ -26,42 +26,46 @@ import picocli.CommandLine;
  * gets all arguments unchanged.
  */
 @Command(name = "quorate",
-        header = "A fast Raft core for the JVM, and the benchmarks that tell the truth about it.",
+        header = "A fast Raft core for the JVM, and its benchmark suite.",
         synopsisHeading = "%nUsage: ",
         customSynopsis = """
-        quorate VERB ...           "quorate VERB --help" tells more of each
-               quorate REGEX [options]    JMH itself, untouched (-h lists its options)""",
+        quorate VERB ...           see "quorate VERB --help" for details
+               quorate REGEX [options]    run benchmarks with plain JMH (-h lists its options)""",
         commandListHeading = "%nVerbs:%n",
         exitCodeListHeading = "%nExit codes:%n",
-        exitCodeList = {"0:all went well", "1:something failed, or regressed",
-    "2:bad input; nothing ran"},
+        exitCodeList = {"0:success", "1:a failure or a regression", "2:bad input; nothing was run"},
         footer = """
 
             Examples:
-              quorate quick                                  the headlines, in three minutes
-              quorate tune                                   which heartbeat and timeout here?
-              quorate run Election -p heartbeatMs=10,50      one benchmark, recorded
-              quorate compare raft-default raft-fast         is A better than B?
-              quorate compare main HEAD                      is my patch slower?
-              quorate report                                 the latest run as a page of HTML
-              quorate node FILE                              one member of a cluster
-              quorate client FILE status                     how its members are
+              quorate quick                                 measure the main figures
+              quorate tune                                  choose a heartbeat and timeout
+              quorate run Election -p heartbeatMs=10,50     run and record one benchmark
+              quorate compare raft-default raft-fast        which configuration is better?
+              quorate compare main HEAD                     is my patch slower?
+              quorate report                                write the latest run as an HTML page
+              quorate node FILE                             run one member of a cluster
+              quorate client FILE status                    show the status of each member
 
             More verbs:
-              list                    the benchmarks, their questions and parameters
-              experiment              elections, failovers and commits by heartbeat, as a picture
-              peers                   other systems beside Quorate, in one run
-              scenario                faults played against a cluster: what clients see
-              sim, history, endure    safety under faults: in virtual time, one JVM, processes
-              doctor                  what on this host disturbs measurements
-              sweep                   a grid of heartbeats and timeouts; the same as tune KEY=V1,V2
-              gate                    counts that a change must not alter
-              publish                 puts recorded runs into the docs
-              paper, detectors        published experiments repeated; failure detectors compared
-              selftest                checks the instruments of the suite
-              keygen                  a private key, and its line for the list of trusted keys
-              backup, recover         checks or restores a back-up; goes on after a lost majority
-              status, members         the same as client FILE status, client FILE members""")
+              list         Lists the benchmarks, with their questions and parameters.
+              experiment   Plots how the heartbeat affects elections, failovers and commits.
+              peers        Compares Quorate with other systems in one run.
+              scenario     Injects faults into a cluster, and shows what its clients see.
+              sim          Checks safety under faults, in virtual time.
+              history      Checks linearizability under faults, with members in one JVM.
+              endure       Checks safety under faults, with members as separate processes.
+              doctor       Checks this host for problems that disturb measurements.
+              sweep        Measures a grid of heartbeats and timeouts; same as tune KEY=V1,V2.
+              gate         Checks a change for regressions, such as extra messages or system calls.
+              publish      Adds recorded runs to the docs.
+              paper        Reproduces published experiments.
+              detectors    Compares failure detectors.
+              selftest     Checks the suite's own measuring tools.
+              keygen       Creates a private key, and prints its line for the list of trusted keys.
+              backup       Checks or restores a backup.
+              recover      Recovers from damaged data or a lost majority, as a last resort.
+              status       Same as client FILE status.
+              members      Same as client FILE members.""")
 public final class Quorate {
     /** The first page of the help, in the order in which people need them. */
     private static final List<Class<? extends Verb>> FIRST_VERBS = List.of(QuickCommand.class,
@@ -132,9 +136,10 @@ public final class Quorate {
             VERBS.forEach(verb -> known.add(name(verb)));
             BenchmarkCatalogue.matching(List.of(), List.of()).forEach(benchmark -> known.add(
                     benchmark.getUserClassQName().replaceAll(".*\\.|Benchmark$", "")));
-            throw new BadInputException(word + " is no verb and no benchmark; did you mean "
+            throw new BadInputException(word + " is not a verb or a benchmark; did you mean "
                     + TypoSuggestion.to(word, known)
-                    + "? \"quorate help\" and \"quorate list\" name all");
+                    + "? See \"quorate help\" for the verbs and \"quorate list\" for the"
+                    + " benchmarks");
         }
     }
 

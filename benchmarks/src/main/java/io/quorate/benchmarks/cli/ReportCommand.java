@@ -17,14 +17,15 @@ import picocli.CommandLine.Parameters;
 
 /** {@code quorate report}: recorded runs as one HTML page. */
 @Command(name = "report",
-        header = "Writes recorded runs as one page of HTML that needs nothing else.",
+        header = "Writes a report of recorded runs as one self-contained HTML page.",
         synopsisHeading = "%nUsage: ",
         description = """
 
-        The page opens with its answer and one figure of what is compared. Distributions, phases,
-        percentile curves and tables follow, each with its data and the command that made it.
-        Several runs share the figures, and are compared with the first. Curves by heartbeat, by
-        offered load and by window are also written as SVG files beside the page.
+        The page starts with the conclusion and one chart of the comparison. Distributions,
+        phases, percentile curves and tables follow, each with its data and the command that
+        produced it. If you name several runs, they appear in the same charts and are compared
+        with the first. Curves by heartbeat, offered load and window are also written as SVG files
+        next to the page.
         """,
         footer = """
 
@@ -36,20 +37,21 @@ final class ReportCommand extends Verb {
     private static final long BROWSER_SECONDS = 60;
 
     @Option(names = "--out", paramLabel = "FILE",
-            description = "Where to write; report.html in the first run's folder unless told.")
+            description = "The file to write; default: report.html in the first run's folder.")
     private Path file;
 
     @Option(names = "--pictures", paramLabel = "DIRECTORY",
-            description = "Also takes a PNG and an SVG of each figure with the chromium on the"
-            + " PATH.")
+            description = "Also saves each figure as PNG and SVG in this directory. Needs chromium"
+            + " on the PATH.")
     private Path pictures;
 
     @Option(names = "--figure", paramLabel = "ID", split = ",",
-            description = "Which figures to take a picture of, by the names of the pictures; all.")
+            description = "The figures that --pictures saves, named as their files are but without"
+            + " -light or -dark and the extension; default: all.")
     private List<String> wanted = List.of();
 
     @Parameters(arity = "0..*", paramLabel = "RUN",
-            description = "Folders of runs; the latest unless told.")
+            description = "Folders of recorded runs; default: the latest run.")
     private List<Path> runs = List.of();
 
     @Override
@@ -74,7 +76,7 @@ final class ReportCommand extends Verb {
         if (!ids.containsAll(wanted)) {
             throw new BadInputException("no figure of this report is named "
                     + String.join(" or ", wanted.stream().filter(id -> !ids.contains(id)).toList())
-                    + "; there are " + String.join(", ", ids));
+                    + "; its figures are " + String.join(", ", ids));
         }
         return wanted.isEmpty() ? ids : wanted;
     }
@@ -102,7 +104,7 @@ final class ReportCommand extends Verb {
             }
             return pictures;
         } catch (final IOException e) {
-            throw new BadInputException("no picture can be taken: " + e.getMessage()
+            throw new BadInputException("cannot save the pictures: " + e.getMessage()
                     + "; install chromium, or open " + report, e);
         }
     }
@@ -123,12 +125,12 @@ final class ReportCommand extends Verb {
                 .redirectError(ProcessBuilder.Redirect.DISCARD).start();
         try {
             if (!browser.waitFor(BROWSER_SECONDS, TimeUnit.SECONDS) || browser.exitValue() != 0) {
-                throw new IOException("chromium made no picture of " + address);
+                throw new IOException("chromium could not render " + address);
             }
             return Files.readString(printed, StandardCharsets.UTF_8);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IOException("interrupted while chromium ran", e);
+            throw new IOException("interrupted while running chromium", e);
         } finally {
             browser.destroy();
             Files.deleteIfExists(printed);

@@ -88,7 +88,7 @@ final class ResultsPage {
         add("# Results");
         add("<!-- Written by \"quorate publish\" from results/recorded. Do not edit it. -->");
         add("This page compares Quorate with other systems, each with three members as processes."
-                + " The last section says on which machines, and how you repeat each run."
+                + " The last section lists the machines, and the command that repeats each run."
                 + " [PEERS](PEERS.md) explains the method and how each system is set up."
                 + " \"p50\" is the median, and \"p99\" the time that 99 % of the operations stay"
                 + " below. \"Outstanding\" counts the operations that are under way at once.");
@@ -123,7 +123,7 @@ final class ResultsPage {
     private void failovers(final ComparedSystems systems) {
         final FailoverTable table = new FailoverTable(systems);
         add("## Failover");
-        add("How long can a client not write after a fault has struck the leader? The table shows"
+        add("How long is a client unable to write after the leader fails? The table shows"
                 + " the median in ms (lower is better), from " + table.trials() + " trials in each"
                 + " cell. Every system has a heartbeat of " + systems.setting("heartbeatMs")
                 + " ms, and suspects its leader after " + systems.setting("electionTimeoutMs")

@@ -46,12 +46,12 @@ import picocli.CommandLine.Parameters;
         customSynopsis = "quorate run [OPTION...] [REGEX] [JMH options]",
         footer = """
 
-        JMH's options are all there (quorate -h lists them), but for -rf and -rff: the folder
-        keeps JMH's JSON. Those of most use:
-          -p KEY=V1,V2    a parameter's values; several parameters multiply
-          -f N            forks: JVMs, each with a cluster of its own; dealt out in rounds
-          -wi N, -i N     iterations to warm up and to measure; trials, of a single shot
-          -prof gc        a profiler: gc, jfr, stack; phases of failovers, latency of all
+        You can use all of JMH's options (quorate -h lists them) except -rf and -rff, because
+        JMH's JSON is always saved in the run's folder. The most useful ones are:
+          -p KEY=V1,V2    values of a parameter; with several parameters, all combinations run
+          -f N            forks: separate JVMs, each with its own cluster, run interleaved
+          -wi N, -i N     warm-up and measured iterations (trials, in single-shot benchmarks)
+          -prof NAME      a profiler: gc, jfr, stack, phases (for failovers) or latency
 
         Examples:
           quorate run Election -p heartbeatMs=10,50 -f 8
@@ -61,8 +61,8 @@ import picocli.CommandLine.Parameters;
           quorate run CommitThroughput --config curve-nodes
           quorate run DeployedCommits -p links=hosts,loopback,loopback-64k
           quorate run DeployedCommits --hosts alpha,beta,gamma
-          quorate run 'Floor|CommitThroughput'     unless -p or --config says otherwise,
-                                                   with all that their bars need
+          quorate run 'Floor|CommitThroughput'     without -p or --config, uses the preset bars,
+                                                   which has the parameters that the goals need
           quorate run --cluster examples/cluster-1.properties Commits -p window=64""")
 final class RunCommand extends Verb {
     private static final Set<String> BARRED = Set.of(FloorBenchmark.class.getName(),
@@ -74,16 +74,17 @@ final class RunCommand extends Verb {
     private static final String REMOTE = "io\\.quorate\\.benchmarks\\.remote\\.";
 
     @Option(names = "--name", paramLabel = "NAME", defaultValue = "run",
-            description = "Names the run in its folder's name; letters, digits, dots, dashes.")
+            description = "A name for the run, used in its folder's name: letters, digits, dots and"
+            + " dashes.")
     private String name;
 
     @Option(names = "--config", paramLabel = "PRESET",
-            description = "Parameters by a preset's name, or a file of TOML; -p goes before it.")
+            description = "Takes parameters from a preset or a TOML file; -p overrides them.")
     private String config;
 
-    @Option(names = "--cluster", paramLabel = "FILE", description = "Drives the members that FILE"
-            + " names, wherever they run: RemoteCommits, RemoteLatency and RemoteReads, and no"
-            + " others, which launch clusters of their own.")
+    @Option(names = "--cluster", paramLabel = "FILE", description = "Benchmarks the running cluster"
+            + " that FILE describes. Only RemoteCommits, RemoteLatency and RemoteReads support"
+            + " this, because the other benchmarks start their own clusters.")
     private Path cluster;
 
     @Mixin
@@ -93,15 +94,16 @@ final class RunCommand extends Verb {
             + " the processor time of idle members, which takes two minutes.")
     private boolean hasIdleCost;
 
-    @Option(names = "--flame", description = "Also samples where each benchmark spends its time:"
-            + " a flame graph in the run's folder.")
+    @Option(names = "--flame", description = "Also profiles each benchmark, and writes a flame"
+            + " graph to the run's folder.")
     private boolean isFlame;
 
-    @Option(names = "--resume", description = "Goes on with the run that the same words began and"
-            + " that was interrupted: forks that ended are not run again.")
+    @Option(names = "--resume", description = "Resumes the interrupted run with the same arguments."
+            + " Completed forks are not run again.")
     private boolean isResumed;
 
-    @Parameters(arity = "0..*", paramLabel = "REGEX", description = "Which benchmarks; all.")
+    @Parameters(arity = "0..*", paramLabel = "REGEX",
+            description = "The benchmarks to run; default: all.")
     private List<String> arguments = new ArrayList<>();
 
     private final List<String> notes = new ArrayList<>();
@@ -175,8 +177,8 @@ final class RunCommand extends Verb {
     /** With hosts and no pattern, returns the one for all benchmarks that can use them. */
     private List<String> selectedForHosts() {
         if (hosts.count() > 0 && cluster != null) {
-            throw new BadInputException("--hosts starts members, and --cluster drives members that"
-                    + " run already; give one of them");
+            throw new BadInputException("--hosts starts new members, and --cluster uses members"
+                    + " that are already running; give only one of them");
         }
         return hosts.count() > 0
                 && JmhLauncher.parse(arguments.toArray(String[]::new)).getIncludes().isEmpty()
@@ -208,15 +210,16 @@ final class RunCommand extends Verb {
             note("-foe false has no effect: a recorded run ends at the first fork that fails");
         }
         if (arguments.stream().anyMatch(word -> word.contains("-D" + ForkSeed.PROPERTY + "="))) {
-            note("-D" + ForkSeed.PROPERTY + " can give all forks the same random draws, and then"
-                    + " intervals are too narrow; use it to repeat one fork, with -f 1");
+            note("-D" + ForkSeed.PROPERTY + " can give all forks the same random numbers, and then"
+                    + " confidence intervals are too narrow; use it to repeat one fork, with -f 1");
         }
         if (typed.getBenchModes().size() > 1 || typed.getBenchModes().contains(Mode.All)) {
-            note("each mode of -bm has a JVM of its own with the same random draws, so intervals of"
-                    + " trials and latencies are too narrow; give one mode");
+            note("each -bm mode runs in its own JVM with the same random numbers, so the confidence"
+                    + " intervals of trials and latencies are too narrow; give only one mode");
         }
         if (typed.getWarmupMode().hasValue() && typed.getWarmupMode().get().isBulk()) {
-            note("-wm warms up no other benchmark, as each fork has one; name them with -wmb");
+            note("-wm warms up no other benchmark, because each fork runs only one; name the"
+                    + " benchmarks to warm up with -wmb");
         }
     }
 
@@ -264,9 +267,8 @@ final class RunCommand extends Verb {
     private static AsyncProfilerSetup flameGraphs() {
         return AsyncProfilerSetup.ofThisHost()
                 .orElseThrow(() -> new BadInputException("--flame does not"
-                        + " work on this host: async-profiler has no library for it, or may"
-                        + " not sample;"
-                        + " \"quorate doctor\" lists what works"));
+                        + " work on this host: async-profiler has no library for this platform, or"
+                        + " is not permitted to sample; \"quorate doctor\" shows what works"));
     }
 
     /**
@@ -326,23 +328,25 @@ final class RunCommand extends Verb {
     private void check(final CommandLineOptions typed, final Set<BenchmarkListEntry> chosen) {
         if (!name.matches("[A-Za-z0-9.-]+")) {
             throw new BadInputException("--name " + name
-                    + " cannot name a folder: use letters, digits, dots and dashes");
+                    + " is not a valid folder name: use letters, digits, dots and dashes");
         }
         if (typed.getResult().hasValue() || typed.getResultFormat().hasValue()) {
-            throw new BadInputException("-rf and -rff are taken: the run's folder keeps JMH's"
-                    + " JSON; leave them out, or run \"quorate REGEX -rf ...\" without \"run\"");
+            throw new BadInputException("-rf and -rff cannot be used, because JMH's JSON is saved"
+                    + " in the run's folder; leave them out, or run \"quorate REGEX -rf ...\""
+                    + " without \"run\"");
         }
         if (typed.getForkCount().orElse(1) == 0) {
-            throw new BadInputException("-f 0 can't be recorded: latencies, trials and noise are"
-                    + " written by forks; give -f 1, or leave out the word \"run\"");
+            throw new BadInputException("-f 0 cannot be recorded, because only forks write"
+                    + " latencies, trials and noise; use -f 1, or run \"quorate REGEX -f 0\""
+                    + " without \"run\"");
         }
         if (chosen.isEmpty()) {
             throw none(typed.getIncludes());
         }
         if (hasIdleCost && chosen.stream().map(BenchmarkListEntry::getUserClassQName)
                 .noneMatch(DeployedFailoverBenchmark.class.getName()::equals)) {
-            throw new BadInputException("--idle-cost belongs to DeployedFailover, which is not"
-                    + " among these benchmarks; leave it out");
+            throw new BadInputException("--idle-cost applies only to DeployedFailover, which is not"
+                    + " among the selected benchmarks; leave it out");
         }
         BenchmarkCatalogue.requireKnown(chosen, paramNames(arguments));
     }
@@ -351,15 +355,15 @@ final class RunCommand extends Verb {
     private BadInputException none(final List<String> includes) {
         final Set<BenchmarkListEntry> named = BenchmarkCatalogue.matching(includes, List.of());
         if (cluster != null) {
-            return new BadInputException(String.join(" or ", includes) + " names no benchmark that"
-                    + " drives a cluster elsewhere; they are RemoteCommits, RemoteLatency and"
-                    + " RemoteReads, and failovers are measured by \"quorate scenario leader-lost"
+            return new BadInputException(String.join(" or ", includes) + " matches no benchmark"
+                    + " that supports --cluster; choose RemoteCommits, RemoteLatency or"
+                    + " RemoteReads, or measure failovers with \"quorate scenario leader-lost"
                     + " --cluster FILE --repeat 30\"");
         }
         if (!named.isEmpty() && named.stream()
                 .allMatch(each -> each.getUsername().matches(REMOTE + ".*"))) {
-            return new BadInputException(String.join(" or ", includes) + " drives a cluster that"
-                    + " runs elsewhere; name one by --cluster FILE");
+            return new BadInputException(String.join(" or ", includes) + " needs a cluster that is"
+                    + " already running; name one with --cluster FILE");
         }
         return JmhLauncher.noBenchmark(includes, null);
     }

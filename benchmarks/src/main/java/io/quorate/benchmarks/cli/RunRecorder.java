@@ -58,8 +58,8 @@ public final class RunRecorder implements AutoCloseable {
     static InterruptedRun interrupted(final String name, final List<String> commandLine,
             final Git git) {
         return InterruptedRun.newest(results(), name, commandLine, git)
-                .orElseThrow(() -> new BadInputException("no " + typed(commandLine)
-                        + " was interrupted at this commit; run it without --resume"));
+                .orElseThrow(() -> new BadInputException("there is no interrupted run of "
+                        + typed(commandLine) + " at this commit; run it without --resume"));
     }
 
     /** Returns whether this build has an interrupted run with this name and command line. */
@@ -115,7 +115,7 @@ public final class RunRecorder implements AutoCloseable {
             case "compare", "experiment", "peers", "quick", "run" ->
                 "; resume it with: " + typed(commandLine) + " --resume";
             case "sweep", "tune" -> "; " + typed(commandLine)
-                    + " resumes after the forks that are measured";
+                    + " resumes after the last completed fork";
             default -> "";
         };
     }

@@ -192,8 +192,8 @@ final class RunSummary {
         } else if (Set.of(PerformanceGoals.COMMIT, PerformanceGoals.FLOOR).stream()
                 .allMatch(title ->
                 rates().stream().anyMatch(series -> series.title().equals(title)))) {
-            out.println("No goal applies to these parameters. Those for commits and the floor need"
-                    + " --config bars;\ndocs/authors/GOALS.md lists them.\n");
+            out.println("No goal applies to these parameters. The goals for commits and the floor"
+                    + " need --config bars;\ndocs/authors/GOALS.md lists them.\n");
         }
     }
 
@@ -207,7 +207,8 @@ final class RunSummary {
         out.println(trials());
         headlines.forEach(series -> printPhases(series, varying(series, headlines), out));
         if (headlines.stream().anyMatch(series -> !series.quantile(0.99).isSupported())) {
-            out.println("-: too few trials to speak of it; p99 needs " + Quantile.needed(0.99));
+            out.println("-: too few trials for this percentile; p99 needs "
+                    + Quantile.needed(0.99));
         }
         out.println();
     }
@@ -274,7 +275,7 @@ final class RunSummary {
                 .collect(Collectors.joining(", "));
         if (!phases.isEmpty()) {
             out.println(headline.metric().name() + (params.isEmpty() ? "" : " " + params)
-                    + " by phases, medians in ms: " + phases);
+                    + " by phase, medians in ms: " + phases);
         }
     }
 
@@ -295,7 +296,8 @@ final class RunSummary {
         }
         out.println(table);
         if (rates().stream().anyMatch(Series::missedItsRate)) {
-            out.println("FAILED: the rate was missed; a queue grew in one fork or more");
+            out.println("FAILED: the requested rate was not reached; a queue grew in at least"
+                    + " one fork");
         }
     }
 

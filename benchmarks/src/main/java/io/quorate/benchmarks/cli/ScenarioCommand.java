@@ -46,28 +46,32 @@ import picocli.CommandLine.Parameters;
         synopsisHeading = "%nUsage: ",
         description = """
 
-        A scenario is built in, or a TOML file. The output has each event with its time, each
-        change of the health (GREEN, YELLOW, RED), the effect on clients, and a verdict. Exit
-        code 0: the scenario's expectations are met, and no acknowledged write is lost. 1: they
-        are not. 2: the scenario is invalid or impossible, and nothing ran. Processes support
-        all faults but disk-stall; clock-step needs libfaketime.
+        A scenario is either built in or a TOML file. The output shows each event with its time,
+        each change of health (GREEN, YELLOW, RED), the effect on clients, and a verdict.
+        --processes supports all faults except disk-stall; clock-step needs libfaketime.
 
-        With --cluster the members run as FILE says, with their own settings: on hosts, in
-        containers or in network namespaces. COMMAND injects the faults. It reads an order from
-        each line of its input, and answers each with a line:
-          faults                        done NAME NAME ...    the faults that it supports
-          strike FAULT MEMBER AMOUNT    done, or failed WHY   AMOUNT: ns, a share, or 0
-          mend FAULT MEMBER             done, or failed WHY
-        At the end of its input it ends all faults, and itself.
+        Exits with code 0 if the scenario's expectations are met and no acknowledged write is
+        lost, and with code 1 if not. Exits with code 2, without running anything, if the scenario
+        is invalid or cannot be run.
+
+        With --cluster, the scenario uses the running members that FILE names, with their own
+        settings. They can be on hosts, in containers or in network namespaces. The --injector
+        COMMAND injects the faults. It reads one request per line, and answers each with one line:
+          request                      answer
+          faults                       done NAME NAME ... (the faults that it supports)
+          strike FAULT MEMBER AMOUNT   done, or failed REASON (starts a fault)
+          mend FAULT MEMBER            done, or failed REASON (ends a fault)
+        AMOUNT is in nanoseconds for slow-node and clock-step, a fraction for lossy-link, and
+        otherwise 0. When its input ends, the injector must end all faults and exit.
         """,
         footer = """
 
         Examples:
           quorate scenario --list
-          quorate scenario leader-lost               members of this JVM, in real time
-          quorate scenario leader-lost --sim         the simulator: the same for a seed
-          quorate scenario leader-lost --processes   processes that are killed with -9
-          quorate scenario leader-cut-off --processes    cut off by a relay between them
+          quorate scenario leader-lost                  run the members in this JVM, in real time
+          quorate scenario leader-lost --sim            simulate; a seed always gives the same run
+          quorate scenario leader-lost --processes      run processes, and use kill -9
+          quorate scenario leader-cut-off --processes   cut the leader off with a relay
           quorate scenario leader-lost --network three-regions --sim
           quorate scenario leader-killed --processes --repeat 30
           quorate scenario leader-lost --cluster server/deploy/namespaces.properties
@@ -75,16 +79,17 @@ import picocli.CommandLine.Parameters;
           quorate scenario --show leader-lost > mine.toml
           quorate scenario mine.toml
 
-        examples/scenario.toml describes the files.""")
+        examples/scenario.toml describes the file format.""")
 final class ScenarioCommand extends Verb {
-    @Parameters(arity = "0..1", paramLabel = "SCENARIO", description = "A name, or a file.")
+    @Parameters(arity = "0..1", paramLabel = "SCENARIO",
+            description = "The name of a built-in scenario, or a TOML file.")
     private String word;
 
     @ArgGroup
     private Where where = new Where();
 
     @Option(names = "--seed", paramLabel = "S", defaultValue = "42",
-            description = "Seeds all random choices; default 42.")
+            description = "The seed for all random choices; default: 42.")
     private long seed;
 
     @Option(names = "--list", description = "Lists the built-in scenarios.")
@@ -94,18 +99,20 @@ final class ScenarioCommand extends Verb {
     private boolean isShown;
 
     @Option(names = "--repeat", paramLabel = "N", defaultValue = "1",
-            description = "Runs it N times on one cluster, and prints the failover times.")
+            description = "Runs the scenario N times on one cluster, and prints the failover"
+            + " times.")
     private int times;
 
     private static final class Where {
-        @Option(names = "--sim", description = "In virtual time; nothing is recorded.")
+        @Option(names = "--sim", description = "Runs in the simulator, in virtual time; nothing is"
+                + " recorded.")
         private boolean isVirtual;
 
-        @Option(names = "--processes", description = "On processes of this host.")
+        @Option(names = "--processes", description = "Runs each member as a process on this host.")
         private boolean isOnProcesses;
 
         @Option(names = "--cluster", paramLabel = "FILE",
-                description = "On the members that FILE names, wherever they run.")
+                description = "Uses the running cluster that FILE describes.")
         private Path cluster;
 
         String label() {
@@ -131,7 +138,7 @@ final class ScenarioCommand extends Verb {
         }
         if (word == null) {
             throw new BadInputException("scenario needs a name or a file; \"quorate scenario"
-                    + " --list\" lists those that come with it");
+                    + " --list\" lists the built-in scenarios");
         }
         final Scenario scenario = ScenarioFinder.of(word);
         if (isShown) {
@@ -161,7 +168,7 @@ final class ScenarioCommand extends Verb {
             say("note: " + PlannedNetwork.LABORATORY);
         } else if (!where.isVirtual && !network.client().isEmpty()) {
             say("note: the client's site has no effect without --sim or --processes, because the"
-                    + " client of one JVM calls the members directly");
+                    + " client then runs in the members' JVM and calls them directly");
         }
         return scenario.over(network);
     }
@@ -179,8 +186,8 @@ final class ScenarioCommand extends Verb {
             throw new BadInputException("--repeat must be 1 or more, not " + times);
         }
         if (injector != null && where.cluster == null) {
-            throw new BadInputException("--injector needs --cluster FILE: to members of this"
-                    + " host faults are done without one");
+            throw new BadInputException("--injector needs --cluster FILE; members that the scenario"
+                    + " starts itself need no injector");
         }
         try (ClusterUnderTest target = target(scenario)) {
             return where.isVirtual ? run(scenario, target) : record(scenario, target);
@@ -271,7 +278,7 @@ final class ScenarioCommand extends Verb {
     }
 
     private void requireHealth(final ScenarioRun run) {
-        final String advice = "\"quorate status " + where.cluster + "\" shows which is not";
+        final String advice = "\"quorate status " + where.cluster + "\" shows which are unhealthy";
         if (!run.awaitHealth(
                 () -> say("waiting up to 3 min for all members to be healthy; " + advice))) {
             throw new BadInputException("nothing was done, because not all members of "
@@ -293,7 +300,7 @@ final class ScenarioCommand extends Verb {
             if (times == 1 || !outcome.isGood()) {
                 outcome.lines().forEach(this::say);
             } else {
-                say(scenario.name() + ", time " + (time + 1) + " of " + times + ": as expected, "
+                say(scenario.name() + ", run " + (time + 1) + " of " + times + ": as expected, "
                         + failoverOf(outcome));
             }
             if (part != null) {
@@ -312,7 +319,8 @@ final class ScenarioCommand extends Verb {
             return String.format(Locale.ROOT, "failover %.1f ms", outcome.failoverNs() / 1e6);
         }
         return outcome.elections() == 0 ? "no failover"
-                : "failover not timed: that needs one step before the election, and a write after";
+                : "failover not timed: timing needs exactly one step before the election, and an"
+                        + " acknowledged write after it";
     }
 
     private void say(final String line) {

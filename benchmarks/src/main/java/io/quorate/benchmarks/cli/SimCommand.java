@@ -34,45 +34,49 @@ import picocli.CommandLine.TypeConversionException;
         synopsisHeading = "%nUsage: ",
         description = """
 
-        One seed decides time, links, disks, clocks, crashes and clients; the nodes are the ones
-        that run in production. Exit code 0: no rule was seen broken. 1: one was, and its seed
-        and the command that replays it are printed.
+        A seed determines all timing, links, disks, clocks, crashes and clients. The members run
+        the same code as in production.
+
+        Exits with code 0 if no rule violation was found. On a violation, it prints the seed and
+        the command that replays it, and exits with code 1. A run of 300 seeds or more also exits
+        with code 1 if some kind of fault never occurred.
         """,
         footer = """
 
         Examples:
-          quorate sim --seeds 500              500 seeds on all cores
-          quorate sim --seed 42                one seed: all that happens, and its trace hash
-          quorate sim --seed 42 --seeds 500    500 seeds, from 42 on
+          quorate sim --seeds 500              run 500 seeds on all cores
+          quorate sim --seed 42                replay one seed; print its events and trace hash
+          quorate sim --seed 42 --seeds 500    run 500 seeds, starting at 42
           quorate sim --seeds 500 --with replaced-disk,wall-clock-step
 
         A seed prints the same trace hash in every run, on every machine and JDK.
-        docs/authors/SIMULATION.md tells what is simulated and which rules are checked.""")
+        docs/authors/SIMULATION.md explains what is simulated and which rules are checked.""")
 final class SimCommand extends Verb {
     @Option(names = "--seeds", paramLabel = "N", description = "How many seeds to run.")
     private Integer seeds;
 
     @Option(names = "--seed", paramLabel = "S",
-            description = "The first of them; alone, the one to replay and to trace.")
+            description = "The first seed to run. Without --seeds, replays this one seed and prints"
+            + " its trace.")
     private Long seed;
 
     @Option(names = "--minutes", paramLabel = "M", defaultValue = "5",
-            description = "Virtual minutes of trouble for each seed, 5 unless told.")
+            description = "Virtual minutes of faults for each seed; default: 5.")
     private int minutes;
 
     @Option(names = "--nodes", paramLabel = "N",
-            description = "Members of each cluster, 1 to 7; drawn from the seed unless told.")
+            description = "Members of each cluster, 1 to 7; default: chosen by the seed.")
     private Integer nodes;
 
     @Option(names = "--with", paramLabel = "FAULT", split = ",",
             converter = FaultNameConverter.class,
-            description = "Faults that every run is to have, whatever its seed draws;"
+            description = "Faults to enable in every run, regardless of its seed;"
             + " docs/authors/SIMULATION.md lists them.")
     private List<Fault> with = List.of();
 
     @Option(names = "--without", paramLabel = "FAULT", split = ",",
             converter = FaultNameConverter.class,
-            description = "Those of the same faults that no run is to have.")
+            description = "Faults to disable in every run; the names are the same as for --with.")
     private List<Fault> without = List.of();
 
     @Override
@@ -89,7 +93,7 @@ final class SimCommand extends Verb {
 
     private void check() {
         if (seeds == null && seed == null) {
-            throw new BadInputException("sim needs --seeds N to run so many, or --seed N to"
+            throw new BadInputException("sim needs --seeds N to run N seeds, or --seed S to"
                     + " replay one");
         }
         if (seeds != null && seeds < 1) {
@@ -133,12 +137,12 @@ final class SimCommand extends Verb {
         });
         campaign.report().forEach(out()::println);
         if (!campaign.missing().isEmpty()) {
-            out().println("never struck: " + campaign.missing() + ": so quiet a run proves"
-                    + " nothing");
+            out().println("the run fails because it did not test these faults, which never"
+                    + " occurred: " + campaign.missing());
             out().flush();
             return ExitCode.FAILED;
         }
-        out().println("no rule was seen broken");
+        out().println("no rule violation was found");
         out().flush();
         return ExitCode.OK;
     }
@@ -149,8 +153,9 @@ final class SimCommand extends Verb {
         public Fault convert(final String name) {
             return Stream.of(Fault.values()).filter(Fault::hasSwitch)
                     .filter(fault -> of(fault).equals(name)).findFirst()
-                    .orElseThrow(() -> new TypeConversionException("there is no fault \"" + name
-                            + "\" to switch; there are " + Stream.of(Fault.values())
+                    .orElseThrow(() -> new TypeConversionException("\"" + name + "\" is not a fault"
+                            + " that can be switched on or off; choose from "
+                            + Stream.of(Fault.values())
                                     .filter(Fault::hasSwitch).map(FaultNameConverter::of)
                                     .collect(Collectors.joining(", "))));
         }
@@ -240,7 +245,7 @@ final class SimCommand extends Verb {
         private String progress() {
             synchronized (coverage) {
                 return String.format(Locale.ROOT,
-                        "%d of %d seeds, %.1f simulated hours, no rule broken", done, seeds,
+                        "%d of %d seeds, %.1f simulated hours, no violation so far", done, seeds,
                         hours());
             }
         }
@@ -257,7 +262,7 @@ final class SimCommand extends Verb {
         /** Summarizes all runs, line by line. */
         List<String> report() {
             final List<String> lines = new ArrayList<>(List.of(
-                    String.format(Locale.ROOT, "seeds               %,d, from %d on", done,
+                    String.format(Locale.ROOT, "seeds               %,d, starting at %d", done,
                             firstSeed),
                     String.format(Locale.ROOT, "simulated hours     %.1f", hours()),
                     String.format(Locale.ROOT, "events              %,d", events),
@@ -270,7 +275,7 @@ final class SimCommand extends Verb {
                             slowestCheck.seed()),
                     "faults struck       " + coverage.toString().replace(", ", "\n"
                             + " ".repeat(20)),
-                    "what they struck"));
+                    "roles that they struck"));
             lines.addAll(new CoverageTable(coverage).lines());
             return lines;
         }

@@ -51,11 +51,12 @@ public final class SshHostLauncher {
                 + members(each) + " members uses only the first " + members(each) + " hosts")
                 .distinct().forEach(notes::add);
         if (cases.stream().anyMatch(each -> name(each).contains("Failover"))) {
-            notes.add("a failover is timed by the client's clock, so it includes the way of the"
-                    + " order to kill, about half of ssh_round_trip_us in env.txt");
+            notes.add("a failover is timed by the client's clock, so it includes the time that the"
+                    + " kill command takes to reach the host, about half of ssh_round_trip_us in"
+                    + " env.txt");
         }
         if (cases.stream().anyMatch(each -> name(each).startsWith("DeployedFailover"))) {
-            notes.add("of the phases only vote and establish are measured, because the others begin"
+            notes.add("only the phases vote and establish are measured, because the others begin"
                     + " and end on different hosts, whose clocks need not agree");
         }
         notes.add("noise is measured only on the client's machine, not on the hosts");
@@ -72,12 +73,12 @@ public final class SshHostLauncher {
                     + " ShardsFailover");
         }
         if (!Links.SSH.label().equals(each.params().get(Links.KEY))) {
-            throw new BadInputException("links=" + each.params().get(Links.KEY) + " is on this"
-                    + " machine, and does not go with --hosts; leave out one of them");
+            throw new BadInputException("links=" + each.params().get(Links.KEY) + " runs on this"
+                    + " machine, and cannot be combined with --hosts; leave out one of them");
         }
         if (members(each) > hosts) {
             throw new BadInputException(name(each) + " needs a host for each of its "
-                    + members(each) + " members, and --hosts names " + hosts + "; name more"
+                    + members(each) + " members, and --hosts names " + hosts + "; name more hosts"
                     + (each.params().containsKey(NODES) ? ", or leave out nodes" : ""));
         }
     }
@@ -107,9 +108,9 @@ public final class SshHostLauncher {
         final List<String> differences =
                 Environment.hostDifferences(Environment.read(run.path()).hosts(), hosts);
         if (!differences.isEmpty()) {
-            throw new BadInputException(run.path() + " began on other hosts (A) than these (B), and"
-                    + " one figure must not mix the two: " + differences.get(0)
-                    + "; run without --resume");
+            throw new BadInputException(run.path() + " was started on hosts (A) that differ from"
+                    + " the current ones (B), so its results cannot be combined with new ones: "
+                    + differences.get(0) + "; run without --resume");
         }
     }
 

@@ -29,18 +29,21 @@ import picocli.CommandLine.Parameters;
 
 /** {@code quorate sweep}: a grid of heartbeats and timeouts, in virtual time or on this machine. */
 @Command(name = "sweep",
-        header = "Measures a grid of heartbeats, timeouts and checks, and what speed costs.",
+        header = "Measures election times and needless elections for a grid of settings.",
         synopsisHeading = "%nUsage: ",
         description = """
 
-        With --sim each cell is thousands of elections in virtual time. Without it, each cell is
-        elections on this machine, with the median of virtual time beside it. Needless elections
-        are those that a sample of this host's pauses would cause; cells are ranked by the most
-        that the sample allows in an hour (95 %%), plus those that the losses of a network cause.
+        Each combination of the values is one cell of the grid. With --sim, each cell runs
+        thousands of elections in virtual time. Without it, each cell runs real elections on this
+        machine, and also shows the simulated median for comparison.
 
-        On this machine the forks of all cells are interleaved. The same command goes on where it
-        was interrupted. Cells that cannot be run, or that the budget has no time for, are named.
-        For one answer instead of a grid see quorate tune.
+        Needless elections, which depose a healthy leader, are estimated from a sample of this
+        host's pauses. Cells are ranked by the 95 %% upper bound on needless elections per hour,
+        plus the elections that packet loss on the network causes.
+
+        On this machine, the forks of all cells are interleaved. If you interrupt a sweep, run the
+        same command again to resume it. The output lists the cells that cannot run or do not fit
+        into the budget. For one recommendation instead of a grid, use quorate tune.
         """,
         footer = """
 
@@ -53,47 +56,48 @@ final class SweepCommand extends Verb {
     private static final int SAMPLE_SECONDS = 30;
     /** What to do instead of each option that {@code tune} has only without a grid. */
     private static final Map<String, String> INSTEAD = Map.of(
-            "--sample", "take the sample with quorate tune alone, and name it with --pauses",
-            "--background", "take the sample with quorate tune alone, and name it with --pauses",
+            "--sample", "sample with quorate tune without a grid, and then use --pauses",
+            "--background", "sample with quorate tune without a grid, and then use --pauses",
             "--busy", "run quorate tune --busy, and name its pauses-busy.hlog with --pauses",
-            "--needless", "a grid chooses no cell, so leave it out",
+            "--needless", "a grid does not recommend a setting, so leave it out",
             "--nodes", "write nodes=N",
             "--measured", "use --trials N without --sim");
 
-    @Option(names = "--sim", description = "In virtual time.")
+    @Option(names = "--sim", description = "Runs the elections in the simulator, in virtual time.")
     private boolean isSimulated;
 
     @Option(names = "--budget", paramLabel = "TIME", defaultValue = "15m",
-            description = "Cells that do not fit into this time are left for the next run of the"
-            + " same command; ${DEFAULT-VALUE} unless told.")
+            description = "The time limit; default: ${DEFAULT-VALUE}. Cells that do not fit are"
+            + " left for the next run of the same command.")
     private String budget;
 
     @Option(names = "--elections", paramLabel = "N", defaultValue = "2000",
-            description = "In virtual time: elections of each cell, ${DEFAULT-VALUE} unless told.")
+            description = "Elections for each cell with --sim; default: ${DEFAULT-VALUE}.")
     private int elections;
 
     @Option(names = "--trials", paramLabel = "N", defaultValue = "30",
-            description = "Otherwise: elections of each cell, ${DEFAULT-VALUE} unless told.")
+            description = "Elections for each cell without --sim; default: ${DEFAULT-VALUE}.")
     private int trials;
 
     @Option(names = "--seed", paramLabel = "N", defaultValue = "42",
-            description = "Decides all chance, ${DEFAULT-VALUE} unless told.")
+            description = "The seed for all random choices; default: ${DEFAULT-VALUE}.")
     private long seed;
 
     @Option(names = "--pauses", paramLabel = "FILE",
-            description = "Counts needless elections by this sample, or by that in a folder of"
-            + " quorate tune; unless told, by the one that the sweep began with.")
+            description = "The sample of pauses from which needless elections are estimated: a"
+            + " file, or a folder of quorate tune; default: the sample that the sweep"
+            + " started with.")
     private Path pauseFile;
 
     @Mixin
     private NetworkOptions networkOptions = new NetworkOptions();
 
     @Parameters(arity = "1..*", paramLabel = "KEY=V1,V2",
-            description = "heartbeat, timeout (the shortest, in ms; the longest is twice that"
-            + " unless electionTimeoutMaxMs is given), nodes, rate (commands a second; 0 and 1000"
-            + " unless told: an idle and a loaded cluster side by side). Leader checks are"
-            + " selected by checkIntervalMs (0 for none), checkTimeoutMs or checkRetries; these are"
-            + " 10, 30 and 3 unless told.")
+            description = "A key and the values to try. The keys are heartbeat (in ms), timeout"
+            + " (the shortest election timeout in ms; the longest is twice that unless you set"
+            + " electionTimeoutMaxMs), nodes, and rate (commands per second; default: 0,1000, for"
+            + " an idle and a loaded cluster). To enable leader checks, set checkIntervalMs (0 for"
+            + " none), checkTimeoutMs or checkRetries; their defaults are 10, 30 and 3.")
     private List<String> words;
 
     // The options of tune alone are parsed only to be refused with the reason.
@@ -129,7 +133,7 @@ final class SweepCommand extends Verb {
         if (valuesOfTune != null || flagsOfTune != null) {
             throw new BadInputException(typed().stream().map(word -> word.split("=", 2)[0])
                     .filter(INSTEAD::containsKey)
-                    .map(option -> option + " does not go with a grid: " + INSTEAD.get(option))
+                    .map(option -> option + " cannot be used with a grid: " + INSTEAD.get(option))
                     .collect(Collectors.joining("; ")));
         }
     }
@@ -164,13 +168,13 @@ final class SweepCommand extends Verb {
         grid.notes().forEach(this::note);
         if (isSimulated && grid.points().stream()
                 .anyMatch(point -> point.checks().isOn() && point.rate() > 0)) {
-            note("in virtual time, rate has no effect on cells with checks, because a command"
-                    + " answers no check");
+            note("in virtual time, rate has no effect on cells with checks, because commands do not"
+                    + " affect checks");
         }
         if (sweep.cells().stream()
                 .anyMatch(cell -> !cell.mode().endsWith(GridMeasurement.METHOD))) {
             note("the cells of an earlier version stay in cells.csv but are not used, because they"
-                    + " were measured in another way");
+                    + " were measured with a different method");
         }
     }
 
@@ -192,7 +196,7 @@ final class SweepCommand extends Verb {
                     HostPauseSampler.sample(own, Duration.ofSeconds(SAMPLE_SECONDS));
                 }
             } catch (final IOException e) {
-                throw new UncheckedIOException("cannot keep this host's pauses in " + own, e);
+                throw new UncheckedIOException("cannot save this host's pauses in " + own, e);
             }
         }
         final Path file = pauseFile == null ? own
@@ -201,8 +205,8 @@ final class SweepCommand extends Verb {
         if (sample.hours() == 0) {
             throw new BadInputException("there are no pauses in " + file);
         }
-        out().println("Needless elections are counted by " + TuneCommand.time(sample.hours())
-                + " of this host's pauses, the longest of " + FigureFormat.of(sample.longestMs())
+        out().println("Needless elections are estimated from " + TuneCommand.time(sample.hours())
+                + " of this host's pauses; the longest was " + FigureFormat.of(sample.longestMs())
                 + " ms.");
         out().flush();
         return sample;
@@ -220,7 +224,7 @@ final class SweepCommand extends Verb {
                 dropped.add(point + " (no time left)");
             } else if (measurement.isCutShort(cell.get())) {
                 dropped.add("all but " + cell.get().times().forks() + " forks of " + point
-                        + " (no time left; with a larger --budget it is measured anew)");
+                        + " (no time left; with a larger --budget it is measured again)");
             }
         }
         final Sweep shown = sweep.only(cells);

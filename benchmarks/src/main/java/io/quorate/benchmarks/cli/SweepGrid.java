@@ -54,8 +54,8 @@ final class SweepGrid {
         final String[] parts = word.split("=", 2);
         final String key = KEYS.get(parts[0]);
         if (parts[0].equals(Network.KEY) || parts[0].equals(Network.ROUND_TRIP)) {
-            throw new BadInputException(parts[0] + " is no key of a grid, which has one network;"
-                    + " write --network NAME or --round-trip MS");
+            throw new BadInputException(parts[0] + " is not a key of a grid, because all cells"
+                    + " share one network; use --network NAME or --round-trip MS");
         }
         if (key == null) {
             throw new BadInputException("there is no key " + parts[0] + " to sweep; did you mean "
@@ -64,13 +64,14 @@ final class SweepGrid {
         final String least = key.equals("rate") || key.equals(INTERVAL) ? "0" : "1";
         final String[] of = (parts.length < 2 ? "" : parts[1]).replace("ms", "").split(",", -1);
         if (!Stream.of(of).allMatch(value -> value.matches(least + "|[1-9]\\d{0,5}"))) {
-            throw new BadInputException(word + " needs whole numbers from " + least + ", such as "
-                    + parts[0] + "=5,10,25");
+            throw new BadInputException(word + " needs whole numbers from " + least + " to 999999,"
+                    + " such as " + parts[0] + "=5,10,25");
         }
         final List<String> all = Stream.concat(values.getOrDefault(key, List.of()).stream(),
                 Stream.of(of)).distinct().toList();
         if (values.put(key, all) != null) {
-            notes.add(key + " is given again, so it has the values " + String.join(",", all));
+            notes.add(key + " is given more than once, so it has the values "
+                    + String.join(",", all));
         }
     }
 

@@ -91,7 +91,7 @@ record SweepPoint(int nodes, int heartbeatMs, int timeoutMinMs, int timeoutMaxMs
                     + " in virtual time";
         }
         if (!isSimulated && rate > OpenLoopClient.RATE_MAX) {
-            return "the rate must be " + OpenLoopClient.RATE_MAX + " at most";
+            return "the rate must be at most " + OpenLoopClient.RATE_MAX;
         }
         if (timeoutMinMs <= heartbeatMs) {
             return "the timeout must be above the heartbeat";
@@ -104,7 +104,7 @@ record SweepPoint(int nodes, int heartbeatMs, int timeoutMinMs, int timeoutMaxMs
             return "checkTimeoutMs must be above " + network.describeRoundTrip(nodes);
         }
         return timeoutMaxMs > timeoutMinMs ? "" : "the longest timeout must be above the shortest,"
-                + " or votes split for ever in virtual time";
+                + " because otherwise split votes repeat forever in virtual time";
     }
 
     @Override

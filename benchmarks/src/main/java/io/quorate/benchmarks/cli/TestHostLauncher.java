@@ -96,7 +96,7 @@ final class TestHostLauncher {
             return OrphanGuard.run(hosts.onClient(again(Main.class, arguments)));
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot run on test hosts (" + e.getMessage()
-                    + "); ask for the links 'loopback'", e);
+                    + "); use -p links=loopback, or --links loopback for gate", e);
         }
     }
 }

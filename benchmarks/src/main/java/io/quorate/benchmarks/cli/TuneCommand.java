@@ -39,23 +39,27 @@ import picocli.CommandLine.Option;
 
 /** {@code quorate tune}: the heartbeat and election timeout for this host, in one sentence. */
 @Command(name = "tune",
-        header = "Names the heartbeat and election timeout for this host and a network.",
+        header = "Recommends a heartbeat and election timeout for this host and your network.",
         synopsisHeading = "%nUsage: ",
         description = """
 
-        Short timeouts replace a crashed leader soon, and depose a healthy one whenever its host
-        stands still for longer. So this samples the host's pauses, and takes the shortest
-        timeouts that are likely to cause no more needless elections a day than --needless says.
-        The sample is kept and grows; its last 30 days count. Below an hour of samples the answer is
-        provisional, and its timeout begins between 150 ms and 1 s, plus any round trip.
-        Ask on each host of a member.
-        With --network or --round-trip the timeouts also clear its round trips, jitter and losses.
-        With KEY=V1,V2 it measures a grid instead, and takes the options of quorate sweep.
+        A short election timeout replaces a crashed leader quickly, but it also causes a needless
+        election whenever a healthy leader's host pauses for longer than the timeout. tune samples
+        this host's pauses, and recommends the shortest timeout that is likely to cause no more
+        of these elections a day than --needless allows. Run it on each member's host.
 
-        "At most" is the 95 %% bound by the sample alone: where no pause was long enough it is 3 in
-        the time sampled, and only a longer sample lowers it. Pauses come in bursts, so it counts
-        bursts, each weighted by its elections. "Likely" takes pauses of twice the length to be four
-        times as rare, also beyond the longest that was seen. Brackets hold 95 %% intervals.
+        The sample is kept between runs and can be extended; its last 30 days count. With less
+        than an hour of samples, the answer is provisional, and its shortest timeout is kept
+        between 150 ms and 1 s plus any round trip, unless packet loss needs more.
+
+        With --network or --round-trip, the timeouts also allow for round trips, jitter and loss.
+        With KEY=V1,V2 arguments, tune measures a grid instead; see quorate sweep --help.
+
+        In the output, "at most" is the 95 %% upper bound from the sample alone. If no pause was
+        long enough to cause an election, the bound is 3 elections in the time sampled, so only a
+        longer sample lowers it. Because pauses come in bursts, it counts bursts, each weighted by
+        its elections. "Likely" assumes that pauses twice as long are four times as rare, even
+        beyond the longest pause seen. Brackets show 95 %% confidence intervals.
         """,
         footer = """
 
@@ -86,39 +90,40 @@ final class TuneCommand extends Verb {
     private static final int LOADED_RATE = 1000;       // commands a second, which can be lost too
 
     @Option(names = "--sample", paramLabel = "TIME", defaultValue = "1m",
-            description = "How long the sample must be at least; what is missing is sampled first."
-            + " ${DEFAULT-VALUE} unless told.")
+            description = "The minimum length of the sample; default: ${DEFAULT-VALUE}. A shorter"
+            + " sample is extended first.")
     private String length;
 
     @Option(names = "--background",
-            description = "Takes that sample in a process of its own, and returns at once.")
+            description = "Takes the sample in a background process, and returns at once.")
     private boolean isBackground;
 
     @Option(names = "--pauses", paramLabel = "DIR",
-            description = "Where the sample is kept; results/runs/pauses unless told.")
+            description = "Where the sample is kept; default: results/runs/pauses.")
     private Path folder = folder();
 
     @Option(names = "--busy",
-            description = "Samples beside three members that commit all they can; this sample is"
-            + " kept apart from the other.")
+            description = "Samples while three members on this host commit at full speed. This"
+            + " sample is kept separately from the normal one.")
     private boolean isBusy;
 
     @Option(names = "--needless", paramLabel = "N", defaultValue = "6",
-            description = "How many needless elections a day are all right, ${DEFAULT-VALUE}"
-            + " unless told.")
+            description = "The acceptable number of needless elections a day; default:"
+            + " ${DEFAULT-VALUE}.")
     private double needlessPerDay;
 
     @Option(names = "--nodes", paramLabel = "N", defaultValue = "3",
-            description = "Members, ${DEFAULT-VALUE} unless told.")
+            description = "The number of members; default: ${DEFAULT-VALUE}.")
     private int nodes;
 
     @Option(names = "--elections", paramLabel = "N", defaultValue = "2000",
-            description = "Elections in virtual time for each choice, ${DEFAULT-VALUE} unless"
-            + " told.")
+            description = "Simulated elections for each candidate timeout; default:"
+            + " ${DEFAULT-VALUE}.")
     private int elections;
 
     @Option(names = "--measured", paramLabel = "N", defaultValue = "0",
-            description = "Also measures N elections of the answer on this machine.")
+            description = "Also measures N real elections with the recommended settings on this"
+            + " machine.")
     private int measured;
 
     @Mixin
@@ -151,8 +156,8 @@ final class TuneCommand extends Verb {
         kept.fill(wanted);
         final HostPauseLog pauses = kept.read();
         if (pauses.hours() == 0) {
-            throw new BadInputException("no pauses of this host are sampled in " + folder
-                    + " yet; give --sample a time above 0");
+            throw new BadInputException("there is no sample of this host's pauses in " + folder
+                    + " yet; set --sample to a time above 0");
         }
         final int chosen = withinProvisionalBounds(choose(pauses), pauses);
         final SweepPoint answer = point(TIMEOUTS_MS[chosen]);
@@ -174,7 +179,7 @@ final class TuneCommand extends Verb {
         }
         if (!(needlessPerDay > 0) || elections < 1 || measured < 0 || nodes < 3 || nodes > 15) {
             throw new BadInputException("--needless and --elections must be above 0, --measured"
-                    + " not below it, and --nodes 3 to 15");
+                    + " must be 0 or more, and --nodes must be 3 to 15");
         }
         final String obstacle = point(TIMEOUTS_MS[TIMEOUTS_MS.length - 1]).obstacle(false);
         if (measured > 0 && isBackground) {
@@ -299,7 +304,7 @@ final class TuneCommand extends Verb {
         out().println(table);
         out().println("Needless elections: \"in the sample\" counts the sampled pauses that would"
                 + " have caused one,\n\"likely\" extrapolates from the shorter pauses, and \"at"
-                + " most\" is all that a sample of this length can prove.\n");
+                + " most\" is the 95 % upper bound from the sample alone.\n");
         return answer;
     }
 
@@ -313,7 +318,7 @@ final class TuneCommand extends Verb {
                 + ", at most " + perDay(needless.atMost())
                 + " needless elections a day (95 % bound), and likely "
                 + perDay(needless.likely()) + ".");
-        out().println("In a member's file:");
+        out().println("Put this in each member's configuration file:");
         out().println("  heartbeat = " + answer.heartbeatMs() + "ms");
         out().println("  election-timeout = " + answer.timeoutMinMs() + "ms.."
                 + answer.timeoutMaxMs() + "ms");
@@ -327,11 +332,12 @@ final class TuneCommand extends Verb {
                     + (aloneMs == answer.timeoutMinMs() ? ""
                             : " The sample alone suggests a timeout of " + aloneMs + " ms for at"
                                     + " most " + FigureFormat.ratio(needlessPerDay) + " needless"
-                                    + " elections a day. So short a sample can mislead, above all"
-                                    + " on a host that was busy with other work, so tune stays"
-                                    + " near the usual timeouts for now. If the host was unusually"
-                                    + " busy, start a new sample with --pauses DIR.")
-                    + " Settle it with: ./quorate tune --sample 1h --background" + sameOptions());
+                                    + " elections a day. Such a short sample can mislead,"
+                                    + " especially if the host was busy with other work, so tune"
+                                    + " stays near the usual timeouts for now. If the host was"
+                                    + " unusually busy, start a new sample with --pauses DIR.")
+                    + " For a reliable answer, run: ./quorate tune --sample 1h --background"
+                    + sameOptions());
         } else if (!isMissed && HOURS_PER_DAY * needless.atMost() > needlessPerDay) {
             printProof(hoursToProve(needlessPerDay, HOURS_PER_DAY * byLoss(answer.timeoutMinMs())));
         }
@@ -342,20 +348,21 @@ final class TuneCommand extends Verb {
         out().println("No timeout of up to " + longestMs + " ms meets the limit of "
                 + FigureFormat.ratio(needlessPerDay) + " needless elections a day"
                 + (HOURS_PER_DAY * byLoss > needlessPerDay
-                        ? ": losses alone cause " + perDay(byLoss) + ", and no sample lowers that."
-                                + " Use a network that loses less"
+                        ? ": losses alone cause " + perDay(byLoss) + ", and a longer sample cannot"
+                                + " lower that. Use a network with less packet loss"
                         : ". Use a host with shorter pauses") + ", or raise --needless.");
     }
 
     private void printProof(final double hours) {
         final String limit = FigureFormat.ratio(needlessPerDay);
         if (hours > HostPauseStore.OLDEST.toHours()) {
-            out().println("No sample can prove at most " + limit + " a day for this timeout,"
-                    + " because only its last " + HostPauseStore.OLDEST.toDays() + " days count.");
+            out().println("No sample can prove at most " + limit + " needless elections a day for"
+                    + " this timeout, because only a sample's last "
+                    + HostPauseStore.OLDEST.toDays() + " days count.");
         } else {
-            out().println("A sample of " + time(hours) + " with no pause that long would prove at"
-                    + " most " + limit + " a day: ./quorate tune --sample " + (int) hours
-                    + "h --background" + sameOptions());
+            out().println("A sample of " + time(hours) + " without a pause that causes an election"
+                    + " would prove at most " + limit + " needless elections a day: ./quorate tune"
+                    + " --sample " + (int) hours + "h --background" + sameOptions());
         }
     }
 
@@ -427,18 +434,18 @@ final class TuneCommand extends Verb {
                 final Duration missing = wanted.minusMillis(Math.round(hours * MILLIS_PER_HOUR));
                 if (lock == null && hours > 0) {
                     say("Another process is sampling: " + TuneCommand.time(hours) + " of "
-                            + Files.readString(lockFile) + " are there. This is the answer so far"
+                            + Files.readString(lockFile) + " are done. This is the answer so far"
                             + (missing.toMillis() > 0 ? "; --sample has no effect meanwhile."
                                     : "."));
                 } else if (lock == null) {
-                    throw new BadInputException("another process has just begun to sample into "
-                            + hlog + "; ask again in a minute");
+                    throw new BadInputException("another process has just started sampling into "
+                            + hlog + "; run the command again in a minute");
                 } else if (!missing.isNegative() && !missing.isZero()) {
                     channel.truncate(0).write(StandardCharsets.UTF_8.encode(time(wanted)));
                     say("sampling this host's pauses for " + time(missing) + " into " + hlog
-                            + (hours == 0 && Files.exists(hlog) ? ", as those there, of "
-                                    + HostPauseLog.read(hlog).days() + ", are too old" : "")
-                            + "; interrupted, it goes on from there");
+                            + (hours == 0 && Files.exists(hlog) ? ", because the existing sample ("
+                                    + HostPauseLog.read(hlog).days() + ") is too old" : "")
+                            + "; if you interrupt it, the next run continues from there");
                     take(missing);
                 }
             }
@@ -459,9 +466,9 @@ final class TuneCommand extends Verb {
             }
             final Process sampler = new ProcessBuilder(command).redirectErrorStream(true)
                     .redirectOutput(answer.toFile()).start();
-            say("Process " + sampler.pid() + " samples in the background until there are " + length
-                    + ", and writes its answer to " + answer + ". \"quorate tune"
-                    + (isBusy ? " --busy" : "") + "\" tells how far it is.");
+            say("Process " + sampler.pid() + " is sampling in the background until the sample"
+                    + " covers " + length + ", and will write its answer to " + answer
+                    + ". \"quorate tune" + (isBusy ? " --busy" : "") + "\" shows its progress.");
         }
 
         private void take(final Duration missing) {

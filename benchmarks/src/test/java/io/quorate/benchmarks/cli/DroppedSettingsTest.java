@@ -63,7 +63,7 @@ class DroppedSettingsTest {
         "run Election --config bars; client, legs, window have no effect in ElectionLatency.elect",
         "run Crc --config bytes=1,bytes=2; bytes=1 has no effect: bytes=2 replaces it",
         "run Crc -prof phases; -prof phases has no effect",
-        "run Crc -bs 10; those of a whole batch",
+        "run Crc -bs 10; times for a whole batch",
         "run Crc -foe false; -foe false has no effect",
         "run Crc -wm BULK; -wm warms up no other benchmark"})
     void aCommandWithAnIdlePartIsPlannedWithANote(final String typed, final String note) {

@@ -32,7 +32,7 @@ class ForkJvmProbeTest {
         final String message = assertThrows(BadInputException.class,
                 () -> of("Crc", "-jvm", "/nowhere/java").facts()).getMessage();
 
-        assertTrue(message.startsWith("-jvm /nowhere/java is no JVM"), message);
+        assertTrue(message.startsWith("cannot start -jvm /nowhere/java;"), message);
     }
 
     @Test

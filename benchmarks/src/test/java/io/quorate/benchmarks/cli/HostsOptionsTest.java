@@ -21,20 +21,20 @@ class HostsOptionsTest {
     /** With that proxy, an ssh that is started by mistake fails without using the network. */
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            run DeployedCommits --hosts a,,b                 | has '' where a host belongs
-            run DeployedCommits --hosts a,-x                 | has '-x' where a host belongs
+            run DeployedCommits --hosts a,,b                 | the --hosts entry '' is not a host
+            run DeployedCommits --hosts a,-x                 | the --hosts entry '-x' is not a host
             run DeployedCommits --hosts a,b,a=10.0.0.1       | names a twice
             run DeployedCommits                              | --ssh-option needs --hosts
             run DeployedCommits --hosts a --ssh-option Port  | is not KEY=VALUE
             run Restart --hosts a --ssh-option batchmode=no  | cannot be set
-            run DeployedCommits --hosts a --ssh-config none  | is no file that can be read
+            run DeployedCommits --hosts a --ssh-config none  | is not a readable file
             run DeployedCommits --hosts a,b -p nodes=3       | each of its 3 members
             run Restart --hosts a,b                          | each of its 3 members
-            run DeployedCommits --hosts a -p links=hosts     | does not go with --hosts
-            run DeployedCommits --hosts a --cluster file     | give one of them
+            run DeployedCommits --hosts a -p links=hosts     | cannot be combined with --hosts
+            run DeployedCommits --hosts a --cluster file     | give only one of them
             run StartUp --hosts a,b,c                        | the requests that set up each host
             run FailoverTime --hosts a,b,c                   | starts no members as processes
-            run DeployedCommits --hosts a --idle-cost        | belongs to DeployedFailover
+            run DeployedCommits --hosts a --idle-cost        | applies only to DeployedFailover
             compare nodes=3 nodes=5 --hosts a,b,c            | add --benchmark DeployedCommits
             compare nodes=1 nodes=3 --hosts a --benchmark DeployedCommits | each of its 3 members
             """)

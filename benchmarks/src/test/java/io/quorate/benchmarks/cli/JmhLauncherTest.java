@@ -76,7 +76,7 @@ class JmhLauncherTest {
         final Path lock = Files.createFile(folder.resolve("jmh.lock"));
 
         assertTrue(JmhLauncher.foreignLock(lock).startsWith("JMH's lock " + lock + " belongs to "
-                + Files.getOwner(lock).getName() + " and may not be opened"));
+                + Files.getOwner(lock).getName() + " and cannot be opened"));
     }
 
     @Test
@@ -87,7 +87,7 @@ class JmhLauncherTest {
         assertFalse(JmhLauncher.review(JmhLauncher.parse(words),
                 JmhLauncher.params(List.of(words)), notes::add));
         assertEquals(List.of(
-                "a part will fail: window=0 does not fit Floor.floor: it must be 1 or more",
+                "some cases will fail: window=0 does not fit Floor.floor: it must be 1 or more",
                 "windw has no effect in Floor.floor, which has no such parameter"), notes);
     }
 }

@@ -107,8 +107,8 @@ class ParameterEffectsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"DeployedCommits -jvmArgsAppend -Xint, only the client", "Crc -opi 2, -opi",
-        "DeployedCommits -prof gc, only the client", "DeployedCommits, []", "Crc -prof gc, []"})
+    @CsvSource({"DeployedCommits -jvmArgsAppend -Xint, only to the client", "Crc -opi 2, -opi",
+        "DeployedCommits -prof gc, only to the client", "DeployedCommits, []", "Crc -prof gc, []"})
     void anOptionOfJmhThatMissesTheMembersOrRescalesARateIsNamed(final String words,
             final String note) {
         final Options typed = JmhLauncher.parse(words.split(" ", -1));

@@ -83,7 +83,7 @@ class ParameterPresetTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "nodes = 3 nodes         | f is no TOML: line 1",
+        "nodes = 3 nodes         | f is not valid TOML: line 1",
         "electionTimeoutM = 150  | did you mean electionTimeoutMaxMs?",
         "nodes = { a = 1 }       | f: nodes must be a value or a list of values",
         "nodes = []              | f: nodes must be a value or a list of values",

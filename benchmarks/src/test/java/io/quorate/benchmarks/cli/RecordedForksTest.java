@@ -116,7 +116,7 @@ class RecordedForksTest {
     void severalThreadsAreRefusedWhereOneOwnsTheState() throws IOException {
         assertEquals(ExitCode.BAD_INPUT, run("-f", "1", "-t", "2"));
 
-        assertTrue(err.toString().contains("-t does not fit CrcBenchmark.checksum"),
+        assertTrue(err.toString().contains("-t cannot be used with CrcBenchmark.checksum"),
                 err.toString());
         assertEquals(List.of(), runs());
     }
@@ -184,7 +184,7 @@ class RecordedForksTest {
 
         assertEquals(ExitCode.FAILED, run("-f", "1", "-jvm", java, "--resume"));
         assertEquals(2, err.toString().lines()
-                .filter(line -> line.contains("because a safety check broke")).count());
+                .filter(line -> line.contains("because a safety check failed")).count());
     }
 
     @Test
@@ -197,6 +197,6 @@ class RecordedForksTest {
         Files.writeString(file, "bytes = 32");
 
         assertEquals(ExitCode.BAD_INPUT, quorate.run((typed + " --resume").split(" ", -1)));
-        assertTrue(err.toString().contains("began with other parameters"), err.toString());
+        assertTrue(err.toString().contains("started with different parameters"), err.toString());
     }
 }

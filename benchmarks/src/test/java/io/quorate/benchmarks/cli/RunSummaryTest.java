@@ -59,9 +59,10 @@ class RunSummaryTest {
 
         assertEquals(List.of("failover", "40", "20.0", "36.0", "-", "40.0"),
                 words(lines.get(2)));
-        assertTrue(lines.contains("failover by phases, medians in ms: detect 18.0, then drain"
+        assertTrue(lines.contains("failover by phase, medians in ms: detect 18.0, then drain"
                 + " 1.00"), "" + lines);
-        assertTrue(lines.contains("-: too few trials to speak of it; p99 needs 299"), "" + lines);
+        assertTrue(lines.contains("-: too few trials for this percentile; p99 needs 299"),
+                "" + lines);
     }
 
     @Test
@@ -78,7 +79,7 @@ class RunSummaryTest {
 
         assertEquals(List.of("failover", "40", "20.0", "36.0", "-", "40.0"),
                 words(lines.get(2)));
-        assertTrue(lines.contains("failover by phases, medians in ms: detect 18.0"), "" + lines);
+        assertTrue(lines.contains("failover by phase, medians in ms: detect 18.0"), "" + lines);
     }
 
     @Test

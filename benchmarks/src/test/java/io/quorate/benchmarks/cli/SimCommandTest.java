@@ -15,12 +15,12 @@ class SimCommandTest {
                 .dropWhile(line -> line.matches("\\d of 4 seeds, .*"))     // every ten seconds
                 .toList();
 
-        assertEquals("seeds               4, from 10 on", said.get(0));
+        assertEquals("seeds               4, starting at 10", said.get(0));
         for (final String told : List.of("simulated hours     0.1", "events  ",
                 "operations checked  ", "slowest check  ", "faults struck       loss ")) {
             assertTrue(said.stream().anyMatch(line -> line.startsWith(told)), told + said);
         }
-        assertEquals("no rule was seen broken", said.get(said.size() - 1));
+        assertEquals("no rule violation was found", said.get(said.size() - 1));
     }
 
     @Test

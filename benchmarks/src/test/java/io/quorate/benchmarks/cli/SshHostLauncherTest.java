@@ -85,7 +85,7 @@ class SshHostLauncherTest {
     void aFailoverOnOwnHostsHasOnlyTimesOfOneClockAndLeavesNothing() throws IOException {
         start("run DeployedFailover -f 1 -wi 0 -i 1 -p touchedMib=128 -p security=required"
                 + " --hosts alpha,beta,gamma=10.232.0.3 --hosts-dir .");
-        assertEnds(0, "only vote and establish are measured");
+        assertEnds(0, "only the phases vote and establish are measured");
 
         assertFalse(output().contains("idle members"), "that is not measured unasked");
         assertEquals("ssh", latest().info().settings().get("links"));

@@ -130,8 +130,8 @@ class SweepCommandTest {
         "2 | --sim --elections 0            | --elections must be 1 or more",
         "2 | --trials 0                     | --trials must be 1 or more",
         "2 | nodes=9                        | no cell can be run: nodes must be 3 to 7",
-        "2 | --nodes=5 --measured 9         | --nodes does not go with a grid: write nodes=N; --m",
-        "2 | --busy --background            | --busy does not go with a grid",
+        "2 | --nodes=5 --measured 9   | --nodes cannot be used with a grid: write nodes=N; --m",
+        "2 | --busy --background            | --busy cannot be used with a grid",
     })
     void nothingIsDroppedSilently(final int exitCode, final String arguments, final String why) {
         final String said = tune(exitCode, arguments);

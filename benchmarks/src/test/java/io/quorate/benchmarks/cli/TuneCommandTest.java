@@ -69,9 +69,9 @@ class TuneCommandTest {
         assertEquals(answer, tune(ExitCode.OK));
         assertTrue(answer.contains("from 60 minutes of this host's pauses (" + yesterday
                 + "), at most 72 needless elections a day (95 % bound)"), answer);
-        assertTrue(answer.contains("A sample of 12 hours with no pause that long would prove at"
-                + " most 6.00 a day: ./quorate tune --sample 12h"),
-                answer);
+        assertTrue(answer.contains("A sample of 12 hours without a pause that causes an election"
+                + " would prove at most 6.00 needless elections a day: ./quorate tune"
+                + " --sample 12h"), answer);
         assertTrue(answer.matches("(?s).*replaced in \\S+ \\(\\S+ to \\S+\\) ms at the median.*"),
                 answer);
         assertFalse(answer.contains("provisional"), answer);
@@ -143,7 +143,7 @@ class TuneCommandTest {
     void aSampleOfLongAgoCountsNoMore() {
         sampled(60, 900, LocalDate.of(2020, 1, 1));
         final String answer = tune(ExitCode.OK, "--sample", "1s");
-        assertTrue(answer.contains("those there, of 2020-01-01, are too old"), answer);
+        assertTrue(answer.contains("the existing sample (2020-01-01) is too old"), answer);
         assertTrue(answer.contains("This is provisional"), answer);
     }
 
