@@ -39,7 +39,7 @@ import org.openjdk.jmh.infra.IterationParams;
  * no other time and is not compiled yet. The warm-up covers them, since the floor is measured with
  * compiled code too.
  */
-@BenchmarkQuestion("How fast does a follower that was away catch up, and what do commits notice?")
+@BenchmarkQuestion("How fast does a follower catch up, and how does that affect commits?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)

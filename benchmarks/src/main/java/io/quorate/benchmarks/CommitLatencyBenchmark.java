@@ -32,7 +32,7 @@ import org.openjdk.jmh.infra.IterationParams;
  * ramp: {@code -p rate=10000,50000,100000}. Expect microseconds below the knee, and milliseconds
  * above.
  */
-@BenchmarkQuestion("How long does a commit take while commands come at a fixed rate?")
+@BenchmarkQuestion("How long does a commit take when commands arrive at a fixed rate?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SampleTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)

@@ -28,7 +28,7 @@ import org.openjdk.jmh.infra.Blackhole;
  * a heartbeat interval.
  * Compare with {@code election-timeout}, which does the least.
  */
-@BenchmarkQuestion("What does a failure detector cost its duty cycle?")
+@BenchmarkQuestion("How much time does a failure detector add to a member's main loop?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

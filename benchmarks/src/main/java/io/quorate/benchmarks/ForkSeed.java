@@ -53,8 +53,8 @@ public final class ForkSeed {
     static int number(final String property, final PrintStream out) {
         if (property == null) {
             final int drawn = ThreadLocalRandom.current().nextInt(1, 1_000_000_000);
-            out.println("this fork has drawn the number " + drawn + "; -jvmArgsAppend -D" + PROPERTY
-                    + "=" + drawn + " repeats its random choices");
+            out.println("this fork was given the random number " + drawn + "; -jvmArgsAppend -D"
+                    + PROPERTY + "=" + drawn + " repeats its random choices");
             return drawn;
         }
         if (!property.matches("[1-9][0-9]{0,8}")) {

@@ -27,7 +27,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * same commands and keeps no time. The difference is the overhead of the harness in every
  * throughput of this suite.
  */
-@BenchmarkQuestion("What do the stamps and the histogram of a closed loop cost a command?")
+@BenchmarkQuestion("What do the harness's timestamps and histogram cost per command?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)

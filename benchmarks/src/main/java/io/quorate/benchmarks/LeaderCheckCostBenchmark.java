@@ -9,7 +9,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * with followers that check their leader every {@code checkIntervalMs}. A check may take as long as
  * the shortest election timeout, so that no pause of the machine deposes the leader.
  */
-@BenchmarkQuestion("What do frequent leader checks cost in commits?")
+@BenchmarkQuestion("How much commit throughput do frequent leader checks cost?")
 public class LeaderCheckCostBenchmark extends CommitThroughputBenchmark {
     /** With 0 there are no checks. */
     @Param({"10"})

@@ -37,7 +37,7 @@ import org.openjdk.jmh.infra.IterationParams;
  * middle of a change.
  */
 @BenchmarkQuestion(
-        "How long does it take to replace all members, and how wide is the gap in commits?")
+        "How long does it take to replace all members, and how long do commits pause?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)

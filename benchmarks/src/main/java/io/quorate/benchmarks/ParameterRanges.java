@@ -105,7 +105,8 @@ public final class ParameterRanges {
             FailoverTrial.requireRoundTripFits(config);
         }
         if (name.startsWith("CatchUp") || name.equals("Snapshot.installed")) {
-            require(config.nodes() >= 3, "nodes", "3 or more, for a majority while one is away");
+            require(config.nodes() >= 3, "nodes", "3 or more, so that a majority remains while one"
+                    + " member is down");
         }
         checkDirectory();
         checkLoad(is("client", "network"));
@@ -137,7 +138,7 @@ public final class ParameterRanges {
         range("touchedMib", 128, ANY);                   // less is too little for a member
         range("shards", 1, MemberDirectory.SHARDS_MAX);
         parse("shards", shards -> require(number("shards") == 1 || number("shards") % 3 == 0,
-                "shards", "1 or a multiple of 3, as each member leads a third"));
+                "shards", "1 or a multiple of 3, because each member leads a third of the shards"));
         if (Network.isAskedFor(params)) {
             checkRelay();
             checkTimeoutsOfExamples(NetworkFiles.of(params),
@@ -148,10 +149,11 @@ public final class ParameterRanges {
     private void checkRelay() {
         final Links links = Links.ofLabel(params.get(Links.KEY));
         if (links.hasHosts()) {
-            throw new IllegalArgumentException(name + " gets its network from a relay on loopback,"
-                    + (links == Links.SSH ? " and your hosts have their own network: leave out"
-                            + " --hosts" : " which test hosts cannot reach: leave out links=hosts")
-                    + ", or network and " + Network.ROUND_TRIP);
+            throw new IllegalArgumentException(name + " simulates the network with a relay on"
+                    + " loopback," + (links == Links.SSH
+                            ? " but your hosts use their real network: leave out --hosts"
+                            : " which test hosts cannot reach: leave out links=hosts")
+                    + ", or leave out the parameters network and " + Network.ROUND_TRIP);
         }
     }
 
@@ -159,18 +161,19 @@ public final class ParameterRanges {
         final double roundTripMs = network.longestRoundTripMs(nodes);
         final double neededMs = ProcessClusterPlan.HEARTBEAT_MS + roundTripMs;
         if (neededMs >= ProcessClusterPlan.ELECTION_TIMEOUT_MS) {
-            throw new IllegalArgumentException("the members of " + name + " have the election"
-                    + " timeout of examples/, and its " + ProcessClusterPlan.ELECTION_TIMEOUT_MS
-                    + " ms must be above the heartbeat of " + ProcessClusterPlan.HEARTBEAT_MS
-                    + " ms plus " + network.describeRoundTrip(nodes) + ", or no leader lasts:"
-                    + " shorten the round trip, or run a scenario with longer timeouts");
+            throw new IllegalArgumentException("the members of " + name + " use the settings in"
+                    + " examples/, whose election timeout of "
+                    + ProcessClusterPlan.ELECTION_TIMEOUT_MS + " ms must be above the heartbeat of "
+                    + ProcessClusterPlan.HEARTBEAT_MS + " ms plus "
+                    + network.describeRoundTrip(nodes) + ", or no leader can stay elected: shorten"
+                    + " the round trip, or run a scenario with longer timeouts");
         }
         final double commitMs = roundTripMs + IntStream.rangeClosed(1, nodes)
                 .mapToLong(id -> network.link(Network.CLIENT, id).longestRoundTripNs()).max()
                 .orElse(0) / 1e6;
         if (name.contains("Failover") && commitMs >= RESPONSE_TIMEOUT_MS) {
             throw new IllegalArgumentException("the client of " + name + " waits "
-                    + RESPONSE_TIMEOUT_MS + " ms for a reply, and a commit can take "
+                    + RESPONSE_TIMEOUT_MS + " ms for a reply, but a commit can take "
                     + Math.round(commitMs) + " ms on " + network.name()
                     + ": move the client closer to the members");
         }
@@ -183,7 +186,7 @@ public final class ParameterRanges {
         parse("member", id -> require(number("member") == 0 || RemoteCluster
                 .of(Path.of(params.get("cluster"))).withMembers().members().stream()
                 .anyMatch(peer -> peer.id() == number("member")),
-                "member", "an id of the cluster's file, or 0 for the leader"));
+                "member", "a member id from the cluster's file, or 0 for the leader"));
     }
 
     private void checkFloor() {
@@ -235,7 +238,7 @@ public final class ParameterRanges {
     private void checkDirectory() {
         final Path parent = TempDataDirectory.parent(params.getOrDefault("dir", ""));
         parse("dir", dir -> require(Files.isDirectory(parent) && Files.isWritable(parent), "dir",
-                "a directory that can be written to"));
+                "a writable directory"));
     }
 
     private void range(final String key, final long min, final long max) {
@@ -262,8 +265,8 @@ public final class ParameterRanges {
 
     private void require(final boolean holds, final String key, final String wanted) {
         if (!holds) {
-            throw new IllegalArgumentException(key + "=" + params.get(key) + " does not fit " + name
-                    + ": it must be " + wanted);
+            throw new IllegalArgumentException(key + "=" + params.get(key) + " is not valid for "
+                    + name + ": it must be " + wanted);
         }
     }
 }

@@ -27,7 +27,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * <p>Expect the same from all of them, as one thread decides the order, until there are more
  * threads than cores: from then on the scheduler is part of it. No latencies are recorded.
  */
-@BenchmarkQuestion("Do several producers get more committed than one?")
+@BenchmarkQuestion("Do several producer threads achieve more throughput than one?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)

@@ -25,7 +25,7 @@ import org.openjdk.jmh.infra.IterationParams;
  * {@link ReadBenchmark}: the same client and the same kinds of rings, in one thread, with nothing
  * between them. No read can be faster; batched ones should come near.
  */
-@BenchmarkQuestion("How many reads a second could there be if no member had to answer them?")
+@BenchmarkQuestion("How many reads a second can the ring buffers carry without a member?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)

@@ -46,7 +46,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * the killed one led. One shard is the failover of a single group. At the end it prints what a
  * member without load costs.
  */
-@BenchmarkQuestion("How long do the shards of a killed member not answer?")
+@BenchmarkQuestion("How long are the shards that a killed member led unavailable?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
@@ -107,7 +107,7 @@ public class ShardsFailoverBenchmark {
      */
     @Setup(Level.Invocation)
     public void choose() {
-        cluster.await("GREEN with a third of the leaders at each member", this::isReady);
+        cluster.await("all shards are GREEN and each member leads a third of them", this::isReady);
         if (idleShare == 0) {
             idleShare = settledShare();
             memoryBytes = cluster.member(1).memoryBytes();
@@ -119,7 +119,7 @@ public class ShardsFailoverBenchmark {
                 .mapToObj(shard -> new WitnessWrite(client.shard(shard), CompletableFuture::join))
                 .toList();
         LockSupport.parkNanos(FaultSchedule.ofExamples().drawWaitNs(random));
-        cluster.await("GREEN after the rest", this::isReady);
+        cluster.await("all shards are GREEN after the idle period", this::isReady);
         killed = shards == 1 ? leaders[0] : killed % MEMBERS + 1;
         final List<QuorateClient> touched = IntStream.range(0, shards)
                 .filter(shard -> leaders[shard] == killed).mapToObj(client::shard).toList();
@@ -189,7 +189,7 @@ public class ShardsFailoverBenchmark {
      */
     @TearDown(Level.Invocation)
     public void restart() {
-        cluster.await("every shard misses a copy", () -> IntStream.range(0, shards)
+        cluster.await("every shard reports a missing replica", () -> IntStream.range(0, shards)
                 .mapToObj(shard -> status(client.shard(shard)))
                 .noneMatch(status -> status == null || status.cluster() == ClusterHealth.GREEN));
         witnesses.forEach(WitnessWrite::verify);
@@ -198,8 +198,8 @@ public class ShardsFailoverBenchmark {
 
     @TearDown(Level.Trial)
     public void stop() {
-        System.out.printf(Locale.ROOT, "%d shards: without load a member takes %.1f %% of a"
-                + " processor, and %d MiB of memory%n", shards,
+        System.out.printf(Locale.ROOT, "%d shards: an idle member uses %.1f %% of a processor and"
+                + " %d MiB of memory%n", shards,
                 100 * idleShare, memoryBytes >> 20);
         client.close();
         try (ProcessCluster ending = cluster) {

@@ -34,7 +34,7 @@ import org.openjdk.jmh.infra.IterationParams;
  * loop: a stall counts once for each command of the window. With {@code threading=inline} the
  * restarted member's work also delays the leader, unlike on separate machines.
  */
-@BenchmarkQuestion("What do commits notice while a snapshot is taken or installed?")
+@BenchmarkQuestion("How does taking or installing a snapshot affect commits?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)

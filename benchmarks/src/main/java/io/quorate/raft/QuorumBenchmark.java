@@ -13,7 +13,7 @@ import org.openjdk.jmh.annotations.Setup;
  * Measures how long it takes to compute what a majority has reached. The baseline sorts a copy. It
  * is in the package of {@link Quorum}, which is not public.
  */
-@BenchmarkQuestion("What does it cost to know what a majority has reached?")
+@BenchmarkQuestion("What does it cost to compute the index that a majority has reached?")
 public class QuorumBenchmark extends MicroBenchmark {
     private static final int DRAWN = 1 << 10;
 

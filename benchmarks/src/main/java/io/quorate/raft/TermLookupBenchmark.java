@@ -12,7 +12,7 @@ import org.openjdk.jmh.annotations.Setup;
  * reply of a follower. {@code near} looks up entries at the end of the log, as those do,
  * {@code far} any entry. The baseline is an array with one term for each entry.
  */
-@BenchmarkQuestion("What does it cost to know the term of an entry?")
+@BenchmarkQuestion("What does it cost to look up the term of an entry?")
 public class TermLookupBenchmark extends MicroBenchmark {
     private static final int ENTRIES = 1 << 20;
     private static final int DRAWN = 1 << 10;

@@ -80,7 +80,7 @@ public enum Fault {
 
     /** Creates the error saying that this fault cannot be injected in {@code where}. */
     public IllegalArgumentException impossibleIn(final String where) {
-        return new IllegalArgumentException("fault " + label + " can't be injected in " + where);
+        return new IllegalArgumentException("fault " + label + " cannot be injected in " + where);
     }
 
     /** Returns whether the fault is instantaneous, so that nothing has to end it. */
@@ -95,8 +95,8 @@ public enum Fault {
      */
     public void requirePossible(final int members) {
         if (members < 2 && (strikesLinks() || this == TRANSFER)) {
-            throw new IllegalArgumentException("fault " + label + " needs two members at least, and"
-                    + " there is one: raise nodes, or choose another fault");
+            throw new IllegalArgumentException("fault " + label + " needs at least two members, but"
+                    + " there is only one: increase nodes, or choose another fault");
         }
     }
 

@@ -49,13 +49,13 @@ public final class TransferInjector implements AutoCloseable {
             ordered.join();
         } catch (final CompletionException e) {
             if (e.getCause() instanceof MissingRightException missing) {
-                throw new IllegalStateException("the fault transfer needs another key: "
+                throw new IllegalStateException("fault transfer needs a key with more rights: "
                         + missing.getMessage(), e);
             }
             if (!(e.getCause() instanceof ClientException told)
                     || told.outcome() == Outcome.NOT_LEADER) {
-                throw new IllegalStateException("no leader was there within "
-                        + TIMEOUT.toSeconds() + " s to be asked to hand over", e);
+                throw new IllegalStateException("cannot transfer leadership: no leader was found"
+                        + " within " + TIMEOUT.toSeconds() + " s", e);
             }
         }
     }

@@ -26,7 +26,7 @@ import org.openjdk.jmh.annotations.Warmup;
  * <p>The members' JIT compilers take both processors of a small host for 15 seconds and more, so it
  * warms up for 30.
  */
-@BenchmarkQuestion("How many commands a second do members commit that are processes of their own?")
+@BenchmarkQuestion("How many commands a second does a cluster of separate processes commit?")
 @Warmup(iterations = 15, time = 2)
 public class DeployedCommitsBenchmark extends CommitBenchmarkBase {
     @Param({"3"})

@@ -237,7 +237,7 @@ public final class DeployedCostMeter {
             throw new UncheckedIOException("cannot count system calls with strace", e);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while strace counts", e);
+            throw new IllegalStateException("interrupted while waiting for strace", e);
         }
     }
 

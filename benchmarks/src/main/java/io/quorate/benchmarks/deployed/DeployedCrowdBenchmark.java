@@ -90,14 +90,14 @@ public class DeployedCrowdBenchmark {
     @TearDown(Level.Invocation)
     public void leave() {
         gaps.report(clients + " clients connect");
-        System.out.printf(Locale.ROOT, "the leader's memory has grown by %.1f KiB for each%n",
+        System.out.printf(Locale.ROOT, "the leader's memory grew by %.1f KiB per client%n",
                 (leader.memoryBytes() - memoryBytes) / 1024.0 / clients);
         final boolean isSameLeader = leader.leads() && leader.counter(NodeCounter.TERM) == term;
         CloseHelper.closeAll(gaps, crowd);
         if (!isSameLeader) {
             cluster.close();                             // JMH skips the trial's teardown
-            throw new IllegalStateException("the cluster has lost its leader while the clients"
-                    + " connected, so the figure would include a failover");
+            throw new IllegalStateException("the cluster lost its leader while the clients were"
+                    + " connecting, so the result would include a failover");
         }
     }
 

@@ -135,8 +135,8 @@ public class DeployedFailoverBenchmark {
                 + " minutes");
         cluster.awaitRest();
         final ProcessCpuTime idle = idleTime();
-        System.out.printf(Locale.ROOT, "without load the busiest of %d members takes %.1f %% of a"
-                + " processor, and its JIT compiler %.1f %%, which rests after some minutes%n",
+        System.out.printf(Locale.ROOT, "the busiest of %d idle members uses %.1f %% of a processor;"
+                + " its JIT compiler uses another %.1f %%, but stops after a few minutes%n",
                 nodes, 100.0 * idle.otherNs() / IDLE_NS, 100.0 * idle.compilerNs() / IDLE_NS);
     }
 

@@ -50,7 +50,7 @@ final class IdleCrowd implements AutoCloseable {
         for (int left = clients; left > 0; left -= CLIENTS_PER_PROCESS) {
             start(Math.min(left, CLIENTS_PER_PROCESS), leader);
         }
-        System.out.printf(Locale.ROOT, "the leader's memory has grown by %.1f KiB for each of %d"
+        System.out.printf(Locale.ROOT, "the leader's memory grew by %.1f KiB for each of %d"
                 + " idle clients%n",
                 (leader.memoryBytes() - memoryBytes) / 1024.0 / clients, clients);
     }
@@ -76,7 +76,7 @@ final class IdleCrowd implements AutoCloseable {
         processes.forEach(ChildProcess::checkFailure);
         if (clients > 0 && cluster.awaitLeader().counter(NodeCounter.SESSIONS) < clients) {
             throw new IllegalStateException("some of the " + clients + " idle clients have lost"
-                    + " their sessions, so the figure would be that of fewer");
+                    + " their sessions, so the result would be for fewer clients");
         }
     }
 

@@ -75,7 +75,7 @@ final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
     private Reply awaitCommit(final CompletableFuture<Reply> write) {
         final Reply reply = ClientTarget.await(client, write);
         if (reply.outcome() != Outcome.COMMITTED) {
-            throw new IllegalStateException("a write ended as " + reply.outcome());
+            throw new IllegalStateException("a write failed with outcome " + reply.outcome());
         }
         return reply;
     }
@@ -92,7 +92,7 @@ final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
         final boolean hasOneClock = successor.host().isThisMachine();
         final long beforeNs =
                 hasOneClock ? timer.faultNs() : establishedBefore.get(writes.successorId() - 1);
-        cluster.await("the new leader tells when it was established", () -> {
+        cluster.await("the new leader publishes the time of its first commit", () -> {
             final long establishedNs = successor.counter(NodeCounter.ESTABLISHED_NS);
             return hasOneClock ? establishedNs - beforeNs > 0 : establishedNs != beforeNs;
         });

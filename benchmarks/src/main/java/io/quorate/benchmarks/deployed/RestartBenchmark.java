@@ -113,9 +113,9 @@ public class RestartBenchmark {
         while (!leadsASecondAtFullSpeed()) {
             cluster.verify();
             if (System.nanoTime() - deadlineNs > 0) {
-                throw new IllegalStateException(String.format(Locale.ROOT, "member 1 does not lead"
-                        + " at 90 %% of %,d commits/s within %d s; is the host busy with other"
-                        + " work? %s", usualRate, SECONDS_MAX, cluster.members()));
+                throw new IllegalStateException(String.format(Locale.ROOT, "member 1 did not regain"
+                        + " leadership and reach 90 %% of %,d commits/s within %d s; is the host"
+                        + " busy with other work? %s", usualRate, SECONDS_MAX, cluster.members()));
             }
         }
     }

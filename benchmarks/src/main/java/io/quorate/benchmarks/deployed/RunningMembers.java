@@ -40,6 +40,6 @@ public final class RunningMembers {
 
     private static IllegalStateException failure(final ProcessHandle process, final String what) {
         return new IllegalStateException("the member with pid " + process.pid() + " " + what
-                + ", so the figure would be that of a smaller cluster; run it again");
+                + ", so the result would be for a smaller cluster; run it again");
     }
 }

@@ -47,7 +47,7 @@ final class TcpCrowd implements AutoCloseable {
         } catch (final RuntimeException e) {
             close();
             throw new IllegalStateException("only " + clients.size() + " of " + count + " clients"
-                    + " could be made; they need \"ulimit -n " + (3 * count + 1000) + "\"", e);
+                    + " could be created; they need \"ulimit -n " + (3 * count + 1000) + "\"", e);
         }
     }
 

@@ -60,7 +60,7 @@ public record ComparedDetector(String label, DetectorSettings settings, int time
     /** Returns the detector with the given label. */
     public static ComparedDetector ofLabel(final String label) {
         return ALL.stream().filter(contender -> contender.label.equals(label)).findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("there is no contender '" + label
+                .orElseThrow(() -> new IllegalArgumentException("unknown contender '" + label
                         + "': choose from " + ALL.stream().map(ComparedDetector::label).toList()));
     }
 

@@ -49,6 +49,6 @@ public enum DisturbanceKind {
                 return weather;
             }
         }
-        throw new IllegalArgumentException("there is no weather '" + label + "'");
+        throw new IllegalArgumentException("unknown weather '" + label + "'");
     }
 }

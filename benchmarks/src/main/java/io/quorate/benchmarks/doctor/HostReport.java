@@ -43,19 +43,19 @@ public record HostReport(List<Finding> findings, RecommendedTimeouts prescriptio
             final Consumer<String> progress) throws IOException {
         final HostNoiseSnapshot before = HostNoiseSnapshot.now();
         final long shareNs = durationNs / 8;
-        progress.accept("keeping time for " + seconds(shareNs) + " s");
+        progress.accept("measuring timer accuracy for " + seconds(shareNs) + " s");
         final TimerJitterProbe idle = TimerJitterProbe.take(shareNs);
         // of others: no load yet
         final Map<String, Double> noise = HostNoiseSnapshot.now().since(before);
-        progress.accept("the same for " + seconds(6 * shareNs) + " s beside three nodes that"
-                + " commit all they can");
+        progress.accept("measuring timer accuracy for " + seconds(6 * shareNs) + " s while three"
+                + " members commit at full speed");
         final TimerJitterProbe loaded;
         final BusyCluster busy = new BusyCluster(directory);
         try (busy) {
             busy.start();
             loaded = TimerJitterProbe.take(6 * shareNs);
         }
-        progress.accept("syncing " + directory + " for " + seconds(shareNs) + " s");
+        progress.accept("measuring disk syncs in " + directory + " for " + seconds(shareNs) + " s");
         final Histogram syncNs = measureFsyncs(directory, shareNs);
         final List<Finding> findings = new ArrayList<>(time(idle, loaded));
         findings.add(new Finding("longest commit under load, us",
@@ -63,7 +63,8 @@ public record HostReport(List<Finding> findings, RecommendedTimeouts prescriptio
         findings.add(new Finding("sync of a page, us: p50 / p99",
                 micros(syncNs, 50) + " / " + micros(syncNs, 99),
                 syncNs.getValueAtPercentile(99) / MICROS <= SLOW_SYNC_US ? ""
-                        : "commits wait for it: use a faster disk, or durability = page-cache"));
+                        : "slow syncs delay commits: use a faster disk, or"
+                                + " durability = page-cache"));
         noise.forEach((what, percent) -> findings.add(new Finding(
                 what.replace('_', ' ').replace(" percent", ", %"),
                 String.format(Locale.ROOT, "%.2f", percent), advice(what, percent))));
@@ -80,7 +81,7 @@ public record HostReport(List<Finding> findings, RecommendedTimeouts prescriptio
                         + micros(late, 99), ""),
                 new Finding("hiccup, us: p99.9 / max", micros(late, 99.9) + " / "
                         + micros(late, 100), idle.hiccupNs() < TimeUnit.MILLISECONDS.toNanos(5)
-                                ? "" : "neighbours take the processor: timeouts must bear it"),
+                                ? "" : "other work delays threads: allow for that in the timeouts"),
                 new Finding("hiccup under load, us: p99.9 / max",
                         micros(loaded.overshootNs(), 99.9) + " / "
                                 + micros(loaded.overshootNs(), 100), ""));
@@ -88,9 +89,11 @@ public record HostReport(List<Finding> findings, RecommendedTimeouts prescriptio
 
     private static String advice(final String what, final double percent) {
         if (what.startsWith("steal")) {
-            return percent <= STEAL_PERCENT_MAX ? "" : "the hypervisor takes it: measure elsewhere";
+            return percent <= STEAL_PERCENT_MAX ? ""
+                    : "the hypervisor steals CPU time: use another host";
         }
-        return percent <= PRESSURE_PERCENT_MAX ? "" : "others wait for it too: stop them first";
+        return percent <= PRESSURE_PERCENT_MAX ? ""
+                : "other processes compete for this resource: stop them first";
     }
 
     private static String micros(final Histogram nanos, final double percentile) {

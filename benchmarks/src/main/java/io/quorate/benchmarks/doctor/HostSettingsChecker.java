@@ -25,13 +25,13 @@ final class HostSettingsChecker {
     List<Finding> all() {
         final long cores = number("cpu", "available_to_jvm");
         add("cores for this JVM", fact("cpu", "available_to_jvm"), cores >= CORES_WANTED ? ""
-                : "let no node spin (idle = backoff), and run nothing beside it");
+                : "few cores: use idle = backoff, and run nothing else on this host");
         final String governor = fact("cpu", "governor");
         add("governor", governor, governor.equals("performance") || governor.startsWith("not")
-                ? "" : "set it to performance: clocks that ramp up make the first election slow");
+                ? "" : "set it to performance: frequency scaling slows down the first election");
         add("/dev/shm, MiB", mib("memory", "dev_shm_bytes"),
                 number("memory", "dev_shm_bytes") >= SHM_BYTES_WANTED ? ""
-                        : "a media driver's buffers may not fit: mount more, or set its directory");
+                        : "Aeron's buffers may not fit: enlarge /dev/shm");
         for (final String limit : List.of("rmem_max", "wmem_max")) {
             final long bytes = number("network", limit + "_bytes");
             add("net.core." + limit + ", MiB", mib("network", limit + "_bytes"),
@@ -40,17 +40,17 @@ final class HostSettingsChecker {
         }
         add("file system of the directory", fact("log_directory", "file_system"),
                 fact("log_directory", "file_system").equals("tmpfs")
-                        ? "it is memory: a sync there proves nothing" : "");
+                        ? "tmpfs is in memory, so its sync times are not those of a disk" : "");
         add("JDK", fact("jvm", "version") + ", " + fact("jvm", "gc"), "");
         add("JVM arguments", fact("jvm", "arguments").isEmpty() ? "none"
                 : fact("jvm", "arguments").split(" ", -1).length + " given", "");
         add("profilers", profilers(), "");
         final Optional<AsyncProfilerSetup> flames = AsyncProfilerSetup.ofThisHost();
         add("flame graphs", flames.map(by -> "sampled by " + by.event()).orElse("no"),
-                flames.isEmpty() ? "async-profiler may not sample here, or has no library"
+                flames.isEmpty() ? "async-profiler is not permitted or not supported on this host"
                         : flames.get().event().equals("cpu") ? ""
-                        : "no kernel frames: sysctl kernel.perf_event_paranoid=1 gives"
-                                + " perf events");
+                        : "no kernel frames: enable perf events with sysctl"
+                                + " kernel.perf_event_paranoid=1");
         return findings;
     }
 

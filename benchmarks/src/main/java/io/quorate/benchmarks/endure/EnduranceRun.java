@@ -70,7 +70,7 @@ public final class EnduranceRun {
     private final Map<Fault, LongSummaryStatistics> catchUpsNs = new EnumMap<>(Fault.class);
     private final VerifyingWriteLoad load = new VerifyingWriteLoad();
     private final long beganNs = System.nanoTime();
-    private volatile String doing = "the cluster starts";
+    private volatile String doing = "starting the cluster";
     private ProcessCluster cluster;
 
     /** A run that prints its lines there, from two threads. */
@@ -97,7 +97,7 @@ public final class EnduranceRun {
             IntStream.rangeClosed(1, SIZE).forEach(this::awaitCaughtUp);
             load.start(cluster, plan.seed);
             strikeAll();
-            doing = "the last answers come, and every key is read";
+            doing = "waiting for the last replies and reading back every key";
             load.finish();
         } catch (final IllegalStateException e) {
             cause = doing + ": " + e.getMessage() + (e.getCause() == null ? ""
@@ -106,7 +106,8 @@ public final class EnduranceRun {
             progress.shutdown();
         }
         final List<Problem> problems = load.problems();
-        printTable(cause == null ? "" : " by the answers alone; not all keys were read");
+        printTable(cause == null ? ""
+                : " (judged only by the replies; not all keys were read back)");
         problems.stream().limit(TOLD_PROBLEMS).forEach(problem ->
                 out.accept(problem.kind() + ": " + problem.text()));
         if (cause != null) {
@@ -116,15 +117,15 @@ public final class EnduranceRun {
     }
 
     private void strikeAll() {
-        doing = "clients begin";
+        doing = "starting the clients";
         awaitWrites();
         final long endNs = System.nanoTime() + plan.length.toNanos();
         for (int i = 0; i < plan.strikes && System.nanoTime() - endNs < 0
                 && load.problems().isEmpty(); i++) {
             strike();
-            doing = "all members run";
+            doing = "all members are running";
             final long calmNs = System.nanoTime() + (long) (random.nextDouble() * CALM_NS);
-            cluster.await("the calm between strikes ends", () -> System.nanoTime() - calmNs >= 0);
+            cluster.await("the pause between faults ends", () -> System.nanoTime() - calmNs >= 0);
         }
     }
 
@@ -203,7 +204,7 @@ public final class EnduranceRun {
     private void awaitWrites() {
         final long enough = load.total(WriteLedger::acknowledged)
                 + VerifyingWriteLoad.ALL_UNDER_WAY;
-        cluster.await("clients are answered", () -> {
+        cluster.await("the clients receive replies", () -> {
             load.checkFailure();
             return load.total(WriteLedger::acknowledged) >= enough;
         });
@@ -224,7 +225,7 @@ public final class EnduranceRun {
         catchUpsNs.forEach((fault, ns) -> out.accept(String.format(Locale.ROOT, "%-14s  %7d  %s",
                 fault.label(), ns.getCount(), seconds(Math.max(0, ns.getMax())))));
         out.accept("");
-        row("longest time without a leader that answers", seconds(load.longestGapNs()));
+        row("longest time without an acknowledged write", seconds(load.longestGapNs()));
         row("acknowledged", load.total(WriteLedger::acknowledged));
         row("in doubt", load.total(WriteLedger::inDoubt));
         row("lost", count(Kind.LOST) + limit);

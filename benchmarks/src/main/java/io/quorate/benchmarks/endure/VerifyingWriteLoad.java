@@ -119,8 +119,8 @@ final class VerifyingWriteLoad implements AutoCloseable {
         final Reply reply =
                 writer.client.read(ReadLevel.LINEARIZABLE, KeyValue.get(key.name())).join();
         if (!reply.outcome().isDone()) {
-            throw new IllegalStateException("key " + key.name() + " could not be read in the end: "
-                    + reply.outcome());
+            throw new IllegalStateException("cannot read key " + key.name() + " for the final"
+                    + " check: " + reply.outcome());
         }
         synchronized (this) {
             writer.ledger.check(key, KeyValue.text(reply.bytes()));

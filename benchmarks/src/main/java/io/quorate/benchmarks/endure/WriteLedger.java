@@ -116,8 +116,8 @@ final class WriteLedger {
         final long value = found == null ? NONE : Long.parseLong(found);
         final boolean isDoubled = write.key.isMarker || value >= write.number;
         return new Problem(isDoubled ? Kind.DOUBLED : Kind.LOST, "command " + write.number
-                + " was to change key " + write.key.name + " from " + words(write.from) + " to "
-                + words(write.to) + " and was answered " + status + ", as the key had "
+                + " tried to change key " + write.key.name + " from " + words(write.from) + " to "
+                + words(write.to) + ", but the reply was " + status + " because the key had "
                 + words(value));
     }
 
@@ -146,7 +146,7 @@ final class WriteLedger {
                 : value == key.written;
         if (!isRight) {
             problems.add(new Problem(value < key.acknowledged ? Kind.LOST : Kind.DOUBLED,
-                    "key " + key.name + " holds " + words(value) + " in the end, but "
+                    "key " + key.name + " holds " + words(value) + " at the end of the run, but "
                             + words(key.acknowledged) + " was acknowledged"));
         }
     }

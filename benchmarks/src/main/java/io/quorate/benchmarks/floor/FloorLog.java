@@ -46,7 +46,7 @@ final class FloorLog implements AutoCloseable {
                 StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             return channel.map(FileChannel.MapMode.READ_WRITE, 0, length);
         } catch (final IOException e) {
-            throw new IllegalStateException("cannot make the log " + path + ": " + e, e);
+            throw new IllegalStateException("cannot create the log " + path + ": " + e, e);
         }
     }
 

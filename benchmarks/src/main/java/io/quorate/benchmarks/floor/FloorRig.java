@@ -104,7 +104,7 @@ public final class FloorRig implements LoadTarget {
                     + " not " + legs);
         }
         if (legs == LEGS_OF_NETWORK && payload > REQUEST_BYTES_MAX) {
-            throw new IllegalArgumentException("with legs=4, payload must be up to "
+            throw new IllegalArgumentException("with legs=4, payload must be at most "
                     + REQUEST_BYTES_MAX + " bytes, not " + payload);
         }
     }
@@ -155,8 +155,8 @@ public final class FloorRig implements LoadTarget {
             turn();
             if (System.nanoTime() - startNs > CONNECT_NS) {
                 close();
-                throw new IllegalStateException("the floor's parts have not met within 10 s;"
-                        + " is UDP on 127.0.0.1 blocked?");
+                throw new IllegalStateException("the members of the Floor benchmark did not connect"
+                        + " to each other within 10 s; is UDP on 127.0.0.1 blocked?");
             }
         }
     }

@@ -85,7 +85,7 @@ public final class HistoryFile {
             try {
                 object = Objects.requireNonNull(MAPPER.readTree(text));
             } catch (final JsonProcessingException e) {
-                throw wrong("is no JSON object: " + e.getOriginalMessage(), e);
+                throw wrong("is not a JSON object: " + e.getOriginalMessage(), e);
             }
         }
 
@@ -95,7 +95,7 @@ public final class HistoryFile {
             final JsonNode returned = object.path("return");
             final boolean isOpen = outcome == Outcome.UNKNOWN || returned.isNull();
             if (outcome == Outcome.OK && isOpen) {
-                throw wrong("has outcome ok and no return", null);
+                throw wrong("has outcome ok but no return time", null);
             }
             return new HistoryLine(new Operation<>((int) number("client"),
                     object.path("key").asText(),
@@ -121,7 +121,7 @@ public final class HistoryFile {
             final String text = object.path(field).asText();
             final List<String> known = Stream.of(words).map(ParameterLabels::of).toList();
             if (!known.contains(text)) {
-                throw wrong("has " + field + " '" + text + "', which is none of " + known, null);
+                throw wrong("has " + field + " '" + text + "', which is not one of " + known, null);
             }
             return words[known.indexOf(text)];
         }
@@ -132,14 +132,14 @@ public final class HistoryFile {
 
         private long number(final String field) {
             if (!object.path(field).isIntegralNumber()) {
-                throw wrong("has no whole number as " + field, null);
+                throw wrong("needs a whole number in the field " + field, null);
             }
             return object.path(field).asLong();
         }
 
         private boolean truth(final String field) {
             if (!object.path(field).isBoolean()) {
-                throw wrong("has neither true nor false as " + field, null);
+                throw wrong("needs true or false in the field " + field, null);
             }
             return object.path(field).asBoolean();
         }

@@ -100,7 +100,7 @@ public final class HistoryRun {
                 faults.turn(nowNs);
             }
             if (nowNs - tellNs >= 0) {
-                progress.accept(String.format(Locale.ROOT, "%,d operations, faults struck: %s",
+                progress.accept(String.format(Locale.ROOT, "%,d operations, faults injected: %s",
                         workload.done(), faults.struck()));
                 tellNs = nowNs + TELL_NS;
             }

@@ -52,7 +52,7 @@ public final class TomlTable {
             return new TomlTable(kind, file, new TomlLineNumbers(text), "", TOML.readTree(text));
         } catch (final JsonProcessingException e) {
             throw new BadInputException(file + ", line " + (e.getLocation() == null
-                    ? "?" : e.getLocation().getLineNr()) + ": is no TOML: "
+                    ? "?" : e.getLocation().getLineNr()) + ": invalid TOML: "
                     + e.getOriginalMessage(), e);
         }
     }
@@ -75,7 +75,7 @@ public final class TomlTable {
     public List<TomlTable> tables(final String key) {
         final JsonNode list = value(key);
         if (!list.isMissingNode() && !list.isArray()) {
-            throw wrong(key, "must stand in double brackets: [[" + key + "]]");
+            throw wrong(key, "must be written in double brackets: [[" + key + "]]");
         }
         return IntStream.range(0, list.size()).mapToObj(i -> new TomlTable(kind, file, lines,
                 TomlLineNumbers.join(path, key) + '[' + i + ']', list.get(i))).toList();
@@ -92,7 +92,7 @@ public final class TomlTable {
     }
 
     public Optional<String> text(final String key) {
-        return valid(key, JsonNode::isTextual, "must be a text in quotes").map(JsonNode::asText);
+        return valid(key, JsonNode::isTextual, "must be a quoted string").map(JsonNode::asText);
     }
 
     /** Reads a key whose value is one string or a list of strings. */
@@ -156,7 +156,7 @@ public final class TomlTable {
         } else if (value.isValueNode()) {
             values.put(key, value.asText());
         } else {
-            throw wrong(key, "must be one value");
+            throw wrong(key, "must be a single value");
         }
     }
 

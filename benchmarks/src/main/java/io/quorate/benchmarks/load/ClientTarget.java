@@ -48,8 +48,8 @@ public class ClientTarget implements LoadTarget {
 
     private static int requireSessionWindow(final int window) {
         if (window > WINDOW_MAX) {
-            throw new IllegalArgumentException("a session has a window of " + WINDOW_MAX
-                    + "; with a client over the network, window must not be " + window);
+            throw new IllegalArgumentException("window must be at most " + WINDOW_MAX + " (the"
+                    + " limit of a session) for a client over the network, not " + window);
         }
         return window;
     }
@@ -66,8 +66,8 @@ public class ClientTarget implements LoadTarget {
     public void noteLeader() {
         notedTerm = term();
         if (notedTerm == 0) {
-            throw new IllegalStateException("the member that is measured knows no leader; run it"
-                    + " again when \"quorate status\" shows a healthy cluster");
+            throw new IllegalStateException("the member under test does not know of a leader; run"
+                    + " it again when \"quorate status\" shows a healthy cluster");
         }
     }
 
@@ -75,7 +75,7 @@ public class ClientTarget implements LoadTarget {
     public final void requireSameLeader() {
         if (notedTerm != 0 && term() != notedTerm) {
             throw new IllegalStateException("the cluster has lost its leader during an iteration,"
-                    + " so the figure would include a failover; run it again");
+                    + " so the result would include a failover; run it again");
         }
     }
 
@@ -108,9 +108,9 @@ public class ClientTarget implements LoadTarget {
     public void turn() {
         final int workCount = client.doWork();
         if (failure != null) {
-            throw new IllegalStateException("a request was answered " + failure
-                    + " while it was measured" + (failure == Outcome.REFUSED
-                            ? ", as for a key without the right write; " : "; ")
+            throw new IllegalStateException("a request failed with outcome " + failure + " during"
+                    + " the measurement" + (failure == Outcome.REFUSED
+                            ? ", possibly because its key has no right to write; " : "; ")
                     + this);
         }
         if (shortSleeps == null) {

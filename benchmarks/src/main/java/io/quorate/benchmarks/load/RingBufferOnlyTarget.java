@@ -74,6 +74,6 @@ public final class RingBufferOnlyTarget implements LoadTarget {
 
     @Override
     public String toString() {
-        return "rings alone";
+        return "ring buffers only";
     }
 }

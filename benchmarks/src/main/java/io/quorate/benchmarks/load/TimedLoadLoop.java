@@ -23,8 +23,8 @@ public abstract class TimedLoadLoop {
 
     TimedLoadLoop(final LoadTarget target, final int payload) {
         if (payload < PAYLOAD_MIN) {
-            throw new IllegalArgumentException("payload must be " + PAYLOAD_MIN + " or more, as"
-                    + " each command begins with its number; not " + payload);
+            throw new IllegalArgumentException("payload must be " + PAYLOAD_MIN + " or more, not "
+                    + payload + ", because each command begins with its number");
         }
         this.target = target;
         command = new UnsafeBuffer(ByteBuffer.allocateDirect(payload));

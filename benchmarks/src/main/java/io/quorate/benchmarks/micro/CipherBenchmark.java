@@ -15,7 +15,7 @@ import org.openjdk.jmh.annotations.Setup;
  * connection does, and works on byte arrays. It is the least that {@code security = required} adds
  * to a message: once at the sender, once at the receiver.
  */
-@BenchmarkQuestion("What does the JDK's cipher cost for one frame, to seal it and to open it?")
+@BenchmarkQuestion("What does it cost to encrypt and decrypt one frame with the JDK's cipher?")
 public class CipherBenchmark extends MicroBenchmark {
     private static final int TAG_BITS = 128;
 

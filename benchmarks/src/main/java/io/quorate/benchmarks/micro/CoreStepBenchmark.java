@@ -38,7 +38,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * same commands to the same log, always in batches of {@value #STEP}.
  */
 @BenchmarkQuestion(
-        "What does the protocol itself cost a command, without a disk, a wire or a thread?")
+        "What does the protocol alone cost per command, without disk, network or threads?")
 public class CoreStepBenchmark extends MicroBenchmark {
     static final int STEP = ParameterRanges.CORE_STEP_COMMANDS;
 

@@ -12,7 +12,7 @@ import org.openjdk.jmh.annotations.Setup;
  * What does the checksum of an entry cost? The baseline is a copy of the same bytes, which every
  * entry pays several times over.
  */
-@BenchmarkQuestion("What does the checksum of an entry cost, beside a copy of its bytes?")
+@BenchmarkQuestion("What does an entry's checksum cost, compared with copying its bytes?")
 public class CrcBenchmark extends MicroBenchmark {
     @Param({"32", "256", "1024", "65536"})
     public int bytes;

@@ -16,7 +16,7 @@ import org.openjdk.jmh.annotations.Setup;
  * head of the message that carries a run of them? The baseline is a copy of the payload.
  */
 @BenchmarkQuestion(
-        "What does it cost to write and to check an entry, and the message that carries it?")
+        "What does it cost to encode and validate an entry and the message that carries it?")
 public class FrameBenchmark extends MicroBenchmark {
     private static final long CLUSTER = 7;
 
@@ -63,7 +63,7 @@ public class FrameBenchmark extends MicroBenchmark {
     public long decodeHead() {
         final int length = written.fixedLength();
         if (Message.validate(written.buffer(), 0, length, CLUSTER) != Message.Validity.SOUND) {
-            throw new IllegalStateException("the head that was just written is not sound");
+            throw new IllegalStateException("the header that was just written is not valid");
         }
         read.wrap(written.buffer(), 0, length);
         return read.prevIndex() + read.prevTerm() + read.commitIndex() + read.round();

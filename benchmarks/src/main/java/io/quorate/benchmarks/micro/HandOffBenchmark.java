@@ -39,7 +39,7 @@ import org.openjdk.jmh.infra.Control;
  * leaves out rest. With more threads than cores the scheduler is part of the score.
  */
 @BenchmarkQuestion(
-        "How many requests a second do other threads hand to a node's own, and get answered?")
+        "How many requests a second can a member's thread answer for other threads?")
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
 public class HandOffBenchmark extends MicroBenchmark {

@@ -29,7 +29,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * cycle gathers them; the log is purged behind them, as by snapshots. The baseline of the runs is
  * the copy of as many bytes.
  */
-@BenchmarkQuestion("What does an entry cost a log, appended and read, in memory and in files?")
+@BenchmarkQuestion("What does it cost to append and read a log entry, in memory and in files?")
 public class LogBenchmark extends MicroBenchmark {
     static final int ENTRIES = ParameterRanges.LOG_ENTRIES;
 

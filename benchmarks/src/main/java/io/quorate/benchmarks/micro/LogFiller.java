@@ -82,14 +82,14 @@ final class LogFiller {
             final int code = new ProcessBuilder(command).redirectErrorStream(true)
                     .redirectOutput(said).start().waitFor();
             if (code != 0) {
-                throw new IllegalStateException("no log could be filled in " + directory + ": "
+                throw new IllegalStateException("cannot fill a log in " + directory + ": "
                         + Files.readString(said.toPath()));
             }
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot start a process that fills a log", e);
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while a log was filled", e);
+            throw new IllegalStateException("interrupted while filling a log", e);
         }
     }
 

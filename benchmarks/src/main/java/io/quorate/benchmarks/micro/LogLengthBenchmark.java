@@ -23,7 +23,7 @@ import org.openjdk.jmh.annotations.Warmup;
  * <p>What the kernel writes back meanwhile is in it: 10^8 entries of 32 bytes are 6 GiB, and a disk
  * that cannot take them as fast as they come holds the log up, not its length.
  */
-@BenchmarkQuestion("Does an append cost more in a log that is long?")
+@BenchmarkQuestion("Does an append cost more in a long log?")
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
 @Warmup(iterations = 0)

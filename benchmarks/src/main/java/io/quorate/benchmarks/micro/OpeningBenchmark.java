@@ -43,7 +43,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * -p dir=} a disk with room.
  */
 @BenchmarkQuestion(
-        "How long does it take to open a long log, after it was closed and after a kill?")
+        "How long does it take to open a long log, after a clean shutdown and after a kill?")
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
 @Fork(5)
@@ -130,8 +130,8 @@ public class OpeningBenchmark extends MicroBenchmark {
         try (Storage storageToClose = opened) {
             opened = null;
             if (raft.lastIndex() < entries) {
-                throw new IllegalStateException("of " + entries + " entries "
-                        + storageToClose.log().lastIndex() + " were found");
+                throw new IllegalStateException("expected " + entries + " entries, but found "
+                        + storageToClose.log().lastIndex());
             }
         }
     }

@@ -18,7 +18,7 @@ import org.openjdk.jmh.annotations.Setup;
  * next command of a random session, which the session table checks and answers. The baseline draws
  * the session and writes the same header, without the table.
  */
-@BenchmarkQuestion("What does exactly-once cost a command, with up to a million sessions?")
+@BenchmarkQuestion("What does exactly-once execution cost, with up to a million sessions?")
 public class SessionBenchmark extends MicroBenchmark {
     private static final int TIMEOUT_MS = 60_000;
     private static final int DRAWN = 1 << 16;

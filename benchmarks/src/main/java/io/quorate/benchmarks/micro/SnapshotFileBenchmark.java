@@ -28,7 +28,7 @@ import org.openjdk.jmh.infra.Blackhole;
  * How fast is a snapshot written until it is durable, and read again? Its blocks are made once, and
  * checked by the writer as those of any snapshot. The baseline of reading is a copy in memory.
  */
-@BenchmarkQuestion("How fast is a snapshot written until it is durable, and read again?")
+@BenchmarkQuestion("How long does it take to write a snapshot durably, and to read it back?")
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
 public class SnapshotFileBenchmark extends MicroBenchmark {
     private static final long CLUSTER = 1;

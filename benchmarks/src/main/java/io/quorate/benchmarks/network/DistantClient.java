@@ -90,7 +90,7 @@ public final class DistantClient implements TransportFactory, LivenessFactory {
     }
 
     private static TransportException onlyForClients() {
-        return new TransportException(NAME + " is for the clients of benchmarks; choose another"
+        return new TransportException(NAME + " is only for benchmark clients; choose another"
                 + " transport or link for a member");
     }
 }

@@ -77,7 +77,7 @@ public final class NetworkFiles {
             return parse(label.isEmpty() ? Network.KEY : label, word, text(file));
         }
         return Network.parse(word).orElseThrow(() -> new BadInputException("there is no network "
-                + word + "; did you mean " + TypoSuggestion.to(word, PRESETS) + "? Give "
+                + word + "; did you mean " + TypoSuggestion.to(word, PRESETS) + "? Use "
                 + String.join(", ", PRESETS) + ", none, or a file whose name ends in .toml"));
     }
 
@@ -112,7 +112,8 @@ public final class NetworkFiles {
         final Map<String, Link> pairs = new TreeMap<>();
         for (final TomlTable table : ofPairs) {
             if (pairs.put(pair(table), link(table, between)) != null) {
-                throw table.wrong(SITES, "names the same two as an earlier [[pair]]; remove one");
+                throw table.wrong(SITES, "names the same two sites as an earlier [[pair]]; remove"
+                        + " one");
             }
         }
         if (ofBetween.text(ROUND_TRIP).isEmpty()) {
@@ -124,8 +125,8 @@ public final class NetworkFiles {
     private void checkPlaces(final List<String> members, final String client) {
         if (sites.isEmpty() || new HashSet<>(sites).size() < sites.size()
                 || !sites.stream().allMatch(site -> site.matches(Network.SITE))) {
-            throw top.wrong(SITES, "must list different names of letters, digits and dashes, such"
-                    + " as sites = [\"west\", \"east\"]");
+            throw top.wrong(SITES, "must list distinct names made of letters, digits and dashes,"
+                    + " such as sites = [\"west\", \"east\"]");
         }
         members.forEach(site -> requireSite(top, "members", site));
         if (!client.isEmpty()) {
@@ -133,16 +134,16 @@ public final class NetworkFiles {
         }
         for (final String site : sites) {
             if (!members.contains(site) && !client.equals(site)) {
-                throw top.wrong(SITES, "has " + site + ", where neither a member nor the client is;"
-                        + " add it to members, or remove it");
+                throw top.wrong(SITES, "includes " + site + ", which has neither a member nor the"
+                        + " client; add it to members, or remove it");
             }
         }
     }
 
     private void requireSite(final TomlTable table, final String key, final String site) {
         if (!sites.contains(site)) {
-            throw table.wrong(key, "names \"" + site + "\", which is no site; did you mean "
-                    + TypoSuggestion.to(site, sites) + "?");
+            throw table.wrong(key, "names \"" + site + "\", which is not listed in sites; did you"
+                    + " mean " + TypoSuggestion.to(site, sites) + "?");
         }
     }
 

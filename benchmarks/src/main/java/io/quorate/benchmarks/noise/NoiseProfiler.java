@@ -41,7 +41,7 @@ public final class NoiseProfiler implements InternalProfiler {
 
     @Override
     public String getDescription() {
-        return "What disturbed each iteration: steal, pressure, switches, GC, JIT, hiccups";
+        return "What disturbed each iteration: steal, pressure, context switches, GC, JIT, hiccups";
     }
 
     @Override

@@ -91,8 +91,8 @@ final class AgentConnection implements AutoCloseable {
         try {
             return request(AgentFrame.CALL, AgentFrame.serialized(task)).thenApply(this::result);
         } catch (final IOException e) {
-            throw new UncheckedIOException("a task for host " + host + " captures what cannot be"
-                    + " sent: " + e.getMessage(), e);
+            throw new UncheckedIOException("a task for host " + host + " captures a value that"
+                    + " cannot be serialized: " + e.getMessage(), e);
         }
     }
 
@@ -101,8 +101,8 @@ final class AgentConnection implements AutoCloseable {
         try {
             return (T) AgentFrame.result(body);
         } catch (final IOException e) {
-            throw new UncheckedIOException("host " + host + " has returned what is not plain data: "
-                    + e.getMessage(), e);
+            throw new UncheckedIOException("host " + host + " returned a result that is not plain"
+                    + " data: " + e.getMessage(), e);
         }
     }
 

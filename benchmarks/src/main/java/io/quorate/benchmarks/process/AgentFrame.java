@@ -56,7 +56,7 @@ final class AgentFrame {
         final byte kind = in.readByte();
         final int length = in.readInt();
         if (length < 0 || length > BYTES_MAX) {
-            throw new IOException("something else has written into the connection");
+            throw new IOException("another program wrote to the connection");
         }
         final byte[] body = new byte[length];
         in.readFully(body);

@@ -125,7 +125,7 @@ public class ChildProcess {
             return;
         }
         if (!awaitExit(process)) {
-            throw new IllegalStateException(name + " does not end; its process id is " + pid());
+            throw new IllegalStateException(name + " did not exit; its process id is " + pid());
         }
         guard.release();
         clean();
@@ -153,7 +153,7 @@ public class ChildProcess {
      */
     public final void checkFailure() {
         if (isWanted && !process.isAlive()) {
-            throw new IllegalStateException(name + " ended by itself with exit code "
+            throw new IllegalStateException(name + " exited unexpectedly with code "
                     + process.exitValue() + ": " + lastLines());
         }
         if (isWanted) {

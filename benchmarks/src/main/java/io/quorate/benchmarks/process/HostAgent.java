@@ -70,7 +70,7 @@ final class HostAgent {
         while (System.nanoTime() - heardNs < SILENCE_NS && Files.exists(copies)) {
             LockSupport.parkNanos(PING_NS);
         }
-        System.err.println("the command has ended or fallen silent");
+        System.err.println("the quorate command has exited or stopped responding");
         exit();
     }
 

@@ -38,9 +38,10 @@ final class HostNetwork {
                 : own.stream().filter(wanted::contains).toList();
         if (chosen.isEmpty()) {
             throw new BadInputException("host " + target.name() + (given.isEmpty()
-                    ? " was reached at none of its IPv4 addresses " + own
-                    : " has the IPv4 addresses " + own + ", and " + given + " is none of them")
-                    + "; write " + target.name() + "=ADDRESS with the one that the others reach");
+                    ? " was not reached by ssh at any of its IPv4 addresses " + own
+                    : " has the IPv4 addresses " + own + ", and " + given + " is not one of them")
+                    + "; write " + target.name() + "=ADDRESS with the address that the other hosts"
+                    + " can reach");
         }
         return chosen.get(0);
     }

@@ -175,6 +175,6 @@ public final class MemberProcess extends ChildProcess {
         return directory.getFileName() + (runs() ? " in term " + counter(NodeCounter.TERM)
                 + " follows " + counter(NodeCounter.LEADER) + ", has applied "
                 + counter(NodeCounter.APPLIED_INDEX) + " of " + counter(NodeCounter.LAST_INDEX)
-                : " does not run");
+                : " is not running");
     }
 }

@@ -24,8 +24,9 @@ import org.agrona.CloseHelper;
  * members would only wait for an election that never ends.
  */
 final class NetworkCheck {
-    static final String CLIENT_REMEDY = "the client runs here and does not go through ssh, so run"
-            + " the command in the hosts' network, or name other addresses as HOST=ADDRESS";
+    static final String CLIENT_REMEDY = "the client runs on this machine and does not connect"
+            + " through ssh, so run the command inside the hosts' network, or specify other"
+            + " addresses as HOST=ADDRESS";
 
     private static final String MEMBER_PORTS = "the ports 10,000 to 31,999";
     private static final int WAIT_MS = 10_000;
@@ -106,7 +107,7 @@ final class NetworkCheck {
         final InetSocketAddress at = socketOf(to);
         if (!parties.get(from).host.call(() -> isEchoed(at))) {
             throw blocked(from, to, "UDP", "let the firewall pass datagrams of 1,408 bytes to "
-                    + (to == 0 ? "all ports" : MEMBER_PORTS) + ", or do without them by -p "
+                    + (to == 0 ? "all ports" : MEMBER_PORTS) + ", or avoid UDP with -p "
                     + (from == 0 || to == 0 ? "clientTransport=tcp" : "transport=tcp"));
         }
     }

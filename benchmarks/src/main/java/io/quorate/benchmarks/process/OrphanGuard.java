@@ -87,7 +87,8 @@ public final class OrphanGuard implements AutoCloseable, Signaller {
     /** Runs {@code start}, which starts a process, or throws if this JVM is shutting down. */
     static synchronized void unlessJvmEnds(final String name, final Runnable start) {
         if (isJvmEnding) {
-            throw new IllegalStateException(name + " is not started, as this JVM ends");
+            throw new IllegalStateException("cannot start " + name + " because this JVM is shutting"
+                    + " down");
         }
         start.run();
     }

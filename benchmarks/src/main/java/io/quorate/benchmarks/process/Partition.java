@@ -129,7 +129,8 @@ public final class Partition implements AutoCloseable {
                 shell.outputWriter(StandardCharsets.UTF_8)
                         .append("add element ip " + table + " cut { " + senders + " }\n").flush();
             } catch (final IOException e) {
-                throw new UncheckedIOException("the host " + host.address() + " is gone", e);
+                throw new UncheckedIOException("the host " + host.address() + " is no longer"
+                        + " reachable", e);
             }
         }
 

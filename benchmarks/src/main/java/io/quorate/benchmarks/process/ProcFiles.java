@@ -56,8 +56,8 @@ public final class ProcFiles {
         try (Stream<Path> threads = Files.list(file(pid, "task"))) {
             return threads.toList();
         } catch (final IOException e) {
-            throw new BadInputException("threads of a process can be counted on Linux alone: " + e,
-                    e);
+            throw new BadInputException("the threads of a process can only be counted on Linux: "
+                    + e, e);
         }
     }
 

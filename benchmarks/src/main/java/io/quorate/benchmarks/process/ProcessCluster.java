@@ -104,10 +104,10 @@ public final class ProcessCluster implements ClusterUnderTest {
             return new Relay(ports, NodeConfig.loadCluster(remote.file()).wire(), plan.network,
                     seeds.nextLong());
         } catch (final IOException e) {
-            throw new BadInputException("the links between processes can be neither struck nor"
-                    + " delayed on this host, as it lends no addresses such as 127.8.1.2 (Linux"
-                    + " does): leave out "
-                    + (plan.network.isNone() ? "--processes" : "the network"), e);
+            throw new BadInputException("cannot cut or delay the links between processes, because"
+                    + " this host cannot listen on loopback addresses such as 127.8.1.2 (Linux"
+                    + " can): leave out " + (plan.network.isNone() ? "--processes" : "the network"),
+                    e);
         }
     }
 
@@ -195,7 +195,7 @@ public final class ProcessCluster implements ClusterUnderTest {
     /** Waits until a member leads, and returns it. */
     public MemberProcess awaitLeader() {
         final int[] leader = {0};
-        await("a member leads", () -> (leader[0] = leaderId()) != 0);
+        await("a leader is elected", () -> (leader[0] = leaderId()) != 0);
         return member(leader[0]);
     }
 
@@ -224,8 +224,8 @@ public final class ProcessCluster implements ClusterUnderTest {
         while (!condition.getAsBoolean()) {
             turn(true);
             if (System.nanoTime() - deadlineNs > 0) {
-                throw new IllegalStateException("not within " + plan.timeout.toSeconds() + " s: "
-                        + what + "; " + members);
+                throw new IllegalStateException("timed out after " + plan.timeout.toSeconds()
+                        + " s waiting until " + what + "; " + members);
             }
             LockSupport.parkNanos(LOOK_NS);
         }
@@ -293,8 +293,9 @@ public final class ProcessCluster implements ClusterUnderTest {
                 } catch (final ClientException e) {
                     verify();
                     if (System.nanoTime() - beganNs > plan.timeout.toNanos()) {
-                        throw new IllegalStateException("not within " + plan.timeout.toSeconds()
-                                + " s: " + what + "; " + members + "; " + e.getMessage(), e);
+                        throw new IllegalStateException("timed out after "
+                                + plan.timeout.toSeconds() + " s waiting until " + what + "; "
+                                + members + "; " + e.getMessage(), e);
                     }
                     LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
                 }
@@ -358,7 +359,7 @@ public final class ProcessCluster implements ClusterUnderTest {
      */
     public void awaitCaughtUp() {
         verify();
-        await("all members to catch up with the load", () -> members.stream()
+        await("all members have caught up with the load", () -> members.stream()
                 .mapToLong(member -> member.counter(NodeCounter.APPLIED_INDEX)).distinct()
                 .count() == 1);
     }

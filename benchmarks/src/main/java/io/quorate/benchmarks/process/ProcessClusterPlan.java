@@ -303,7 +303,7 @@ public final class ProcessClusterPlan {
     /** Describes the special settings of the members' JVMs, as text to append to a label. */
     String describeJvm() {
         return (touchedBytes == 0 ? "" : ", with " + (touchedBytes >> 20)
-                + " MiB of heap touched in each")
+                + " MiB of heap pre-touched in each")
                 + (flags.isEmpty() ? "" : ", " + String.join(" ", flags));
     }
 }

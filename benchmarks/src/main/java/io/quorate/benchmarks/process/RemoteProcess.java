@@ -169,7 +169,7 @@ final class RemoteProcess extends Process implements Signaller {
         public void write(final byte[] from, final int offset, final int length)
                 throws IOException {
             if (!send(Arrays.copyOfRange(from, offset, offset + length))) {
-                throw new IOException("process " + pid + " takes no more input");
+                throw new IOException("process " + pid + " no longer accepts input");
             }
         }
 

@@ -62,7 +62,7 @@ public final class SshHosts implements AutoCloseable {
                     + (targets.size() == 1 ? "" : "s") + ", and copying the suite there");
             final List<SshHost> hosts = logIn(targets, opened);
             requireDistinct(hosts);
-            progress.accept("checking that the hosts and this machine reach each other");
+            progress.accept("checking that the hosts and this machine can reach each other");
             final String client = HostNetwork.addressTowards(hosts.get(0).target());
             final List<Map<String, String>> network =
                     NetworkCheck.run(Host.at(client), hosts, traffic);
@@ -174,8 +174,8 @@ public final class SshHosts implements AutoCloseable {
 
     /** The error for {@code links=ssh} without hosts. */
     public static BadInputException notGiven() {
-        return new BadInputException("the links 'ssh' need your hosts; name them as in \"quorate"
-                + " run DeployedCommits --hosts a,b,c\"");
+        return new BadInputException("links=ssh needs your own hosts; name them with --hosts, as in"
+                + " \"quorate run DeployedCommits --hosts a,b,c\"");
     }
 
     static Host client() {
@@ -192,7 +192,7 @@ public final class SshHosts implements AutoCloseable {
             inherited.forEach(SshHost::printLoss);
         }
         if (id > inherited.size()) {
-            throw new BadInputException("member " + id + " needs a host, and --hosts names only "
+            throw new BadInputException("member " + id + " needs a host, but --hosts names only "
                     + inherited.size());
         }
         return inherited.get(id - 1);

@@ -48,17 +48,17 @@ final class SshLogin {
             }
             find_java() {
                 for java; do is_recent "$java" && return; done
-                fail "has no Java 17 or newer${found:-, nor any other}; install one, or name its" \\
-                    "bin/java with --hosts-java"
+                fail "has no Java 17 or newer${found:-, and no other Java}; install one, or" \\
+                    "name its bin/java with --hosts-java"
             }
-            [ "$(uname -s)" = Linux ] || fail "runs $(uname -s), and members need Linux"
+            [ "$(uname -s)" = Linux ] || fail "runs $(uname -s), but members need Linux"
             umask 077
             parent=${parent:-${TMPDIR:-/tmp}}
             case $parent in /*) ;; *) parent=$PWD/${parent#"~/"} ;; esac
-            case $parent in *:*) fail "cannot use $parent, because Java takes a colon for the" \\
-                "end of a path; name another directory with --hosts-dir" ;; esac
+            case $parent in *:*) fail "cannot use $parent, because Java treats a colon as a" \\
+                "path separator; name another directory with --hosts-dir" ;; esac
             work=$(mktemp -d "$parent/quorate-host-XXXXXXXX") ||
-                fail "has no directory $parent that can be written to; name one with --hosts-dir"
+                fail "has no writable directory $parent; name one with --hosts-dir"
             trap 'clean > /dev/null 2>&1' EXIT
             trap 'exit 1' HUP INT PIPE TERM
             login=

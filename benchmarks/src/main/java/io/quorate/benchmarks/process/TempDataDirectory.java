@@ -33,7 +33,7 @@ public final class TempDataDirectory implements AutoCloseable {
                     + "-"));
         } catch (final IOException e) {
             throw new IllegalArgumentException("dir=" + parent
-                    + " is no directory that can be written to; name another", e);
+                    + " is not a writable directory; choose another", e);
         }
     }
 

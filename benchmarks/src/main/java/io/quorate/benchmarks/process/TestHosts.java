@@ -136,10 +136,10 @@ public final class TestHosts implements AutoCloseable {
             }
             return Links.HOSTS;
         } catch (final IOException e) {
-            final String why = "test hosts cannot be made here (" + e.getMessage() + ")";
+            final String why = "cannot create test hosts on this machine (" + e.getMessage() + ")";
             if (isAsked) {
-                throw new BadInputException(why + "; run as root, allow user namespaces, or ask"
-                        + " for the links 'loopback'", e);
+                throw new BadInputException(why + "; run as root, allow user namespaces, or use the"
+                        + " links 'loopback'", e);
             }
             out.println("note: " + why + ", so this run uses " + Links.LOOPBACK.description());
             out.flush();
@@ -178,7 +178,7 @@ public final class TestHosts implements AutoCloseable {
         }
         if (links != Links.HOSTS && !links.label().equals(System.getenv(LINKS_VARIABLE))) {
             throw new IllegalStateException("only \"quorate peers --links " + links.label()
-                    + "\" makes such links; set links=hosts");
+                    + "\" can create such links; set links=hosts");
         }
         final String[] pids = isOnClient() ? System.getenv(VARIABLE).split(",", -1) : new String[0];
         if (id >= pids.length) {

@@ -75,7 +75,8 @@ public final class AsyncProfilerSetup {
             file.toFile().deleteOnExit();
             return file;
         } catch (final IOException e) {
-            throw new IllegalStateException("cannot take async-profiler's library from the jar", e);
+            throw new IllegalStateException("cannot extract async-profiler's library from the jar",
+                    e);
         }
     }
 

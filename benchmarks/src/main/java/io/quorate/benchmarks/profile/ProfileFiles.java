@@ -50,7 +50,7 @@ public final class ProfileFiles {
         try (Stream<Path> tree = Files.walk(directory)) {
             return tree.filter(file -> file.toString().endsWith("." + ending)).sorted().toList();
         } catch (final IOException e) {
-            throw new IllegalStateException("cannot look into " + directory, e);
+            throw new IllegalStateException("cannot list " + directory, e);
         }
     }
 }

@@ -28,7 +28,7 @@ import org.agrona.CloseHelper;
  */
 public final class ExternalFaultInjector implements AutoCloseable {
     private static final long PATIENCE_SECONDS = 60;
-    private static final String ENDED = "it has ended";
+    private static final String ENDED = "the injector has exited";
 
     private record Order(String words, CompletableFuture<String> answer) {
     }
@@ -56,7 +56,7 @@ public final class ExternalFaultInjector implements AutoCloseable {
                     .redirectError(ProcessBuilder.Redirect.INHERIT).start();
         } catch (final IOException e) {
             throw new BadInputException("the injector cannot be started: " + e.getMessage()
-                    + "; name a program that may be executed", e);
+                    + "; name an executable program", e);
         }
         try {
             give("faults");
@@ -64,8 +64,8 @@ public final class ExternalFaultInjector implements AutoCloseable {
             faults.forEach(Fault::ofLabel);
         } catch (final IllegalStateException | IllegalArgumentException e) {
             close();
-            throw new BadInputException(e.getMessage() + "; \"quorate scenario --help\" tells what"
-                    + " an injector is to answer", e);
+            throw new BadInputException(e.getMessage() + "; \"quorate scenario --help\" explains"
+                    + " how an injector must reply", e);
         }
     }
 
@@ -131,7 +131,7 @@ public final class ExternalFaultInjector implements AutoCloseable {
 
     private IllegalStateException failed(final String words, final String why) {
         return new IllegalStateException(
-                "the injector " + command + " was ordered \"" + words + "\": " + why);
+                "the injector " + command + " did not carry out \"" + words + "\": " + why);
     }
 
     /** Waits up to a minute for the program to end all faults and exit. Idempotent. */

@@ -38,8 +38,9 @@ final class GetLoadTarget extends ClientTarget {
         try {
             new AdminClient(client, () -> client.idle(client.doWork())).findLeader();
         } catch (final ClientException e) {
-            throw new IllegalStateException("member=0 asks for the leader, and none was found: "
-                    + e.getMessage() + ". If there is one, list it in the cluster's file", e);
+            throw new IllegalStateException("member=0 asks for the leader, but no leader was"
+                    + " found: " + e.getMessage() + ". If there is one, list it in the cluster's"
+                    + " file", e);
         }
     }
 
@@ -53,8 +54,8 @@ final class GetLoadTarget extends ClientTarget {
         final List<Peer> asked = cluster.members().stream()
                 .filter(peer -> member == 0 || peer.id() == member).toList();
         if (asked.isEmpty()) {
-            throw new IllegalArgumentException("member " + member + " is not one of those that "
-                    + cluster.file() + " names; 0 is the leader");
+            throw new IllegalArgumentException("member " + member + " is not listed in "
+                    + cluster.file() + "; use a listed id, or 0 for the leader");
         }
         return asked;
     }
@@ -71,6 +72,6 @@ final class GetLoadTarget extends ClientTarget {
 
     @Override
     public String toString() {
-        return "reads of a cluster elsewhere";
+        return "reads from a remote cluster";
     }
 }

@@ -59,8 +59,8 @@ public final class PutLoadTarget extends ClientTarget {
         final long found = reply.bytes().length < 2 + Long.BYTES ? -1
                 : new UnsafeBuffer(reply.bytes()).getLong(2);
         if (found != last) {
-            throw new SafetyViolation("command " + last + " was answered as committed, and what is"
-                    + " read after it is command " + found + " (-1 is none)");
+            throw new SafetyViolation("command " + last + " was acknowledged as committed, but a"
+                    + " later read returned command " + found + " (-1 means none)");
         }
     }
 
@@ -74,6 +74,6 @@ public final class PutLoadTarget extends ClientTarget {
 
     @Override
     public String toString() {
-        return "puts to a cluster elsewhere";
+        return "puts to a remote cluster";
     }
 }

@@ -12,7 +12,7 @@ import org.openjdk.jmh.annotations.Param;
  * more.
  */
 @BenchmarkQuestion(
-        "How many commands a second does a cluster elsewhere commit, and how long does each take?")
+        "How many commands a second does a remote cluster commit, and how long does each take?")
 public class RemoteCommitsBenchmark extends CommitBenchmarkBase {
     @Param({""})
     public String cluster;

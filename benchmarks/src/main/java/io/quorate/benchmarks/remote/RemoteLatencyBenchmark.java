@@ -22,7 +22,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * on. After each iteration the newest value is read back; one that is not there is an error.
  */
 @BenchmarkQuestion(
-        "How long does a commit take in a cluster elsewhere while commands come at a fixed rate?")
+        "How long does a commit take in a remote cluster when commands arrive at a fixed rate?")
 @BenchmarkMode(Mode.SampleTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
 public class RemoteLatencyBenchmark extends ClientBenchmarkBase {

@@ -19,7 +19,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * cluster. A lease needs members whose {@code promise} is set; without one such a read is confirmed
  * by a round.
  */
-@BenchmarkQuestion("How many reads a second does a cluster elsewhere answer at each level?")
+@BenchmarkQuestion("How many reads a second does a remote cluster answer at each level?")
 public class RemoteReadsBenchmark extends ClientBenchmarkBase {
     @Param({""})
     public String cluster;

@@ -150,7 +150,7 @@ final class MemberEventLog {
         if (end > CAPACITY && found.size() == CAPACITY) {
             throw new IllegalStateException("member " + member + " has changed its role or leader"
                     + " more than " + CAPACITY + " times in one trial; this machine needs longer"
-                    + " timeouts, and \"quorate tune\" finds them");
+                    + " timeouts, which \"quorate tune\" can find");
         }
         return found;
     }

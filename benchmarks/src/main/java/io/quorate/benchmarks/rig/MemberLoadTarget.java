@@ -72,8 +72,9 @@ public final class MemberLoadTarget implements LoadTarget {
         return at == At.LEADER ? leader : rig.members().stream()
                 .filter(other -> other != leader
                         && other.id() > rig.config().nodes() == (at == At.OBSERVER)).findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("nodes=1 has no follower, and"
-                        + " observers=0 no observer: raise them, or set member=leader"));
+                .orElseThrow(() -> new IllegalArgumentException("there is no follower with nodes=1,"
+                        + " and no observer with observers=0: increase that parameter, or set"
+                        + " member=leader"));
     }
 
     @Override
@@ -149,7 +150,7 @@ public final class MemberLoadTarget implements LoadTarget {
 
     private IllegalStateException unexpected(final Outcome outcome) {
         return new IllegalStateException("member " + member.id() + " answered " + outcome
-                + " while it was measured; " + rig);
+                + " during the measurement; " + rig);
     }
 
     @Override

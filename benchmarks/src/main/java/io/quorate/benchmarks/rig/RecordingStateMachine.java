@@ -66,8 +66,8 @@ public final class RecordingStateMachine implements StateMachine {
 
     private void requireSame(final long index, final long number) {
         if (remembers(index) && commands[(int) index & MASK] != number) {
-            throw new SafetyViolation("member " + member + " came back with command " + number
-                    + " at index " + index + " where it had applied "
+            throw new SafetyViolation("member " + member + " restarted and applied command "
+                    + number + " at index " + index + ", where it had applied command "
                     + commands[(int) index & MASK] + " before");
         }
     }
@@ -130,12 +130,12 @@ public final class RecordingStateMachine implements StateMachine {
     public void requireHolds(final long index, final long number) {
         if (index > lastIndex) {
             throw new SafetyViolation("lost: command " + number + " was acknowledged at index "
-                    + index + ", and member " + member + " has applied up to " + lastIndex
-                    + " only");
+                    + index + ", but member " + member + " has only applied up to index "
+                    + lastIndex);
         }
         if (remembers(index) && commands[(int) index & MASK] != number) {
             throw new SafetyViolation("lost: command " + number + " was acknowledged at index "
-                    + index + ", and member " + member + " has applied "
+                    + index + ", but member " + member + " has applied command "
                     + commands[(int) index & MASK] + " there");
         }
     }

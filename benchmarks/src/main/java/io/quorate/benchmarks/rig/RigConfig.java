@@ -55,25 +55,25 @@ public record RigConfig(int nodes, int observers, int spares, int heartbeatMs,
         require(observers >= 0 && observers <= 10, "observers must be 0 to 10, not " + observers);
         require(heartbeatMs >= 1, "heartbeatMs must be 1 or more, not " + heartbeatMs);
         require(electionTimeoutMinMs > heartbeatMs, "electionTimeoutMinMs=" + electionTimeoutMinMs
-                + " must be above heartbeatMs=" + heartbeatMs + ": raise it, ten heartbeats are"
-                + " plenty");
+                + " must be above heartbeatMs=" + heartbeatMs + ": raise it (ten heartbeats are"
+                + " enough)");
         require(electionTimeoutMaxMs >= electionTimeoutMinMs, "electionTimeoutMaxMs="
                 + electionTimeoutMaxMs + " must not be below electionTimeoutMinMs="
-                + electionTimeoutMinMs + ": raise it, twice as much is usual");
+                + electionTimeoutMinMs + ": raise it (twice the minimum is usual)");
         ParameterLabels.require("transport", transport, "loopback", "aeron-ipc", "aeron-udp",
                 "tcp");
         ParameterLabels.require("storage", storage, "memory", "mapped", "chronicle");
         require(durability == Durability.MEMORY || !storage.equals("memory"), "storage=memory"
-                + " cannot give durability=" + durability.label()
+                + " does not support durability=" + durability.label()
                 + ": set durability=memory, or storage=mapped or chronicle");
         require(durability != Durability.MEMORY || storage.equals("memory"), "storage=" + storage
-                + " gives more than durability=memory: set durability=page-cache or fsync, or"
+                + " does not support durability=memory: set durability=page-cache or fsync, or"
                 + " storage=memory");
         require(payload >= Long.BYTES && payload <= 1 << 20,
                 "payload must be 8 to 1048576 bytes, not " + payload);
         require(!hasLinks || transport.equals("aeron-udp") || transport.equals("tcp"),
                 "evidence=connection needs members with addresses, which transport=" + transport
-                        + " has not: set transport=aeron-udp or tcp, or evidence=timeout");
+                        + " does not provide: set transport=aeron-udp or tcp, or evidence=timeout");
     }
 
     private static void require(final boolean holds, final String otherwise) {

@@ -158,7 +158,7 @@ public abstract class RigMembersView implements RaftGroupView {
                 .mapToLong(member -> member.history().applied()).max().orElse(0);
         if (applied < commands || applied > commands + repeated) {
             throw new SafetyViolation(commands
-                    + " commands were acknowledged, and " + applied + " were applied");
+                    + " commands were acknowledged, but " + applied + " were applied");
         }
     }
 }

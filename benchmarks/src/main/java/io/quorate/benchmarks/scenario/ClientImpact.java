@@ -101,12 +101,12 @@ final class ClientImpact {
         lines.add(String.format(Locale.ROOT,
                 "longest gap  %s without an acknowledged write, from t+%.3f s", text(gapNs),
                 (gapFromNs - startNs) / 1e9));
-        lines.add(String.format(Locale.ROOT, "waited       %.2f request-seconds beyond the usual,"
-                + " which is %s (p99 before the first fault)", lostSeconds, text(usualNs)));
+        lines.add(String.format(Locale.ROOT, "waited       %.2f request-seconds more than the usual"
+                + " latency of %s (p99 before the first fault)", lostSeconds, text(usualNs)));
         lines.add(String.format(Locale.ROOT,
-                "retries      %,d sent again; turned away %s; dead-list entries %d",
+                "retries      %,d resent; refusals: %s; times a member was marked dead: %d",
                 effort.stream().mapToLong(ClientEffort::repeated).sum(),
-                refusals.isEmpty() ? "never" : list(refusals),
+                refusals.isEmpty() ? "none" : list(refusals),
                 effort.stream().mapToLong(ClientEffort::rests).sum()));
         return lines;
     }

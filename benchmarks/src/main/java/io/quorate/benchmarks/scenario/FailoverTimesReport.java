@@ -25,9 +25,10 @@ public final class FailoverTimesReport {
 
     private static final List<Line> LINES = List.of(
             new Line(Measure.FAILOVER_NS), new Line(Measure.DETECT_NS),
-            new Line("  of which: to the end of the stream",
+            new Line("  of which: until the link closed",
                     times -> times.get(Measure.STREAM_END_NS)),
-            new Line("  of which: to suspicion", times -> times.containsKey(Measure.STREAM_END_NS)
+            new Line("  of which: from then to suspicion",
+                    times -> times.containsKey(Measure.STREAM_END_NS)
                     ? times.get(Measure.DETECT_NS) - times.get(Measure.STREAM_END_NS) : null),
             new Line(Measure.STAND_NS), new Line(Measure.VOTE_NS), new Line(Measure.ANNOUNCE_NS),
             new Line(Measure.ESTABLISH_NS), new Line(Measure.CLIENT_NS));
@@ -48,8 +49,9 @@ public final class FailoverTimesReport {
         final long untimed = outcomes.stream().filter(each -> each.times().isEmpty()).count();
         if (untimed > 0) {
             return "no summary: " + untimed + " of " + outcomes.size() + " runs have no failover"
-                    + " time, and may be the slowest. Each must meet its expectations, and have"
-                    + " time for the election before the next step and the end";
+                    + " time, and they might be the slowest. A run is timed only if it meets its"
+                    + " expectations, and if its election finishes before the next step and before"
+                    + " the scenario ends";
         }
         final TextTable table = new TextTable().left("").right("p50").right("p90").right("p99")
                 .right("max").right("n");

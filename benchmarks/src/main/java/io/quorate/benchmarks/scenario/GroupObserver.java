@@ -109,7 +109,7 @@ final class GroupObserver {
         }
         if (now.linkEndedNs != 0 && now.linkEndedNs != linkEndedNs) {
             streamEndsNs.add(now.linkEndedNs);
-            log.accept("member " + id + " hears a stream end", now.linkEndedNs);
+            log.accept("member " + id + " sees a TCP link close", now.linkEndedNs);
         }
         final boolean isLeaderChanged = now.leader != leader || now.term != term;
         final long lastHeardNs = now.leader != 0 && now.leader != id ? heardNs : now.heardNs;
@@ -131,11 +131,11 @@ final class GroupObserver {
             }
             case CANDIDATE -> {
                 event(Kind.STANDS, id);
-                note(id, "stands in term " + now.term);
+                note(id, "starts an election in term " + now.term);
             }
             case LEADER -> {
                 if (now.term <= ledTerm) {               // it was only paused
-                    note(id, "goes on as the leader of term " + now.term);
+                    note(id, "continues as the leader of term " + now.term);
                     return;
                 }
                 ledTerm = now.term;
@@ -145,11 +145,11 @@ final class GroupObserver {
                 event(Kind.ELECTED, id);
                 unestablished = id;
                 commitAtElection = group.counter(id, NodeCounter.COMMIT_INDEX);
-                note(id, "leads in term " + now.term);
+                note(id, "becomes the leader in term " + now.term);
             }
             case FOLLOWER -> {
                 if (before == Role.LEADER) {
-                    note(id, "leads no more");
+                    note(id, "is no longer the leader");
                 }
                 if (now.leader != 0 && isLeaderChanged) {
                     event(Kind.HEARS_LEADER, id);

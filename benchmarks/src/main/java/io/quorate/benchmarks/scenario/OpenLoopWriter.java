@@ -93,8 +93,8 @@ final class OpenLoopWriter implements AutoCloseable {
         }
         final boolean isOver = firstPuts == FIRST_PUTS && open == 0;
         if (isOver && refusedFirstPuts == FIRST_PUTS) {
-            throw new BadInputException("the cluster takes no writes, so nothing was done to it: "
-                    + refusal.outcome() + " " + refusal.text());
+            throw new BadInputException("the cluster does not accept writes, so no fault was"
+                    + " injected: " + refusal.outcome() + " " + refusal.text());
         }
         return isOver;
     }
@@ -196,9 +196,9 @@ final class OpenLoopWriter implements AutoCloseable {
         final long newest = acknowledged[key] - 1;
         final long found = value == null ? -1 : Long.parseLong(value) - first;
         if (found < newest) {
-            lost.add("write " + newest + " of key " + key(key) + " was acknowledged, and "
-                    + (value == null ? "nothing" : found < 0 ? "what was there before"
-                            : "write " + found) + " is there");
+            lost.add("write " + newest + " of key " + key(key) + " was acknowledged, but the key"
+                    + " holds " + (value == null ? "no value"
+                            : found < 0 ? "a value from before this run" : "write " + found));
         }
     }
 

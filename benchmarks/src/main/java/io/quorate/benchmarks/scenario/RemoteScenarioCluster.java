@@ -64,27 +64,27 @@ final class RemoteScenarioCluster implements ClusterUnderTest {
     static void requirePossible(final Scenario scenario, final RemoteCluster cluster,
             final ExternalFaultInjector injector) {
         if (scenario.shards() > 1 || cluster.shards() > 1) {
-            throw new BadInputException("members that run elsewhere can't be played on with shards;"
-                    + " leave out --cluster, or set shards = 1");
+            throw new BadInputException("--cluster does not support shards, in the scenario or in"
+                    + " the cluster; leave out --cluster, or use shards = 1 in both");
         }
         for (int id = 1; id <= Math.max(scenario.members(), cluster.members().size()); id++) {
             if (id > scenario.members() || id > cluster.members().size()
                     || cluster.members().get(id - 1).id() != id
                     || cluster.isObserver(cluster.members().get(id - 1)) != id > scenario.nodes()) {
-                throw new BadInputException("the scenario is of voters 1 to " + scenario.nodes()
-                        + (scenario.observers() == 0 ? "" : " and observers to "
+                throw new BadInputException("the scenario needs voters 1 to " + scenario.nodes()
+                        + (scenario.observers() == 0 ? "" : " and observers up to id "
                                 + scenario.members())
-                        + ", and " + cluster.file() + " names " + names(cluster)
-                        + ": set nodes and observers in a scenario of your own, or choose another");
+                        + ", but " + cluster.file() + " lists " + names(cluster) + ": set nodes and"
+                        + " observers in your own scenario file, or choose another scenario");
             }
         }
         for (final ScenarioStep step : scenario.steps()) {
             if (step instanceof ScenarioStep.Strike strike && strike.fault() != Fault.TRANSFER
                     && (injector == null || !injector.can(strike.fault()))) {
-                throw new BadInputException("fault " + strike.fault().label() + " is done to"
-                        + " members elsewhere by an injector, and " + (injector == null
-                                ? "there is none: name one by --injector"
-                                : injector + " does not know it"));
+                throw new BadInputException("fault " + strike.fault().label() + " needs an injector"
+                        + " on a remote cluster, but " + (injector == null
+                                ? "there is none: name one with --injector"
+                                : injector + " does not support this fault"));
             }
         }
     }
@@ -96,7 +96,7 @@ final class RemoteScenarioCluster implements ClusterUnderTest {
 
     @Override
     public String label() {
-        return "a cluster elsewhere (" + cluster.file() + ") with settings of its own";
+        return "a remote cluster (" + cluster.file() + ") with its own settings";
     }
 
     @Override

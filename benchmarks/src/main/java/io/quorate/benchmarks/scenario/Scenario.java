@@ -48,7 +48,8 @@ public record Scenario(String name, String title, int nodes, int observers,
                 > timing.heartbeatNs() + other.longestRoundTripNs(nodes) ? Optional.empty()
                         : Optional.of("the election-timeout of " + name + " must be above its"
                                 + " heartbeat plus " + other.describeRoundTrip(nodes)
-                                + ", or no leader lasts: raise it in the table [cluster]");
+                                + ", or no leader can stay elected: raise it in the table"
+                                + " [cluster]");
     }
 
     /** The number of voters and observers. */

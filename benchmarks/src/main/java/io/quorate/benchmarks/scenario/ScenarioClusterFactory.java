@@ -29,8 +29,8 @@ public final class ScenarioClusterFactory {
      */
     public static ClusterUnderTest inProcess(final Scenario scenario, final long seed) {
         if (scenario.shards() > 1) {
-            throw new BadInputException("members with shards are processes of their own, or"
-                    + " simulated: add --processes or --sim");
+            throw new BadInputException("a scenario with shards cannot run in one JVM: add"
+                    + " --processes or --sim");
         }
         final NodeConfig node = scenario.config();
         final int entryBytes = node.limits().maxCommandLength() + SESSION_BYTES;
@@ -82,15 +82,15 @@ public final class ScenarioClusterFactory {
         final String transport = scenario.config().wire().transport();
         if (!transport.matches("aeron-udp|tcp")) {
             throw new BadInputException("--processes needs transport = \"aeron-udp\" or \"tcp\","
-                    + " not " + transport + ", which stays within one process");
+                    + " not " + transport + ", which only works within one process");
         }
         if (transport.equals("tcp") && scenario.strikes(Fault.LOSSY_LINK)) {
-            throw impossible(Fault.LOSSY_LINK, "only the kernel can lose the packets of a TCP"
+            throw impossible(Fault.LOSSY_LINK, "only the kernel can drop the packets of a TCP"
                     + " connection; choose transport = \"aeron-udp\"");
         }
         if (scenario.shards() > 1 && scenario.strikes(Fault.TRANSFER)) {
-            throw new BadInputException("fault transfer needs shards = 1 or --sim: between"
-                    + " processes, leaders of shards return to the member that is preferred");
+            throw new BadInputException("fault transfer needs shards = 1 or --sim: with processes,"
+                    + " the leadership of each shard returns to its preferred member");
         }
         return new ProcessCluster(plan(scenario).network(scenario.network(), () -> seed));
     }
@@ -113,19 +113,19 @@ public final class ScenarioClusterFactory {
      */
     static void requireInjectable(final Scenario scenario, final boolean hasFakeTime) {
         if (scenario.strikes(Fault.DISK_STALL)) {
-            throw impossible(Fault.DISK_STALL, "who does not administer a host can hold up none of"
-                    + " its disks, and SIGSTOP holds up more than the disk; choose another fault");
+            throw impossible(Fault.DISK_STALL, "stalling a disk needs administrator rights, and"
+                    + " SIGSTOP would stall the whole process; choose another fault");
         }
         if (scenario.strikes(Fault.CLOCK_STEP) && !hasFakeTime) {
-            throw impossible(Fault.CLOCK_STEP, "the host's clock is everybody's, and libfaketime,"
-                    + " which fakes that of one process, is not there: install it (Debian: apt"
-                    + " install libfaketime), name its directory in LD_LIBRARY_PATH");
+            throw impossible(Fault.CLOCK_STEP, "changing the clock of a single process needs"
+                    + " libfaketime, which was not found; install it (Debian: apt install"
+                    + " libfaketime), add its directory to LD_LIBRARY_PATH");
         }
     }
 
     private static BadInputException impossible(final Fault fault, final String reason) {
-        return new BadInputException("fault " + fault.label() + " cannot be done to a process: "
-                + reason + ", or leave out --processes: to members of one JVM, and in virtual time"
-                + " with --sim, it can be done");
+        return new BadInputException("fault " + fault.label() + " cannot be injected into a"
+                + " process: " + reason + ", or leave out --processes (the fault works in one JVM"
+                + " and with --sim)");
     }
 }

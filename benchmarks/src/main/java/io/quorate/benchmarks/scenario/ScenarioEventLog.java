@@ -90,12 +90,12 @@ class ScenarioEventLog {
             return "every member follows member " + leader;
         }
         if (leader == 0) {
-            return "nobody leads";
+            return "there is no leader";
         }
         final List<Integer> missing = IntStream.rangeClosed(1, scenario.members())
                 .filter(id -> !groups.get(0).follows(id, leader)).boxed().toList();
         return switch (missing.size()) {
-            case 0 -> "a voter lacks what was committed, or was not heard";
+            case 0 -> "a voter lacks committed entries, or has not responded";
             case 1 -> "member " + list(missing) + " does not follow member " + leader;
             default -> "members " + list(missing) + " do not follow member " + leader;
         };

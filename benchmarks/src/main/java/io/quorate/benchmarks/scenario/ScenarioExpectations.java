@@ -36,7 +36,7 @@ public final class ScenarioExpectations {
     ScenarioExpectations(final TomlTable table, final boolean hasShards) {
         written = table.node();
         end = table.word("end", ScenarioExpectations::health);
-        expectHealth(end, ScenarioEventLog::health, "health in the end is %s");
+        expectHealth(end, ScenarioEventLog::health, "final health is %s");
         expectHealth(table.word("worst", ScenarioExpectations::health), ScenarioEventLog::worst,
                 "health was %s at worst");
         expect(table.number("elections-min", 0, ELECTIONS_MAX), (seen, min) ->
@@ -58,24 +58,23 @@ public final class ScenarioExpectations {
         final Optional<Long> latencyNsMax = table.duration("latency-max");
         if (table.truth("served-in-end")) {
             checks.add(seen -> new Finding(seen.clients().isServedInEnd(),
-                    "requests of the last second are "
-                            + (seen.clients().isServedInEnd() ? "all" : "not all")
-                            + " acknowledged"));
+                    (seen.clients().isServedInEnd() ? "all" : "not all") + " requests of the last"
+                            + " second were acknowledged"));
         }
         expect(refusing, (seen, breaker) -> new Finding(seen.clients().refusedBy(breaker) > 0,
                 "breaker " + breaker + " refused " + seen.clients().refusedBy(breaker)
                         + " requests"));
         expect(latencyNsMax, (seen, maxNs) -> {
             final long p99 = seen.clients().p99AfterFaultNs();
-            return new Finding(p99 >= 0 && p99 <= maxNs, "requests that were served took "
-                    + (p99 < 0 ? "for ever" : text(p99)) + " at p99, expected at most "
+            return new Finding(p99 >= 0 && p99 <= maxNs, "p99 latency of served requests was "
+                    + (p99 < 0 ? "unknown (none was served)" : text(p99)) + ", expected at most "
                     + text(maxNs));
         });
     }
 
     private void expectOfShards(final TomlTable table) {
         expect(table.number("touched", 0, MemberDirectory.SHARDS_MAX), (seen, count) ->
-                new Finding(seen.touched().shards().size() == count, "a struck member led "
+                new Finding(seen.touched().shards().size() == count, "faults hit the leaders of "
                 + seen.touched().shards().size() + " shards, expected " + count));
         expect(table.duration("touched-wait-max"), (seen, maxNs) ->
                 atMostNs("longest wait of touched shards", seen.touched().waitNs(), maxNs));

@@ -84,13 +84,13 @@ public final class ScenarioFileParser {
     private void requireSound(final Scenario scenario, final Map<String, String> settings) {
         settings.forEach((key, value) -> {
             if (NOT_ITS_OWN.contains(key) || key.startsWith("member.")) {
-                throw cluster.wrong(key, "is the runner's to choose; leave it out");
+                throw cluster.wrong(key, "is set by the scenario runner; leave it out");
             }
             try {
                 NodeConfig.builder().set(key, value);
             } catch (final ConfigException e) {
                 throw cluster.wrongAt(key, e.getMessage()
-                        + "; [cluster] also has nodes, observers, touched-heap and jvm");
+                        + "; [cluster] also accepts nodes, observers, touched-heap and jvm");
             }
         });
         try {
@@ -128,8 +128,8 @@ public final class ScenarioFileParser {
     private static int heapBytes(final TomlTable table) {
         final int bytes = table.size("touched-heap").orElse(0);
         if (bytes != 0 && bytes < HEAP_MIN || bytes % (1 << 20) != 0) {
-            throw table.wrong("touched-heap", "must be whole MiB, 16MiB to 2047MiB, or 0B for what"
-                    + " a node happens to touch");
+            throw table.wrong("touched-heap", "must be a whole number of MiB from 16MiB to 2047MiB,"
+                    + " or 0B to pre-touch nothing");
         }
         return bytes;
     }
@@ -143,8 +143,8 @@ public final class ScenarioFileParser {
         final List<String> flags = words.isBlank() ? List.of() : List.of(words.strip().split(" +"));
         for (final String flag : flags) {
             if (!flag.startsWith("-")) {
-                throw table.wrong("jvm", "must be flags of a JVM, with spaces between, such as"
-                        + " -XX:TieredStopAtLevel=1; " + flag + " is none");
+                throw table.wrong("jvm", "must be JVM flags separated by spaces, such as"
+                        + " -XX:TieredStopAtLevel=1; " + flag + " is not a flag");
             }
         }
         return flags;
@@ -171,11 +171,11 @@ public final class ScenarioFileParser {
             final ScenarioStep step = step(table);
             table.requireNoMore();
             if (step.atNs() >= lengthNs) {
-                throw table.wrong("at", "is not before the end, which is length = "
-                        + lengthNs / 1_000_000 + "ms");
+                throw table.wrong("at", "must be before the end of the scenario, which has length"
+                        + " = " + lengthNs / 1_000_000 + "ms");
             }
             if (!steps.isEmpty() && step.atNs() < steps.get(steps.size() - 1).atNs()) {
-                throw table.wrong("at", "is earlier than the step before; put steps in order");
+                throw table.wrong("at", "is earlier than the previous step; put steps in order");
             }
             steps.add(step);
         }
@@ -185,26 +185,37 @@ public final class ScenarioFileParser {
     private ScenarioStep step(final TomlTable table) {
         final long atNs = table.duration("at").orElseThrow(
                 () -> table.wrong("at", "is missing: give a time, such as at = \"2s\""));
-        final Optional<Fault> fault = table.word("fault", Fault::ofLabel);
+        final Optional<Fault> fault = table.text("fault").map(label -> fault(table, label));
         final Optional<String> mended = table.text("mend");
         final Optional<Integer> rate = table.number("rate", 1, RATE_MAX);
         if (Stream.of(fault, mended, rate).filter(Optional::isPresent).count() != 1) {
-            throw table.wrong("at", "begins a step that must have one of fault, mend and rate");
+            throw table.wrongAt("at", "a step must have exactly one of the keys fault, mend and"
+                    + " rate");
         }
         return fault.map(which -> strike(table, atNs, which))
                 .or(() -> mended.map(target -> mend(table, atNs, target)))
                 .orElseGet(() -> new ScenarioStep.Rate(atNs, rate.orElseThrow()));
     }
 
+    /** Parses a fault's name. The error already begins with the key, so it is not added again. */
+    private static Fault fault(final TomlTable table, final String label) {
+        try {
+            return Fault.ofLabel(label);
+        } catch (final IllegalArgumentException e) {
+            throw table.wrongAt("fault", e.getMessage());
+        }
+    }
+
     private ScenarioStep strike(final TomlTable table, final long atNs, final Fault fault) {
         try {
             fault.requirePossible(nodes + observers);
         } catch (final IllegalArgumentException e) {
-            throw table.wrong("fault", "cannot be: " + e.getMessage());
+            throw table.wrongAt("fault", e.getMessage());
         }
         if (fault.endsProcess() && isInMemory) {
-            throw table.wrong("fault", "cannot be: with durability = memory a member that ends has"
-                    + " lost what it acknowledged; choose page-cache or fsync");
+            throw table.wrong("fault", fault.label() + " cannot be used with durability = memory,"
+                    + " because the member would lose acknowledged writes; choose page-cache or"
+                    + " fsync");
         }
         final List<String> targets = table.texts("target");
         if (targets.isEmpty()) {
@@ -212,7 +223,7 @@ public final class ScenarioFileParser {
         }
         targets.forEach(target -> requireTarget(table, "target", target));
         if (fault == Fault.TRANSFER && !targets.equals(List.of("leader"))) {
-            throw table.wrong("target", "of transfer must be \"leader\"");
+            throw table.wrong("target", "must be \"leader\" for fault transfer");
         }
         struck.addAll(targets);
         final FaultStrength usual = FaultStrength.usual(fault);
@@ -227,28 +238,28 @@ public final class ScenarioFileParser {
         if (target.matches("\\d{1,3}")) {
             final int id = Integer.parseInt(target);
             if (id < 1 || id > nodes + observers) {
-                throw table.wrong(key, "is member " + id + ", and there are members 1 to "
-                        + (nodes + observers));
+                throw table.wrong(key, "is member " + id + ", but the cluster only has members 1"
+                        + " to " + (nodes + observers));
             }
             return;
         }
         if (!NAMES.contains(target)) {
-            throw table.wrong(key, "is no member: \"" + target + "\"; did you mean "
+            throw table.wrong(key, "\"" + target + "\" is not a member; did you mean "
                     + TypoSuggestion.to(target, NAMES)
-                    + "? It may be leader, standby, another, observer"
-                    + " or a member's number");
+                    + "? It may be leader, standby, another, observer or a member id");
         }
         final int voters = target.equals("standby") ? 2 : target.equals("another") ? 3 : 1;
         if (nodes < voters || target.equals("observer") && observers == 0) {
-            throw table.wrong(key, "cannot be: there is no " + target + " in a cluster of nodes = "
+            throw table.wrong(key, "\"" + target + "\" does not exist in a cluster with nodes = "
                     + nodes + " and observers = " + observers);
         }
     }
 
     private ScenarioStep mend(final TomlTable table, final long atNs, final String target) {
         if (!target.equals(ScenarioStep.Mend.ALL) && !struck.contains(target)) {
-            throw table.wrong("mend", "is \"" + target + "\", which no earlier step has hit; it"
-                    + " may be all" + (struck.isEmpty() ? "" : ", " + String.join(", ", struck)));
+            throw table.wrong("mend", "is \"" + target + "\", which is not the target of an earlier"
+                    + " fault; valid values: all"
+                    + (struck.isEmpty() ? "" : ", " + String.join(", ", struck)));
         }
         return new ScenarioStep.Mend(atNs, target);
     }

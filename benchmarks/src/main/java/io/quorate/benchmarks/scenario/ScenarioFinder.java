@@ -31,9 +31,9 @@ public final class ScenarioFinder {
             return ScenarioFileParser.parse(word, "the scenario " + word, text(word));
         }
         if (!TomlFiles.isToml(word)) {
-            throw new BadInputException(word + " is no scenario, and no file that ends in .toml;"
-                    + " did you mean " + TypoSuggestion.to(word, NAMES) + "? Scenarios: "
-                    + String.join(", ", NAMES));
+            throw new BadInputException(word + " is neither a built-in scenario nor a file name"
+                    + " that ends in .toml; did you mean " + TypoSuggestion.to(word, NAMES)
+                    + "? Scenarios: " + String.join(", ", NAMES));
         }
         final Path file = Path.of(word);
         try {

@@ -44,10 +44,10 @@ public record ScenarioOutcome(boolean isGood, List<String> lines, long failoverN
                 + (scenario.observers() == 0 ? "" : ", " + scenario.observers() + " observers")
                 + (hasShards ? ", " + scenario.shards() + " shards" : "")
                 + ", " + scenario.load().perSecond() + " writes/s, in " + cluster.label());
-        addSection(lines, "time line", seen.log().lines());
+        addSection(lines, "timeline", seen.log().lines());
         addSection(lines, "clients", seen.clients().lines());
         if (hasShards) {
-            addSection(lines, "shards, of which a struck member led those that are touched",
+            addSection(lines, "shards (a shard is touched if a fault hit its leader)",
                     shardLines(seen));
         }
         addSection(lines, "verdict: " + (isGood ? "as expected" : "NOT as expected"), findings);
@@ -62,7 +62,8 @@ public record ScenarioOutcome(boolean isGood, List<String> lines, long failoverN
             addSection(lines, "failover", FailoverTimesReport.course(times));
         } else if (seen.touched().isAmbiguous()) {
             addSection(lines, "failover", List.of("not timed, because several steps came before the"
-                    + " election; begin with the fault that is to be timed"));
+                    + " election; make the fault that you want to time the first step, and leave"
+                    + " time for the election after it"));
         }
         return new ScenarioOutcome(isGood, lines, failoverNs, seen.log().elections(), times);
     }

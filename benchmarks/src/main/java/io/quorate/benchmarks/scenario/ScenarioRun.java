@@ -90,8 +90,8 @@ public final class ScenarioRun {
 
     private void awaitReady(final BooleanSupplier also) {
         if (!until(PATIENCE_NS, () -> log.isReady() && also.getAsBoolean())) {
-            throw new IllegalStateException("the cluster has not come to work within 3 min,"
-                    + " and so nothing was done to it");
+            throw new IllegalStateException("the cluster did not become ready within 3 min, so the"
+                    + " scenario was not run");
         }
     }
 

@@ -59,7 +59,7 @@ final class ScenarioStepExecutor {
     void finish() {
         if (isDue()) {
             missingTarget().ifPresent(target -> {
-                throw new IllegalStateException("no member fits the target " + target + ", until"
+                throw new IllegalStateException("no member matched the target " + target + " before"
                         + " the load ended; move the step to a time when the cluster is healthy");
             });
             take(steps.remove());
@@ -88,7 +88,7 @@ final class ScenarioStepExecutor {
             }
         } else if (step instanceof Rate rate) {
             load.rate(rate.perSecond());
-            log.note(String.format(Locale.ROOT, "load of %,d writes/s", rate.perSecond()));
+            log.note(String.format(Locale.ROOT, "load changes to %,d writes/s", rate.perSecond()));
         }
     }
 

@@ -80,8 +80,8 @@ final class ShardEventLog extends ScenarioEventLog {
     String describeHealth() {
         final String worst = names(where(shard -> groups.get(shard).health() == health()));
         return switch (health()) {
-            case GREEN -> "every shard has a leader and all its copies";
-            case YELLOW -> "a copy of " + worst + " is missing or behind";
+            case GREEN -> "every shard has a leader and all its replicas";
+            case YELLOW -> "a replica of " + worst + " is missing or behind";
             case RED -> "no majority follows a leader in " + worst;
         };
     }

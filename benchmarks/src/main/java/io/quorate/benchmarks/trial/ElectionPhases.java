@@ -89,7 +89,7 @@ public record ElectionPhases(long faultNs, long lastHeardNs, long suspectedNs, l
     }
 
     private static IllegalStateException notWhole(final List<ElectionEvent> events) {
-        return new IllegalStateException("no whole election since the fault: " + events);
+        return new IllegalStateException("no complete election since the fault: " + events);
     }
 
     /**

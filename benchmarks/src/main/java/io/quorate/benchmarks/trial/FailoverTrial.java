@@ -56,13 +56,13 @@ public final class FailoverTrial implements RepeatableTrial {
     /** Refuses a round trip that is too long to elect or to keep a leader. */
     public static void requireRoundTripFits(final RigConfig config) {
         requireAboveRoundTrip(config, "electionTimeoutMinMs", config.electionTimeoutMinMs(),
-                "a leader gives up before its followers can answer");
+                "a leader steps down before its followers can answer");
         if (TimeUnit.MILLISECONDS.toNanos(config.electionTimeoutMinMs() - config.heartbeatMs())
                 <= config.roundTripNs()) {
             throw new IllegalArgumentException("electionTimeoutMinMs="
                     + config.electionTimeoutMinMs() + " must be above heartbeatMs="
                     + config.heartbeatMs() + " plus " + roundTripOf(config)
-                    + ", or a leader gives up between two heartbeats: raise it");
+                    + ", or a leader steps down between two heartbeats: raise it");
         }
         final DetectorSettings detector = config.detection().detector();
         if (detector.kinds().contains(DetectorKind.LEADER_CHECK)
@@ -104,9 +104,9 @@ public final class FailoverTrial implements RepeatableTrial {
     public static Fault faultOf(final String label) {
         final Fault fault = Fault.ofLabel(label);
         if (fault == Fault.KILL9) {
-            throw new IllegalArgumentException("fault=kill9 needs processes, and these members are"
-                    + " threads of one: use fault=crash, or run \"quorate scenario leader-killed"
-                    + " --processes --repeat 30\"");
+            throw new IllegalArgumentException("fault=kill9 needs processes, but these members are"
+                    + " threads in one JVM: use fault=crash, or run \"quorate scenario"
+                    + " leader-killed --processes --repeat 30\"");
         }
         return fault;
     }

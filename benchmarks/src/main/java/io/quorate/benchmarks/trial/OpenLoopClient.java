@@ -106,7 +106,7 @@ public final class OpenLoopClient implements FailoverTimer.Load {
         loop.step(System.nanoTime());
         if (loop.unanswered() > UNANSWERED_MAX) {
             throw new IllegalStateException(UNANSWERED_MAX + " requests are unanswered; lower the"
-                    + " rate, or look why the cluster does not recover: " + rig);
+                    + " rate, or find out why the cluster does not recover: " + rig);
         }
         if (rig.leader() != leader) {
             leader = rig.leader();

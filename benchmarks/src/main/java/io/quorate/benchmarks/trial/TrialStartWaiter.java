@@ -76,9 +76,9 @@ final class TrialStartWaiter {
                 rig.idle(0);
             }
         }
-        throw new IllegalStateException("none of " + NEEDLESS_ELECTIONS_MAX + " leaders lasted the "
-                + TimeUnit.NANOSECONDS.toMillis(waitNs) + " ms until the fault; this machine needs"
-                + " longer timeouts, and \"quorate tune\" finds them");
+        throw new IllegalStateException("none of " + NEEDLESS_ELECTIONS_MAX + " leaders kept its"
+                + " leadership for the " + TimeUnit.NANOSECONDS.toMillis(waitNs) + " ms until the"
+                + " fault; this machine needs longer timeouts, which \"quorate tune\" can find");
     }
 
     /** Transfers the leadership. A transfer that ends without a new term is asked for again. */

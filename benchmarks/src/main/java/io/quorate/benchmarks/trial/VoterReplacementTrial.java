@@ -44,7 +44,7 @@ public final class VoterReplacementTrial implements RepeatableTrial {
     public void prepare() {
         client.start();
         leader = start.await(client::step);
-        rig.await("the identities of all members", () -> {
+        rig.await("the storage identities of all members", () -> {
             client.step();
             return leader.node().membership().configuration().members().stream()
                     .mapToLong(Configuration.Member::identity).allMatch(identity -> identity != 0)
@@ -59,7 +59,7 @@ public final class VoterReplacementTrial implements RepeatableTrial {
         client.watchGaps(fromNs);
         final CompletableFuture<ChangeAnswer> answer = leader.node().change(
                 new MembershipChange(leader.node().membership().index(), others()));
-        rig.await("the other members", () -> {
+        rig.await("the membership change", () -> {
             client.step();
             return answer.isDone();
         });
@@ -68,7 +68,7 @@ public final class VoterReplacementTrial implements RepeatableTrial {
             throw new IllegalStateException("the members were not replaced: " + answer.join());
         }
         client.sufferOutage(0, () -> {});
-        rig.await("a leader among the other members", () -> {
+        rig.await("a leader among the new members", () -> {
             client.step();
             return rig.leader() != null && rig.leader() != leader;
         });

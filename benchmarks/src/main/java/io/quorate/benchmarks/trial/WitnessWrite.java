@@ -34,14 +34,14 @@ public final class WitnessWrite {
                 KeyValue.text(await(client.read(ReadLevel.LINEARIZABLE, KeyValue.get(KEY))));
         if (!value.equals(found)) {
             throw new SafetyViolation("lost: the value " + value + " was acknowledged before the"
-                    + " fault, and '" + found + "' is read after it");
+                    + " fault, but a read after the fault returned '" + found + "'");
         }
     }
 
     private byte[] await(final CompletableFuture<Reply> call) {
         final Reply reply = waiter.apply(call);
         if (!reply.outcome().isDone()) {
-            throw new IllegalStateException("a call for the key " + KEY + " ended as " + reply);
+            throw new IllegalStateException("a call for the key " + KEY + " failed with " + reply);
         }
         return reply.bytes();
     }

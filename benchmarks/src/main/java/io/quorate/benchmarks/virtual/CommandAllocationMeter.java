@@ -170,7 +170,7 @@ final class CommandAllocationMeter implements AutoCloseable {
         } else if (answer.outcome() == Outcome.BACK_PRESSURED) {
             offered--;                                       // the log waits for a segment
         } else {
-            throw new IllegalStateException("a command came back as " + answer.outcome());
+            throw new IllegalStateException("a command failed with outcome " + answer.outcome());
         }
     }
 

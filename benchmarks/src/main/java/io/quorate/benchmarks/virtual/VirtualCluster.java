@@ -215,8 +215,8 @@ public final class VirtualCluster implements ExactTiming {
     public void until(final BooleanSupplier holds) {
         for (int i = 0; !holds.getAsBoolean(); i++) {
             if (i == QUIET_EVENTS_MAX) {
-                throw new IllegalStateException("nothing comes of it after " + i + " events: "
-                        + sim.describe());
+                throw new IllegalStateException("the simulation did not reach the expected state"
+                        + " within " + i + " events: " + sim.describe());
             }
             sim.time.next(Long.MAX_VALUE);
         }

@@ -73,8 +73,8 @@ public record VirtualClusterSettings(int nodes, int dead, long heartbeatNs, long
 
     public VirtualClusterSettings {
         if (nodes < 1 || nodes > 15 || dead < 0 || nodes - dead - 1 < nodes / 2 + 1) {
-            throw new IllegalArgumentException(nodes + " members of which " + dead
-                    + " are down have no majority without their leader");
+            throw new IllegalArgumentException("a cluster of " + nodes + " members with " + dead
+                    + " down has no majority once its leader fails");
         }
     }
 

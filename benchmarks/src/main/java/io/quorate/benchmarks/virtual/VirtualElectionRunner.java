@@ -140,8 +140,8 @@ public final class VirtualElectionRunner {
             }
             dead.forEach(SimulatedNode::startIfDown);
         }
-        throw new IllegalStateException("none of " + NEEDLESS_ELECTIONS_MAX + " leaders lasted"
-                + " until the crash; this network needs longer timeouts");
+        throw new IllegalStateException("none of " + NEEDLESS_ELECTIONS_MAX + " leaders kept its"
+                + " leadership until the crash; this network needs longer timeouts");
     }
 
     /** Waits for a stable cluster, then for a random moment between two heartbeats or checks. */

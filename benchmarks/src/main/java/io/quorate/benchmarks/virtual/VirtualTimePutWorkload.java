@@ -148,7 +148,7 @@ final class VirtualTimePutWorkload implements AutoCloseable {
             runMembers(i);
         }
         if (refusal != null) {
-            throw new IllegalStateException("a put came back as " + refusal);
+            throw new IllegalStateException("a put failed with outcome " + refusal);
         }
     }
 

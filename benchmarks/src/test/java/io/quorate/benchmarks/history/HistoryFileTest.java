@@ -56,11 +56,11 @@ class HistoryFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '~', value = {
-        "{\"client\":1                                | is no JSON object: ",
-        "{\"op\":\"move\"}                            | has op 'move', which is none of [get, p",
-        "{\"op\":\"get\",\"outcome\":\"lost\"}        | has outcome 'lost', which is none of [o",
-        "{\"op\":\"get\",\"outcome\":\"fail\"}        | has no whole number as client",
-        "{\"op\":\"get\",\"outcome\":\"ok\",\"return\":null} | has outcome ok and no return",
+        "{\"client\":1                                | is not a JSON object: ",
+        "{\"op\":\"move\"}                            | has op 'move', which is not one of [get, p",
+        "{\"op\":\"get\",\"outcome\":\"lost\"}        | has outcome 'lost', which is not one of [o",
+        "{\"op\":\"get\",\"outcome\":\"fail\"}        | needs a whole number in the field client",
+        "{\"op\":\"get\",\"outcome\":\"ok\",\"return\":null} | has outcome ok but no return time",
     })
     void aLineThatIsNoneIsNamedWithWhatIsWrong(final String text, final String sentence)
             throws IOException {

@@ -24,7 +24,8 @@ class ClosedLoopTest {
 
     @Test
     void aCommandThatCannotHoldItsNumberIsRefused() {
-        assertEquals("payload must be 8 or more, as each command begins with its number; not 7",
+        assertEquals("payload must be 8 or more, not 7, because each command begins with its"
+                + " number",
                 assertThrows(IllegalArgumentException.class, () -> new ClosedLoop(target, 5, 7))
                         .getMessage());
     }

@@ -84,8 +84,10 @@ class NetworkFilesTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
         "                                    | line 1: sites a and b have no round-trip",
         "clint = 'a'                         | line 2: clint is not a key of a network; did you",
-        "client = 'aa'                       | line 2: client names \"aa\", which is no site",
-        "members = ['a']                     | line 1: sites has b, where neither a member nor",
+        "client = 'aa'                       | line 2: client names \"aa\", which is not listed in"
+                + " sites",
+        "members = ['a']                     | line 1: sites includes b, which has neither a member"
+                + " nor",
         "[between];round-trip = '70'         | line 3: round-trip must be a time of up to 1s",
         "[between];round-trip = '2s'         | line 3: round-trip must be a time of up to 1s",
         "[between];delay = '2ms'             | line 3: delay is not a key of [between]",

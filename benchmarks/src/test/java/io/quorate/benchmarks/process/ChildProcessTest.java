@@ -26,7 +26,7 @@ class ChildProcessTest {
         child.start();
         child.awaitEnd();
 
-        assertEquals("the shell ended by itself with exit code 3: no room",
+        assertEquals("the shell exited unexpectedly with code 3: no room",
                 assertThrows(IllegalStateException.class, child::checkFailure).getMessage());
     }
 

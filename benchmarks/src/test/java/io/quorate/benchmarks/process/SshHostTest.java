@@ -126,7 +126,7 @@ class SshHostTest {
                 List.of("sh", "-c", "echo no room; exit 3"), log.resolveSibling("other"));
         failing.start();
         failing.awaitEnd();
-        assertEquals("the shell ended by itself with exit code 3: no room",
+        assertEquals("the shell exited unexpectedly with code 3: no room",
                 assertThrows(IllegalStateException.class, failing::checkFailure).getMessage());
     }
 

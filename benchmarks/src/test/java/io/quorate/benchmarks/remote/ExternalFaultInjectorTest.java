@@ -101,8 +101,8 @@ class ExternalFaultInjectorTest {
                 return met[0] != null;
             });
 
-            assertEquals("the injector " + injector + " was ordered \"strike crash 2 0\": failed"
-                    + " member 2 is not there", met[0].getMessage());
+            assertEquals("the injector " + injector + " did not carry out \"strike crash 2 0\":"
+                    + " failed member 2 is not there", met[0].getMessage());
             injector.turn();                             // it is told once
         }
     }
@@ -122,7 +122,7 @@ class ExternalFaultInjectorTest {
                 return met[0] != null;
             });
 
-            assertTrue(met[0].endsWith("\"strike crash 3 0\": it has ended"), met[0]);
+            assertTrue(met[0].endsWith("\"strike crash 3 0\": the injector has exited"), met[0]);
         }
     }
 
@@ -130,8 +130,9 @@ class ExternalFaultInjectorTest {
     void oneThatKnowsAFaultOfItsOwnOrDoesNotAnswerAsItShouldIsRefused() throws IOException {
         assertRefused(program("done crash typhoon"), "fault must be one of crash, ");
         assertRefused(script("#!/bin/sh\nread -r order; echo hello; cat > /dev/null\n"),
-                "was ordered \"faults\": hello; ");
-        assertRefused(script("#!/bin/sh\nexit 3\n"), "was ordered \"faults\": it has ended; ");
+                "did not carry out \"faults\": hello; ");
+        assertRefused(script("#!/bin/sh\nexit 3\n"), "did not carry out \"faults\": the injector"
+                + " has exited; ");
     }
 
     @Test

@@ -71,7 +71,8 @@ class RemoteTargetsTest {
             assertTrue(target.offer(new UnsafeBuffer(new byte[PAYLOAD]), 0, 1));
 
             assertTrue(assertThrows(SafetyViolation.class, target::verify).getMessage()
-                    .startsWith("command 0 was answered as committed, and what is read after it"));
+                    .startsWith("command 0 was acknowledged as committed, but a later read"
+                            + " returned"));
         }
     }
 

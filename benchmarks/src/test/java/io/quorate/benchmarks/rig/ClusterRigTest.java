@@ -192,7 +192,7 @@ class ClusterRigTest {
         final String message = assertThrows(IllegalArgumentException.class,
                 () -> Rigs.launch("dir", nowhere)).getMessage();
 
-        assertTrue(message.startsWith("dir=" + nowhere + " is no directory"), message);
+        assertTrue(message.startsWith("dir=" + nowhere + " is not a writable directory"), message);
     }
 
     /** Commits so many commands or a window more; returns how many were. */

@@ -27,9 +27,12 @@ class RigConfigTest {
         "electionTimeoutMaxMs=49        | electionTimeoutMaxMs=49 must not be below election",
         "transport=udp                  | transport must be loopback, aeron-ipc, aeron-udp or tcp",
         "storage=rocks                  | storage must be memory, mapped or chronicle, not 'rocks'",
-        "storage=memory                 | storage=memory cannot give durability=page-cache: set",
-        "storage=memory durability=fsync| storage=memory cannot give durability=fsync: set durab",
-        "durability=memory              | storage=chronicle gives more than durability=memory: set",
+        "storage=memory                 | storage=memory does not support durability=page-cache:"
+                + " set",
+        "storage=memory durability=fsync| storage=memory does not support durability=fsync: set"
+                + " durab",
+        "durability=memory              | storage=chronicle does not support durability=memory:"
+                + " set",
         "durability=sometimes           | durability must be memory, page-cache or fsync, not 'so",
         "threading=green                | threading must be inline or thread-per-node, not 'green'",
         "detector=fixed                 | detector=fixed must be election-timeout, leader-check,",

@@ -117,7 +117,7 @@ class ProcessScenarioTest {
         final String message = assertThrows(BadInputException.class,
                 () -> ScenarioClusterFactory.processes(overTcp("lossy-link"), 1)).getMessage();
 
-        assertTrue(message.contains("only the kernel can lose the packets"), message);
+        assertTrue(message.contains("only the kernel can drop the packets"), message);
     }
 
     private static Scenario overTcp(final String fault) {
@@ -243,7 +243,8 @@ class ProcessScenarioTest {
         final String message = assertThrows(BadInputException.class,
                 () -> ScenarioClusterFactory.processes(scenario, 1)).getMessage();
 
-        assertTrue(message.startsWith("fault disk-stall cannot be done to a process"), message);
+        assertTrue(message.startsWith("fault disk-stall cannot be injected into a process"),
+                message);
         assertNoneBut(before);
     }
 }

@@ -122,7 +122,7 @@ class RemoteScenarioTest {
         final ScenarioOutcome killed = run(scenario(3, "kill9"));
 
         final String lines = String.join("\n", killed.lines());
-        assertTrue(lines.contains("health RED: nobody leads"), lines);
+        assertTrue(lines.contains("health RED: there is no leader"), lines);
         assertTrue(lines.contains("health GREEN: every member follows member"), lines);
         final List<String> told = Files.readAllLines(directory.resolve("told"));
         assertEquals(6, told.size(), told.toString());
@@ -141,13 +141,14 @@ class RemoteScenarioTest {
 
     @Test
     void whatNobodyCanDoOrIsOfAnotherClusterIsRefusedBeforeAnythingIsStruck() {
-        assertEquals("fault pause is done to members elsewhere by an injector, and "
-                + directory.resolve("injector") + " does not know it", refusal(3, "pause", true));
-        assertEquals("fault crash is done to members elsewhere by an injector, and there is none:"
-                + " name one by --injector", refusal(3, "crash", false));
-        assertEquals("the scenario is of voters 1 to 5, and " + cluster.file()
-                + " names 1, 2, 3: set nodes and observers in a scenario of your own, or choose"
-                + " another", refusal(5, "kill9", true));
+        assertEquals("fault pause needs an injector on a remote cluster, but "
+                + directory.resolve("injector") + " does not support this fault", refusal(3,
+                "pause", true));
+        assertEquals("fault crash needs an injector on a remote cluster, but there is none:"
+                + " name one with --injector", refusal(3, "crash", false));
+        assertEquals("the scenario needs voters 1 to 5, but " + cluster.file()
+                + " lists 1, 2, 3: set nodes and observers in your own scenario file, or choose"
+                + " another scenario", refusal(5, "kill9", true));
     }
 
     private String refusal(final int members, final String fault, final boolean hasInjector) {

@@ -11,14 +11,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ScenarioClusterFactoryTest {
     @ParameterizedTest
-    @CsvSource({"disk-stall, none of its disks", "clock-step, libfaketime"})
+    @CsvSource({"disk-stall, administrator rights", "clock-step, libfaketime"})
     void whatTheHostDoesNotAllowIsRefusedWithTheReasonAndAWayOut(final String fault,
             final String reason) {
         final String message = assertThrows(BadInputException.class,
                 () -> ScenarioClusterFactory.requireInjectable(scenario(fault), false))
                 .getMessage();
 
-        assertTrue(message.startsWith("fault " + fault + " cannot be done to a process: "),
+        assertTrue(message.startsWith("fault " + fault + " cannot be injected into a process: "),
                 message);
         assertTrue(message.contains(reason), message);
         assertTrue(message.contains("leave out --processes"), message);

@@ -75,27 +75,36 @@ class ScenarioFileParserTest {
         "heartbeat = '2s'                        | line 4: heartbeat = 2s must be shorter than",
         "heartbeat = '2s'~election-timeout = '10ms..20ms' | line 5: heartbeat = 2s must be shorter",
         "observers = 11                          | line 4: observers must be a whole number from 0",
-        "touched-heap = '1MiB'                   | line 4: touched-heap must be whole MiB, 16MiB",
-        "touched-heap = '20000KiB'               | line 4: touched-heap must be whole MiB, 16MiB",
-        "touched-heap = '4096MiB'                | line 4: touched-heap must be whole MiB, 16MiB",
-        "jvm = '-Xss1m XX:x'                     | line 4: jvm must be flags of a JVM, with spaces",
-        "directory = 'x'                         | line 4: directory is the runner's to choose",
+        "touched-heap = '1MiB'                   | line 4: touched-heap must be a whole number of"
+                + " MiB from 16MiB",
+        "touched-heap = '20000KiB'               | line 4: touched-heap must be a whole number of"
+                + " MiB from 16MiB",
+        "touched-heap = '4096MiB'                | line 4: touched-heap must be a whole number of"
+                + " MiB from 16MiB",
+        "jvm = '-Xss1m XX:x'                     | line 4: jvm must be JVM flags separated by"
+                + " spaces",
+        "directory = 'x'                         | line 4: directory is set by the scenario runner",
         "[laod]                                  | line 4: laod is not a key of a scenario; did yo",
         "[load]~rate = 0                         | line 5: rate must be a whole number from 1",
         "[load]~rates = 9                        | line 5: rates is not a key of [load]; did you m",
         "[load]~call-timeout = '0'               | line 5: call-timeout must be more than 0",
         "[[step]]~fault = 'crash'                | line 4: at is missing",
-        "[[step]]~at = '1s'                      | line 5: at begins a step that must have one of",
-        "[[step]]~at = '1s'~fault = 'crush'      | line 6: fault fault must be one of crash, kill9",
+        "[[step]]~at = '1s'                      | line 5: a step must have exactly one of the"
+                + " keys",
+        "[[step]]~at = '1s'~fault = 'crush'      | line 6: fault must be one of crash, kill9",
         "[[step]]~at = '1s'~fault = 'crash'      | line 4: target is missing",
-        "[[step]]~at='1s'~fault='crash'~target='laeder'   | line 7: target is no member: \"lae",
-        "[[step]]~at='1s'~fault='crash'~target='observer' | line 7: target cannot be: there is no",
-        "[[step]]~at='1s'~fault='crash'~target=7 | line 7: target is member 7, and there are mem",
+        "[[step]]~at='1s'~fault='crash'~target='laeder'   | line 7: target \"laeder\" is not a"
+                + " member",
+        "[[step]]~at='1s'~fault='crash'~target='observer' | line 7: target \"observer\" does not"
+                + " exist",
+        "[[step]]~at='1s'~fault='crash'~target=7 | line 7: target is member 7, but the cluster only"
+                + " has members",
         "[[step]]~at='1s'~fault='pause'~target=1~share=1  | line 8: share is not a key of [step]",
-        "[[step]]~at = '1s'~mend = 'leader'      | line 6: mend is \"leader\", which no earlier",
-        "[[step]]~at = '1min'~rate = 9           | line 5: at is not before the end",
+        "[[step]]~at = '1s'~mend = 'leader'      | line 6: mend is \"leader\", which is not the"
+                + " target of an earlier",
+        "[[step]]~at = '1min'~rate = 9           | line 5: at must be before the end",
         "[expect]~end = 'BLUE'                   | line 5: end must be GREEN, YELLOW or RED",
-        "[expect]~end = BLUE                     | line 5: is no TOML",
+        "[expect]~end = BLUE                     | line 5: invalid TOML",
         "[expect]~touched = 4                    | line 5: touched is not a key of [expect]",
         "shards = 12~[expect]~touched = -1       | line 6: touched must be a whole number from 0"
     })
@@ -113,9 +122,9 @@ class ScenarioFileParserTest {
                 () -> parse("version = 1\n[cluster]\nnodes = 1\n[[step]]\nat = \"1s\"\nfault = \""
                         + fault + "\"\ntarget = \"leader\"\n"));
 
-        assertTrue(wrong.getMessage().endsWith("line 6: fault cannot be: fault " + fault
-                + " needs two members at least, and there is one: raise nodes, or choose another"
-                + " fault"), wrong.getMessage());
+        assertTrue(wrong.getMessage().endsWith("line 6: fault " + fault
+                + " needs at least two members, but there is only one: increase nodes, or choose"
+                + " another fault"), wrong.getMessage());
     }
 
     @Test

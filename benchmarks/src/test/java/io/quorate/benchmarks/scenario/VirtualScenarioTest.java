@@ -159,7 +159,7 @@ class VirtualScenarioTest {
         final String message =
                 assertThrows(IllegalStateException.class, () -> run(scenario, 1)).getMessage();
 
-        assertTrue(message.startsWith("no member fits the target leader"), message);
+        assertTrue(message.startsWith("no member matched the target leader"), message);
     }
 
     @Test

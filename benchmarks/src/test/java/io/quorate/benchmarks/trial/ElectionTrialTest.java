@@ -144,7 +144,7 @@ class ElectionTrialTest {
 
     @Test
     void aRoundTripThatOutlastsATimeoutIsRefused() {
-        assertEquals("electionTimeoutMinMs=50 must be above roundTripMs=50, or a leader gives up"
+        assertEquals("electionTimeoutMinMs=50 must be above roundTripMs=50, or a leader steps down"
                 + " before its followers can answer: raise it", refusal("roundTripMs", "50"));
         assertEquals("checkTimeoutMs=30 must be above roundTripMs=30, or every check fails:"
                 + " raise it", refusal("roundTripMs", "30", "detector", "leader-check"));
