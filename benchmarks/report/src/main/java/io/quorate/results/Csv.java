@@ -16,7 +16,7 @@ public final class Csv {
 
     private static String quoted(final String cell) {
         if (cell.indexOf('\n') >= 0 || cell.indexOf('\r') >= 0) {
-            throw new IllegalArgumentException("a cell of a CSV file holds no line break: " + cell);
+            throw new IllegalArgumentException("a CSV cell must not contain a line break: " + cell);
         }
         final boolean plain = cell.indexOf(',') < 0 && cell.indexOf('"') < 0;
         return plain ? cell : '"' + cell.replace("\"", "\"\"") + '"';

@@ -51,7 +51,8 @@ public final class HistogramFiles {
      */
     public static void append(final Path hlog, final String tag, final Histogram interval) {
         if (tag.matches(".*[,\\s].*")) {
-            throw new IllegalArgumentException("a tag has no comma and no blank: '" + tag + "'");
+            throw new IllegalArgumentException(
+                    "a tag must not contain a comma or a space: '" + tag + "'");
         }
         interval.setTag(tag.isEmpty() ? null : tag);
         append(hlog, interval);
@@ -137,7 +138,7 @@ public final class HistogramFiles {
         } catch (final IOException e) {
             throw Json.unreadable(hlog, e);
         } catch (final RuntimeException e) { // whatever the library stumbles over
-            throw new ResultsException(hlog + " is no log of histograms; " + Json.REMEDY, e);
+            throw new ResultsException(hlog + " is not a histogram log; " + Json.REMEDY, e);
         }
     }
 

@@ -52,7 +52,7 @@ public final class Json {
             return value;
         } catch (final JsonProcessingException e) {
             throw new ResultsException(
-                    file + " is not whole JSON (" + where(e) + e.getOriginalMessage() + "); "
+                    file + " is not valid JSON (" + where(e) + e.getOriginalMessage() + "); "
                             + REMEDY,
                     e);
         } catch (final IOException e) {
@@ -89,8 +89,8 @@ public final class Json {
     /** Describes an I/O failure for the user, with a remedy if one is known. */
     public static String reason(final IOException e) {
         if (isDiskFull(e)) {
-            return "no space left on its disk; make room there and run the same again (compare:"
-                    + " with --resume)";
+            return "no space left on the disk; free some space and run the command again (add"
+                    + " --resume to continue an interrupted run)";
         }
         final String kind = e.getClass().getSimpleName().replace("Exception", "");
         return e.getMessage() == null ? kind : kind + " " + e.getMessage();

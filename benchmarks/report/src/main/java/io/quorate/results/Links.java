@@ -8,10 +8,10 @@ public enum Links {
     HOSTS("hosts", 1408, "a test host for each member and the client (network namespaces, MTU"
             + " 1500), datagrams of 1,408 bytes"),
     /** Test hosts that drop one datagram in a hundred. */
-    HOSTS_LOSSY("hosts-lossy", 1408, "test hosts that each drop 1 % of the datagrams that arrive"),
+    HOSTS_LOSSY("hosts-lossy", 1408, "test hosts that each drop 1 % of incoming datagrams"),
     /** Test hosts on which later datagrams overtake some of the earlier ones. */
-    HOSTS_REORDERING("hosts-reordering", 1408, "test hosts that each get one datagram in 64"
-            + " through a slow queue, so that others overtake it"),
+    HOSTS_REORDERING("hosts-reordering", 1408, "test hosts that each delay one incoming datagram in"
+            + " 64, so that later ones overtake it"),
     /** Each member runs on one of the user's hosts, and the client where the command runs. */
     SSH("ssh", 1408, "a host of your own for each member (started by ssh), the client on this"
             + " machine, datagrams of 1,408 bytes"),
@@ -41,8 +41,8 @@ public enum Links {
     public static Links ofLabel(final String label) {
         return Stream.of(values()).filter(links -> links.label.equals(label)).findFirst()
                 .orElseThrow(() -> new IllegalArgumentException(
-                        "links must be hosts, loopback or loopback-64k (with --hosts ssh, and for"
-                                + " peers also hosts-lossy or hosts-reordering), not '" + label
+                        "links must be hosts, loopback or loopback-64k (or ssh with --hosts; peers"
+                                + " also accepts hosts-lossy and hosts-reordering), not '" + label
                                 + "'"));
     }
 

@@ -84,8 +84,8 @@
         series: series.concat(tail),
         grid: [{ left: 64, right: '54%', top: 48, bottom: 56 }, { left: '56%', right: 24, top: 48, bottom: 56 }],
         xAxis: [axis('ms', { gridIndex: 0 }), axis('ms', { gridIndex: 1 })],
-        yAxis: [axis('share done', { gridIndex: 0, max: 1, nameGap: 44 }),
-          axis('share not done yet', { gridIndex: 1, type: 'log', min: 1e-4, max: 1, nameGap: 54 })],
+        yAxis: [axis('fraction completed', { gridIndex: 0, max: 1, nameGap: 44 }),
+          axis('fraction not yet completed', { gridIndex: 1, type: 'log', min: 1e-4, max: 1, nameGap: 54 })],
         tooltip: { formatter: ({ seriesName, value }) => `${seriesName}<br>${digits(value[0])} ms`
           + (value[2] ? `, ${value[2]} round${value[2] > 1 ? 's' : ''} of votes` : '') },
       });
@@ -228,7 +228,7 @@
     document.getElementById('answer').append(...page.answer.map((sentence) => element('p', sentence)));
     const caveats = element('ul');
     page.caveats.forEach((caveat) => caveats.append(element('li', caveat)));
-    document.getElementById('caveats').append(element('h2', 'What these figures cannot say'), caveats);
+    document.getElementById('caveats').append(element('h2', 'Limitations of these figures'), caveats);
     page.tables.forEach((table) => {
       const section = element('section');
       const tools = element('div', null, 'tools');

@@ -64,7 +64,7 @@ class DiskFullErrorsTest {
     private static void assertSaysSo(final Path file, final Executable writing) {
         final String sentence = assertThrows(ResultsException.class, writing).getMessage();
         assertTrue(sentence.contains("cannot write " + file), sentence);
-        assertTrue(sentence.contains("no space left on its disk; make room there"), sentence);
+        assertTrue(sentence.contains("no space left on the disk; free some space"), sentence);
         assertFalse(sentence.contains("\n"), sentence);
     }
 

@@ -67,8 +67,8 @@ public record Comparison(
         public Options {
             if (!(effect > 0 && effect < 1)) {
                 throw new ResultsException(
-                        "the smallest effect of interest is " + (float) (100 * effect)
-                                + " %; give one between 0 and 100");
+                        "the smallest effect of interest must be between 0 and 100 %, not "
+                                + (float) (100 * effect) + " %");
             }
         }
 
@@ -119,10 +119,10 @@ public record Comparison(
         final List<String> obstacles = new ComparabilityCheck(a, b).obstacles(matcher.pairs());
         if (!obstacles.isEmpty() && !options.allowDifferent()) {
             throw new ResultsException(String.join("; ", obstacles)
-                    + "; such runs are compared only with --allow-different");
+                    + "; such runs can be compared only with --allow-different");
         }
         final List<String> caveats = new ArrayList<>();
-        obstacles.forEach(obstacle -> caveats.add("not alike: " + obstacle));
+        obstacles.forEach(obstacle -> caveats.add("the set-ups differ: " + obstacle));
         matcher.pairs().stream().flatMap(pair -> changedNetwork(pair).stream()).distinct()
                 .forEach(caveats::add);
         final List<String> notes = new ArrayList<>();
@@ -134,9 +134,11 @@ public record Comparison(
                     ? new FloorRelativeComparison(matcher.pairs()).rows() : List.of();
             rows.addAll(byFloor);
             caveats.add(notInTurns(a, b) + (byFloor.isEmpty()
-                    ? "; a floor in both runs (quorate run 'Floor|CommitThroughput') would tell,"
-                            + " if it is set up alike and the processors set the pace"
-                    : "; the rows by the floor's leave that out, as far as it slows both alike"));
+                    ? "; to correct for that, measure the floor with the same settings in both runs"
+                            + " (quorate run 'Floor|CommitThroughput'), which works if the CPU is"
+                            + " the bottleneck"
+                    : "; the rows relative to the floor correct for that, if the change affected"
+                            + " the floor and the benchmark equally"));
         }
         caveats.addAll(notesOfBoth(RunNotes.of(a), RunNotes.of(b)));
         matcher.onlyA().forEach(series -> notes.add("only in A: " + describe(series)));
@@ -198,8 +200,9 @@ public record Comparison(
     }
 
     private static String notInTurns(final RecordedRun a, final RecordedRun b) {
-        return "A (" + a.info().startedUtc() + ") and B (" + b.info().startedUtc() + ") did not"
-                + " run in turns: what the machine did meanwhile is part of each ratio";
+        return "A (" + a.info().startedUtc() + ") and B (" + b.info().startedUtc()
+                + ") were not interleaved, so each ratio includes any change"
+                + " in the machine's speed";
     }
 
     /**
@@ -210,7 +213,7 @@ public record Comparison(
             final List<ComparisonRow.Unjudged> rows, final Options options) {
         for (final String words : options.headlines()) {
             if (rows.stream().noneMatch(each -> each.row().isCalled(words))) {
-                throw new ResultsException("no row is called '" + words + "'; there are "
+                throw new ResultsException("no row is called '" + words + "'; the rows are "
                         + rows.stream().map(ComparisonRow.Unjudged::row)
                                 .map(row -> row.metric().name() + " " + row.statistic())
                                 .distinct().collect(Collectors.joining(", "))

@@ -26,7 +26,7 @@ public final class ComparisonSummary {
         final List<ComparisonRow> headlines =
                 comparison.rows().stream().filter(comparison::isHeadline).toList();
         if (headlines.isEmpty() && comparison.missing().isEmpty()) {
-            return "Not settled: the runs share no figure that a change of Quorate could touch.\n";
+            return "Not settled: the runs share no figure that depends on Quorate.\n";
         }
         return Stream.concat(headlines.stream()
                 .map(row -> sentence(row, subject(row, headlines), comparison.options().effect())),
@@ -55,11 +55,11 @@ public final class ComparisonSummary {
             case EQUIVALENT -> ": the same within " + FigureFormat.percent(effect) + ".";
             case INCONCLUSIVE -> ": not settled" + (row.moreForks() == 0 ? "."
                     : row.moreForks() >= ComparisonRow.MANY
-                            ? ", nor would " + ComparisonRow.MANY + " more forks settle it."
+                            ? ", and " + ComparisonRow.MANY + " more forks would not settle it."
                     : ", " + row.moreForks() + " more fork" + (row.moreForks() == 1 ? "" : "s")
                             + " of each might settle it.");
         } + (row.verdict() == ComparisonVerdict.DIFFERENT && row.hasFewForks()
-                ? " So few forks call equal things different up to one time in seven: run "
+                ? " With so few forks, up to one comparison in seven shows a false difference: run "
                         + ComparisonRow.ENOUGH_FORKS + " or more." : "");
     }
 

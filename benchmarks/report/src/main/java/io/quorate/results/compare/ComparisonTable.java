@@ -157,11 +157,13 @@ public final class ComparisonTable {
     }
 
     private static String legend(final Comparison comparison) {
-        return "*: a headline. Different: of tables without any difference, one in 20 calls a"
-                + " headline different\n(Holm), and one in 20 a detail. Equivalent: the whole"
-                + " interval lies within " + FigureFormat.percent(comparison.options().effect())
-                + ".\nIntervals: Student's t on the logarithms of the forks' figures. Forks that"
-                + " are too short\nfor a tail count in groups; a single fork or group has no"
-                + " interval.\n";
+        return "*: a headline (main result). Equivalent: the whole interval lies within "
+                + FigureFormat.percent(comparison.options().effect()) + ".\n"
+                + "Different: if A and B are in fact equal, at most one comparison in 20 calls any"
+                + " headline different\n(Holm's correction). The same holds separately for the"
+                + " other rows.\n"
+                + "Intervals: Student's t on the logarithms of the forks' figures. Forks with too"
+                + " few samples for a\npercentile are pooled into groups; a single fork or group"
+                + " has no interval.\n";
     }
 }

@@ -67,7 +67,7 @@ public final class IntervalCoverage {
         /** The tail of a sweep's cell, with seeds as forks. */
         CELL_TAIL("p99 in virtual time"),
         /** The one-sided bound of {@link SpuriousElectionEstimate}. */
-        NEEDLESS_ELECTIONS("the most needless elections");
+        NEEDLESS_ELECTIONS("the bound on needless elections");
 
         private final String description;
 

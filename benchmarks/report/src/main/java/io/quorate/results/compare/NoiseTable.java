@@ -30,8 +30,8 @@ public final class NoiseTable {
         final List<Series> left = quiet.get().series().stream()
                 .filter(series -> series.metric().isAverage()
                         || series.metric().quantiles().size() > 1).toList();
-        return "noise: " + sentence + "; they count above. "
-                + (left.isEmpty() ? "Without them nothing is left.\n"
+        return "noise: " + sentence + "; the figures above include them. "
+                + (left.isEmpty() ? "Without them, no samples are left.\n"
                         : "Without them:\n\n" + SummaryTable.of(left, run.series()));
     }
 
@@ -48,15 +48,15 @@ public final class NoiseTable {
         if (quietA.isEmpty() && quietB.isEmpty()) {
             return sentence + "\n";
         }
-        return sentence + "; they count above. Without them:\n\n" + rows(quietA.orElse(a),
-                quietB.orElse(b), comparison) + "\n";
+        return sentence + "; the figures above include them. Without them:\n\n"
+                + rows(quietA.orElse(a), quietB.orElse(b), comparison) + "\n";
     }
 
     private static String rows(final RecordedRun a, final RecordedRun b,
             final Comparison whole) {
         try {
             final Comparison rest = whole.ofParts(a, b);
-            return rest.rows().isEmpty() ? "too little is left to compare\n"
+            return rest.rows().isEmpty() ? "too few samples are left to compare\n"
                     : ComparisonTable.rows(rest);
         } catch (final ResultsException e) {
             return "nothing is left to compare\n";

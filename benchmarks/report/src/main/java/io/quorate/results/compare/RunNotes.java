@@ -24,8 +24,8 @@ public final class RunNotes {
         final List<String> missed = run.series().stream().filter(Series::missedItsRate)
                 .map(series -> load(series, run)).toList();
         if (!missed.isEmpty()) {
-            notes.add("the rate was missed at " + String.join(", ", missed)
-                    + ", so those latencies are of a queue that grew");
+            notes.add("the offered rate was not reached at " + String.join(", ", missed)
+                    + ", so those latencies include the wait in a growing queue");
         }
         run.trials().stream().flatMap(trial -> formerMethod(trial).stream()).forEach(notes::add);
         untimed(run).ifPresent(notes::add);
@@ -66,13 +66,13 @@ public final class RunNotes {
     private static Optional<String> formerMethod(final Trial trial) {
         if (trial.benchmark().equals(PeerSeries.FORMER_FAILOVER)) {
             return Optional.of("an earlier version of the suite killed these leaders while the JIT"
-                    + " compilers still ran, which makes a failover longer");
+                    + " compilers were still running, which makes a failover longer");
         }
         return trial.benchmark().startsWith("io.quorate.benchmarks.")
                 && Long.toString(trial.seed()).equals(trial.params().get("seed"))
-                        ? Optional.of("an earlier version of the suite timed these trials: its"
-                                + " forks repeat their random draws, its faults follow the leader"
-                                + " checks, and its phase detect ends later")
+                        ? Optional.of("an earlier version of the suite timed these trials: all its"
+                                + " forks used the same random numbers, its faults were in step"
+                                + " with the leader checks, and its detect phase ended later")
                         : Optional.empty();
     }
 }

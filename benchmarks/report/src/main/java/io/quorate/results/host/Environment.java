@@ -148,17 +148,17 @@ public record Environment(Map<String, Map<String, String>> sections) {
             final String name) {
         return fact(section, name).equals(b.fact(section, name)) ? Stream.of()
                 : Stream.of("A had " + section + " " + name + " '" + fact(section, name)
-                        + "' and B '" + b.fact(section, name) + "'");
+                        + "' and B had '" + b.fact(section, name) + "'");
     }
 
     /** Returns a clause for each difference between the members' hosts of runs A and B. */
     public static List<String> hostDifferences(final List<Environment> a,
             final List<Environment> b) {
         if (a.size() != b.size()) {
-            return List.of("A had " + a.size() + " hosts of --hosts and B " + b.size());
+            return List.of("A had " + a.size() + " hosts in --hosts and B had " + b.size());
         }
         return IntStream.range(0, a.size()).boxed().flatMap(i -> a.get(i).asHostOf(b.get(i))
-                .map(difference -> "for member " + (i + 1) + " " + difference)).toList();
+                .map(difference -> "for member " + (i + 1) + ", " + difference)).toList();
     }
 
     /** The name alone decides, because the containers of one machine share their boot id. */

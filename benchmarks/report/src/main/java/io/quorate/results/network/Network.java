@@ -102,8 +102,9 @@ public record Network(String name, List<String> members, String client, Link bet
         }
         if (members.stream().distinct().count() == 1
                 && (client.isEmpty() || members.contains(client))) {
-            throw new IllegalArgumentException("a round trip applies between sites, and the network"
-                    + " " + name + " has only one; set round-trip in its table [within]");
+            throw new IllegalArgumentException("a round trip applies between sites, but the"
+                    + " network " + name + " has only one site; set round-trip in its [within]"
+                    + " table");
         }
         final UnaryOperator<Link> changed = link ->
                 new Link(TimeUnit.MILLISECONDS.toNanos(millis), link.jitterNs(), link.loss());
@@ -167,8 +168,8 @@ public record Network(String name, List<String> members, String client, Link bet
     /** Returns a sentence if this network places more members than a cluster has. */
     public Optional<String> unusedPlaces(final int nodes) {
         return members.size() <= nodes ? Optional.empty()
-                : Optional.of("the network " + name + " places " + members.size() + " members, and"
-                        + " a cluster of " + nodes + " uses only the first places");
+                : Optional.of("the network " + name + " lists sites for " + members.size()
+                        + " members, but this cluster uses only the first " + nodes);
     }
 
     /** Returns the parameters that give a benchmark this network; none for {@link #NONE}. */

@@ -110,8 +110,8 @@ public final class HtmlReport {
         try {
             Files.createDirectories(file.toAbsolutePath().getParent());
         } catch (final IOException e) {
-            throw new ResultsException("cannot make the folder of " + file + ": " + Json.reason(e),
-                    e);
+            throw new ResultsException("cannot create the folder for " + file + ": "
+                    + Json.reason(e), e);
         }
         AtomicFileWriter.replace(file, html);
     }
@@ -144,12 +144,12 @@ public final class HtmlReport {
                     SummaryTable.render(run.series()), ReportLabels.commands(List.of(run))));
             final String noise = NoiseTable.render(run);
             if (!noise.isEmpty()) {
-                tables.add(table("What disturbed " + run.info().name(), noise,
+                tables.add(table("Disturbances in " + run.info().name(), noise,
                         ReportLabels.commands(List.of(run))));
             }
         }
         for (final RecordedRun other : runs.subList(1, runs.size())) {
-            tables.add(table(other.info().name() + " against " + runs.get(0).info().name(),
+            tables.add(table(other.info().name() + " compared with " + runs.get(0).info().name(),
                     comparison(runs.get(0), other),
                     "./quorate compare " + runs.get(0).path() + " " + other.path()));
         }
@@ -192,7 +192,7 @@ public final class HtmlReport {
     private static Set<String> caveats(final List<RecordedRun> runs) {
         final Set<String> caveats = new LinkedHashSet<>();
         if (runs.stream().allMatch(run -> run.environment().hosts().isEmpty())) {
-            caveats.add("All members share one machine: no real network is in any figure.");
+            caveats.add("All members ran on one machine, so no figure includes a real network.");
         }
         for (final RecordedRun run : runs) {
             final String name = run.info().name();
@@ -200,23 +200,24 @@ public final class HtmlReport {
                     caveats.add(name + " used the links " + links.label() + ": "
                     + links.description() + "."));
             if (!run.info().settings().containsKey(Links.KEY)) {
-                caveats.add(name + " does not state its links: anything that it sent over UDP used "
+                caveats.add(name + " did not record its links; any UDP traffic used "
                         + Links.LOOPBACK_64K.description() + ".");
             }
             if (Boolean.TRUE.equals(run.info().git().dirty())) {
-                caveats.add(name + " was built from a tree with changes that no commit has.");
+                caveats.add(name + " was built from a working tree with uncommitted changes.");
             }
             over(run, "steal_percent", NOISY_PERCENT).ifPresent(percent -> caveats.add(name
                     + ": the hypervisor took " + percent + " % of the processors' time."));
             over(run, "cpu_pressure_percent", PRESSED_PERCENT).ifPresent(percent -> caveats.add(
-                    name + ": for " + percent + " % of the time something waited for a"
+                    name + ": for " + percent + " % of the time, a task was waiting for a"
                             + " processor."));
             if (!run.environment().fact("host", "hypervisor").equals("none seen")) {
-                caveats.add(name + " ran on a virtual machine: neighbours share its processors.");
+                caveats.add(name + " ran on a virtual machine, which may share its processors with"
+                        + " others.");
             }
             run.trials().stream().filter(trial -> trial.flags().contains(Trial.FAILED)).findFirst()
-                    .ifPresent(trial -> caveats.add(name + " has failed trials; they have no time"
-                            + " and are in no figure."));
+                    .ifPresent(trial -> caveats.add(name + " has failed trials, which all figures"
+                            + " leave out."));
             run.warnings().forEach(note -> caveats.add(name + ": " + note + "."));
             RunNotes.untimed(run).ifPresent(note -> caveats.add(name + ": " + note + "."));
         }
@@ -256,7 +257,7 @@ public final class HtmlReport {
             bars.forEach((title, of) -> charts.add(new ReportChart(
                     "headline-" + title.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-"),
                     "headline", title + ": medians",
-                    "Lines are 95 % intervals by the forks; a single fork has none.",
+                    "Lines are 95 % intervals across forks; a single fork has no interval.",
                     ReportLabels.commands(runs),
                     Map.of("bars", of, "unit", scales.get(title).symbol()))));
             return charts;

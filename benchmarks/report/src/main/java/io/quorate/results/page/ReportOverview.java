@@ -62,7 +62,7 @@ final class ReportOverview {
             }
             comparison.caveats().forEach(note -> lines.add("Note: " + note + "."));
         } catch (final ResultsException e) {
-            lines.add("They are not compared: " + e.getMessage() + ".");
+            lines.add("They cannot be compared: " + e.getMessage() + ".");
         }
         return lines;
     }
@@ -76,13 +76,13 @@ final class ReportOverview {
         if (shown.isEmpty()) {
             return List.of();
         }
-        final String note = "Lines and brackets are 95 % intervals by the forks (JVMs); a single"
-                + " fork has none. Each group has its own scale, from zero. Names leave out"
-                + " parameters that change along with the named ones; the tables have them."
+        final String note = "Lines and brackets are 95 % intervals across forks (JVMs); a single"
+                + " fork has no interval. Each group has its own scale, starting at zero. Labels"
+                + " omit parameters that change along with those shown; the tables list them all."
                 + (shown.stream().anyMatch(OverviewPanel::hasLayouts)
-                        ? " A system with several layouts is shown in its fastest." : "")
+                        ? " A system with several layouts is shown in its fastest one." : "")
                 + (leftOut == 0 ? ""
-                        : " Groups that are only in the figures below: " + leftOut + ".");
+                        : " Further groups, shown only in the charts below: " + leftOut + ".");
         return List.of(new ReportChart("overview", "drawn", "Medians side by side", note,
                 ReportLabels.commands(runs),
                 Map.of("svg", OverviewSvg.draw(shown), "table", table())));

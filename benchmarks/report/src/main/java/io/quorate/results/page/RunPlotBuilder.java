@@ -23,8 +23,8 @@ import java.util.stream.Stream;
 public final class RunPlotBuilder {
     /** The name of the runs of {@code quorate experiment}. */
     public static final String EXPERIMENT = "experiment";
-    private static final String INTERVALS = "Bars are 95 % intervals by the forks (JVMs); one"
-            + " without a cap leaves the panel, and a single fork has none.";
+    private static final String INTERVALS = "Error bars are 95 % intervals across forks (JVMs). A"
+            + " bar without a cap extends beyond the panel, and a single fork has no bar.";
     private static final Set<String> OPEN_LOOPS = Set.of("open", "remote-open", "peer-open");
     /** Parameters that may reach only some panels of an experiment, with their defaults. */
     private static final Map<String, String> USUAL =
@@ -57,11 +57,12 @@ public final class RunPlotBuilder {
                 heartbeats(experiments, "Election, under load", "FailoverTime", "election"),
                 heartbeats(experiments, "Failover, under load", "FailoverTime", "failover"),
                 heartbeats(experiments, "Commits", "", "throughput"));
-        return new Plot("heartbeat", "What the heartbeat costs and buys",
-                "Medians after the leader's fault, which is a crash unless a panel names another,"
-                        + " and of commits without a fault. Without checks"
-                        + " the election timeout is 5 to 10 heartbeats; with them a leader is"
-                        + " suspected after 3 checks, each given up after one interval. "
+        return new Plot("heartbeat", "Effect of the heartbeat interval",
+                "All values are medians. Elections and failovers follow a crash of the leader,"
+                        + " unless a panel names another fault; commits are measured without a"
+                        + " fault. Without leader checks, the election timeout is 5 to 10"
+                        + " heartbeats. With them, a leader is suspected after 3 failed checks,"
+                        + " each of which times out after one interval. "
                         + INTERVALS + experiments.stream().map(RunPlotBuilder::origin).distinct()
                                 .collect(Collectors.joining()),
                 "heartbeat, ms", panels).split();
@@ -80,7 +81,7 @@ public final class RunPlotBuilder {
                         .map(network -> " The network is " + network.describe() + ". It adds "
                                 + Math.round(number(series, "electionTimeoutMinMs")
                                         - HEARTBEATS_IN_A_TIMEOUT * number(series, "heartbeatMs"))
-                                + " ms to the shortest election timeout and to that of a check."))
+                                + " ms to the shortest election timeout and to the check timeout."))
                 .orElse("");
     }
 
@@ -121,9 +122,10 @@ public final class RunPlotBuilder {
                         NANOS_PER_MICRO).map(point -> new Plot.Point(point.x(), point.y(),
                                 missedItsRate(run, latency))))))
                 .toList();
-        return new Plot("ramp", "Latency by offered load", "Commands come at a fixed rate, and each"
-                + " latency counts from when it was due. A hollow marker is a rate that was missed:"
-                + " there the queue grew. " + INTERVALS, "offered commands/s", panels).split();
+        return new Plot("ramp", "Latency by offered load", "Commands are sent at a fixed rate, and"
+                + " each latency is measured from when its command was due. A hollow marker means"
+                + " that the system did not reach the rate, so its queue grew. " + INTERVALS,
+                "offered commands/s", panels).split();
     }
 
     /** A latency log's name leaves out some defaults, so a rate has the fullest name that fits. */
@@ -144,8 +146,9 @@ public final class RunPlotBuilder {
     }
 
     private List<Plot> byWindow() {
-        return new Plot("windows", "Throughput by window", "Commands outstanding at a time, and how"
-                + " many complete in a second: medians over iterations. " + INTERVALS, "window",
+        return new Plot("windows", "Throughput by window", "Commands completed per second (median"
+                + " over iterations), by the number of commands outstanding at a time. "
+                + INTERVALS, "window",
                 List.of(new Plot.Panel("Throughput", "ops/s", false, curves("window",
                         series -> series.metric().unit() == BenchmarkMetric.Unit.OPS_PER_SECOND,
                         (run, series) -> Plot.Point.of(number(series, "window"), series, 0.5, 1)))))

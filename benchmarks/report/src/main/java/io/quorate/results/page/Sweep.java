@@ -57,7 +57,7 @@ public final class Sweep {
         final String whole = withAllColumns(text.substring(0, text.lastIndexOf('\n') + 1));
         final List<String> lines = whole.lines().toList();
         if (lines.isEmpty() || !lines.get(0).equals(SweepCell.HEADER)) {
-            throw new ResultsException(file + " is no sweep: its first line is not "
+            throw new ResultsException(file + " is not a sweep file: its first line is not "
                     + SweepCell.HEADER + "; " + Json.REMEDY);
         }
         for (int i = 1; i < lines.size(); i++) {
@@ -65,7 +65,7 @@ public final class Sweep {
                 final SweepCell cell = SweepCell.parse(lines.get(i));
                 cells.put(cell.key(), cell);
             } catch (final IllegalArgumentException e) {
-                throw new ResultsException(file + ": line " + (i + 1) + " is no cell; "
+                throw new ResultsException(file + ": line " + (i + 1) + " is not a valid cell; "
                         + Json.REMEDY, e);
             }
         }
@@ -181,10 +181,10 @@ public final class Sweep {
                 "command", command)));
         page.put("figures", new SweepCharts(this, command).all());
         page.put("environment", List.of());
-        page.put("caveats", List.of("sim cells are elections in virtual time: only the pauses that"
-                + " were given disturb them.", "Needless elections are shown, and ranked, by the"
-                        + " most that what was seen allows (95 %): 3 in the time watched where"
-                        + " there was none."));
+        page.put("caveats", List.of("Cells marked sim are elections in virtual time, disturbed only"
+                + " by the pauses that were given as input.",
+                "Needless elections are shown and ranked by their 95 % upper bound. If there were"
+                        + " none, that bound is 3 in the observed time."));
         HtmlReport.write(file, page);
         return file;
     }
@@ -233,7 +233,7 @@ public final class Sweep {
                             cell -> cell.times().p50().estimate()),
                     map(mode + "-p99", mode + ": p99 of elections, ms", "ms", cells,
                             SweepCell::p99Ms),
-                    map(mode + "-false", mode + ": most needless elections in an hour (95 %)",
+                    map(mode + "-false", mode + ": needless elections per hour (95 % upper bound)",
                             "/h", cells, SweepCell::falsePerHour))
                     .filter(map -> !((List<?>) map.data().get("cells")).isEmpty()).toList();
         }
@@ -257,8 +257,8 @@ public final class Sweep {
                 }
             }
             return new ReportChart(id, "heat", title,
-                    "A cell that is empty was dropped, or its sample"
-                            + " does not speak of this." + legend(cells), command,
+                    "An empty cell was dropped, or has too few samples for this figure."
+                            + legend(cells), command,
                     Map.of("x", "heartbeat ms", "y", "election timeout ms", "xs", xs, "ys", ys,
                             "cells", points, "unit", unit));
         }
@@ -281,10 +281,11 @@ public final class Sweep {
         }
 
         private ReportChart pareto(final String id, final String name, final Sweep some) {
-            return new ReportChart(id, "scatter", name + ": p99 of elections against needless ones",
-                    "On the line, nothing is both faster and calmer."
-                            + " Labels are heartbeat and timeout." + legend(some.cells()),
-                    command, Map.of("x", "p99 ms", "y", "most needless elections / h",
+            return new ReportChart(id, "scatter",
+                    name + ": p99 election time against needless elections",
+                    "The line joins the cells that no other cell beats on both axes. Labels show"
+                            + " heartbeat and timeout." + legend(some.cells()),
+                    command, Map.of("x", "p99 ms", "y", "needless elections / h, at most",
                             "points", points(some.cells()), "front", points(some.front())));
         }
 

@@ -27,11 +27,11 @@ public final class SweepTable {
         table.right("commands/s").right("n").right("p50 ms").right("p99 ms").right("max ms")
                 .right("virtual p50").right("needless/h, at most").left("");
         sweep.cells().forEach(cell -> table.row(row(cell, hasChecks, front.contains(cell))));
-        return table + "\nTimes are from the leader's crash until another member hears the next"
-                + " one. Brackets hold 95 % intervals." + agreement(sweep.cells())
+        return table + "\nTimes are from the leader's crash until another member hears from the new"
+                + " leader. Brackets hold 95 % intervals." + agreement(sweep.cells())
                 + (front.isEmpty() && !table.isEmpty()
-                        ? "\nNo cell is marked Pareto: that takes a p99, which needs "
-                                + Quantile.needed(0.99) + " elections of each cell." : "")
+                        ? "\nNo cell is marked Pareto: that requires a p99, which needs "
+                                + Quantile.needed(0.99) + " elections per cell." : "")
                 + (front.isEmpty() ? "" : "\nPareto marks a cell that no other beats in both p99"
                         + " and needless elections.");
     }
@@ -45,7 +45,7 @@ public final class SweepTable {
                 .filter(cell -> cell.times().p50().low() <= cell.simP50Ms().estimate()
                         && cell.simP50Ms().estimate() <= cell.times().p50().high()).count();
         return real.isEmpty() ? "" : "\nIn " + agreeing + " of " + real.size() + " cells, the"
-                + " median of virtual time is within the interval of the measured median.";
+                + " median in virtual time is within the interval of the measured median.";
     }
 
     private static List<Object> row(final SweepCell cell, final boolean hasChecks,

@@ -40,9 +40,9 @@ final class ThroughputAndLatencyCharts {
                             curve(ReportLabels.label(runs, run, series, ""), series)));
         }
         return new ReportChart("latency", "percentiles", "Latency by percentile",
-                "Both axes are logarithmic: each step to the right is a tenth of what is left. Thin"
-                        + " lines are 95 % intervals by the forks, where three or more are long"
-                        + " enough; a curve ends where its sample is too small.",
+                "Both axes are logarithmic: each step to the right adds a nine (p90, p99, p99.9)."
+                        + " Thin lines are 95 % intervals across forks, shown where at least three"
+                        + " forks have enough samples. A curve ends where it has too few samples.",
                 ReportLabels.commands(runs), Map.of("curves", curves)).split("curves");
     }
 
@@ -75,8 +75,9 @@ final class ThroughputAndLatencyCharts {
                 }
             }
         }
-        return new ReportChart(id, "lines", "Iteration after iteration",
-                "Each line is one JVM after its warm-up. A slope is a warm-up that is not over.",
+        return new ReportChart(id, "lines", "Results by iteration",
+                "Each line is one JVM after its warm-up. A slope suggests that the warm-up was too"
+                        + " short.",
                 ReportLabels.commands(runs), Map.of("lines", lines, "x", "iteration", "y",
                         unit == BenchmarkMetric.Unit.NANOS ? "ns" : "ops/s")).split("lines");
     }

@@ -123,10 +123,10 @@ final class TrialCharts {
         return new ReportChart("distribution", "distribution",
                 "Failover and election: distribution",
                 "One point for each trial, larger where more than one round of votes was needed."
-                        + " Dashed: the thesis' model of an election on a perfect machine with "
-                        + ElectionModel.LOOPBACK_MS + " ms between members, plus any network."
-                        + " Grey: the Raft paper's figure 16, five servers, broadcast time 15 ms,"
-                        + " where it has these timeouts.",
+                        + " Dashed: the Raft thesis' model of an election on an ideal machine with "
+                        + ElectionModel.LOOPBACK_MS + " ms between members, plus any network delay."
+                        + " Grey: figure 16 of the Raft paper (five servers, broadcast time 15 ms),"
+                        + " if it covers these timeouts.",
                 command(), Map.of("curves", curves));
     }
 
@@ -158,9 +158,9 @@ final class TrialCharts {
             }
         }
         return new ReportChart("phases", "phases", "Where the time goes",
-                "Each bar is one trial: the one at that quantile. Its phases add up to its time"
-                        + " exactly, which sums of the phases' own quantiles would not. Drain,"
-                        + " where it is known, follows: until latency is as usual again.",
+                "Each bar is the single trial at that quantile, so its phases add up exactly to its"
+                        + " total time. Drain, if it was measured, comes after that total: it lasts"
+                        + " until latency is back to normal.",
                 command(), Map.of("phases", parts.stream().map(Measure::title).toList(),
                         "bars", bars));
     }
@@ -178,10 +178,10 @@ final class TrialCharts {
     private ReportChart course() {
         final List<Object> lanes = lanes();
         return lanes.isEmpty() ? moments() : new ReportChart("course", "lanes",
-                "The unavailability of one trial",
-                "A lane for each member, coloured by what it is; marks are what happened to it,"
-                        + " dashed lines the ends of the phases. Below, each request of the"
-                        + " client: when it was due, and how long it waited.",
+                "The outage in one trial",
+                "Each member has a lane, coloured by its state. Marks are events, and dashed lines"
+                        + " are the ends of the phases. The lower chart shows when each client"
+                        + " request was due and how long it waited.",
                 command(), Map.of("trials", lanes));
     }
 
@@ -219,10 +219,12 @@ final class TrialCharts {
             }
             trials.add(course(cell, "worst", cell.at(1)));
         }
-        return new ReportChart("course", "course", "The course of one trial",
-                "Moments since the fault: when the winner last heard the old leader where that was"
-                        + " recorded, suspicion, candidacy, majority, the new leader heard, its"
-                        + " first entry committed, a client answered, latency as usual again.",
+        return new ReportChart("course", "course", "Timeline of one trial",
+                "The marks show, relative to the fault, when the winner last heard from the old"
+                        + " leader (if recorded), the leader was suspected, the winner became a"
+                        + " candidate, it won a majority, another member heard from it, its first"
+                        + " entry was committed, a client got an answer, and latency was back to"
+                        + " normal.",
                 command(), Map.of("trials", trials));
     }
 
@@ -249,9 +251,10 @@ final class TrialCharts {
                 lines.add(Map.of("name", cell.label(), "forks", List.copyOf(forks.values())));
             }
         }
-        return new ReportChart("order", "lines", "Trial after trial",
-                "Each line is one JVM. A slope is a warm-up that is not over, a step a change of"
-                        + " the machine; both make a distribution of all trials a mixture.",
+        return new ReportChart("order", "lines", "Results by trial",
+                "Each line is one JVM. A slope suggests that the warm-up was too short, and a step"
+                        + " that the machine's speed changed. In both cases, the distribution of"
+                        + " all trials mixes different conditions.",
                 command(), Map.of("lines", lines, "x", "trial", "y", "ms"));
     }
 

@@ -97,7 +97,7 @@ public record FailoverTable(ComparedSystems systems) {
                         notes.add(ComparedSystems.title(peer) + ", " + heading(fault) + ": "
                         + givenUp(times) + " of " + times.observations().n()
                         + " trials had no failover within " + limitSeconds(times)
-                        + " s, and count with that time."));
+                        + " s, and are counted as taking that long."));
             }
         }
         return notes;

@@ -44,7 +44,7 @@ public record Headline(String title, String run, String durability, double unit,
         final boolean isRate = statistic == Statistic.THROUGHPUT;
         return new Headline(String.format(Locale.ROOT, "%s, %s, %s%s",
                 isRate ? "commits a second"
-                        : statistic.name().toLowerCase(Locale.ROOT) + " of a commit in µs",
+                        : statistic.name().toLowerCase(Locale.ROOT) + " commit latency in µs",
                 payload == 1024 ? "1 KiB" : payload + " bytes",
                 window == 1 ? "one at a time"
                         : String.format(Locale.ROOT, "%,d outstanding", window),

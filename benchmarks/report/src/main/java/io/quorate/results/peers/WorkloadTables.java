@@ -108,7 +108,7 @@ public record WorkloadTables(ComparedSystems systems) {
 
     /** Names the systems whose throughput was measured while they still warmed up. */
     public List<String> notes() {
-        return systems.compilerNotes().stream().map(note -> note + " of the throughput.").toList();
+        return systems.compilerNotes().stream().map(note -> note + " of throughput.").toList();
     }
 
     /** Returns a system's operations a second in a closed loop. */
@@ -148,8 +148,8 @@ public record WorkloadTables(ComparedSystems systems) {
         }
         return new Plot("ycsb-" + workload.name().toLowerCase(Locale.ROOT),
                 "YCSB " + workload.title() + ": latency against offered load",
-                "Lower is better. A system has no point at a rate that it fell behind."
-                        + " Bars are 95 % intervals. " + guarantees() + " "
+                "Lower is better. A point is missing where a system could not keep up with the"
+                        + " rate. Error bars are 95 % intervals. " + guarantees() + " "
                         + ComparedSystems.describe(systems.setting("durability"))
                         + systems.run().syncWarning().map(note -> " But " + note + ".").orElse(""),
                 "offered operations/s", panels);

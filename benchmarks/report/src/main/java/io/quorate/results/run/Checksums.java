@@ -61,8 +61,8 @@ final class Checksums {
             throw new ResultsException(file + " is missing from the run; " + Json.REMEDY);
         }
         if (!sha256(file).equals(expected)) {
-            throw new ResultsException(file + " is not as the run wrote it (truncated or edited:"
-                    + " its SHA-256 is not the one in " + FILE + "); " + Json.REMEDY);
+            throw new ResultsException(file + " has changed since the run wrote it (truncated or"
+                    + " edited: its SHA-256 does not match " + FILE + "); " + Json.REMEDY);
         }
     }
 

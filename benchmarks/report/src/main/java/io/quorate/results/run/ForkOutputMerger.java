@@ -129,7 +129,7 @@ final class ForkOutputMerger {
             }
         } catch (final IOException e) {
             throw new ResultsException("cannot delete " + top + ": " + Json.reason(e)
-                    + "; nothing needs it: delete it by hand", e);
+                    + "; it is no longer needed, so delete it by hand", e);
         }
     }
 }

@@ -117,7 +117,7 @@ public record IterationNoise(String benchmark, SortedMap<String, String> params,
                             Long.parseLong(cells.get(rest + 2)),
                             Long.parseLong(cells.get(rest + 3))));
         } catch (final IllegalArgumentException | IndexOutOfBoundsException e) {
-            throw new ResultsException(file + " is no file of noise: " + e.getMessage() + "; "
+            throw new ResultsException(file + " is not a valid noise file: " + e.getMessage() + "; "
                     + Json.REMEDY, e);
         }
     }

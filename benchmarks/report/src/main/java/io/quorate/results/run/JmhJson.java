@@ -60,7 +60,7 @@ public final class JmhJson {
 
     private List<Series> results(final JsonNode root) {
         if (!root.isArray()) {
-            throw foreign("the document is no array of results");
+            throw foreign("the document is not an array of results");
         }
         final List<Series> series = new ArrayList<>();
         for (final JsonNode result : root) {
@@ -91,7 +91,7 @@ public final class JmhJson {
             case "avgt" -> BenchmarkMetric.averageTime();
             case "sample" -> BenchmarkMetric.latency();
             case "ss" -> BenchmarkMetric.singleShot();
-            default -> throw foreign("'" + mode + "' is no mode of JMH");
+            default -> throw foreign("'" + mode + "' is not a JMH mode");
         };
     }
 
@@ -121,7 +121,7 @@ public final class JmhJson {
             case "min" -> 60e9;
             case "hr" -> 3600e9;
             case "day" -> 24 * 3600e9;
-            default -> throw foreign("'" + unit + "' is no unit of JMH");
+            default -> throw foreign("'" + unit + "' is not a JMH unit");
         };
     }
 
@@ -178,7 +178,7 @@ public final class JmhJson {
         final double number = node.isNumber() ? node.asDouble() : Double.NaN;
         if (!Double.isFinite(number) || number < 0) {
             throw foreign(benchmark + " has " + (node.isMissingNode() ? "nothing" : node)
-                    + " where a score belongs");
+                    + " where a score is expected");
         }
         return number;
     }
@@ -191,6 +191,7 @@ public final class JmhJson {
     }
 
     private ResultsException foreign(final String why) {
-        return new ResultsException(file + " is not what JMH writes: " + why + "; " + Json.REMEDY);
+        return new ResultsException(file + " is not a JMH result file: " + why + "; "
+                + Json.REMEDY);
     }
 }

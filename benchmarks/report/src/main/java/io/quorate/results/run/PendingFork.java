@@ -89,7 +89,7 @@ public final class PendingFork implements AutoCloseable {
     }
 
     private static ResultsException stuck(final Path run, final IOException cause) {
-        return new ResultsException("cannot set aside what is broken in " + run + ": "
+        return new ResultsException("cannot move an unfinished fork's output aside in " + run + ": "
                 + Json.reason(cause), cause);
     }
     /** Returns whether a fork that did not end well has left something in a run's folder. */

@@ -31,7 +31,7 @@ public record RecordedRun(Path path, RunInfo info, Environment environment, List
     public static RecordedRun open(final Path path) {
         final Path run = Files.isRegularFile(path) ? pointedAt(path) : path;
         if (!Files.isRegularFile(run.resolve(RunInfo.FILE))) {
-            throw new ResultsException(run + " is no run folder: it holds no " + RunInfo.FILE
+            throw new ResultsException(run + " is not a run folder: it has no " + RunInfo.FILE
                     + "; name a folder in results/runs");
         }
         if (Files.exists(run.resolve(RunFolder.INCOMPLETE))) {
@@ -91,8 +91,8 @@ public record RecordedRun(Path path, RunInfo info, Environment environment, List
             final String name = Files.size(pointer) > NAME_MAX ? ""
                     : Files.readString(pointer, StandardCharsets.ISO_8859_1).strip();
             if (!name.matches("[\\w./:-]+")) {
-                throw new ResultsException(pointer + " is a file, and neither a recorded run nor"
-                        + " the name of one; name a folder in results/runs");
+                throw new ResultsException(pointer + " is a file, and does not contain the name of"
+                        + " a recorded run; name a folder in results/runs");
             }
             return pointer.resolveSibling(name);
         } catch (final IOException e) {

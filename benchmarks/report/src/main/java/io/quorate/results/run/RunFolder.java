@@ -82,7 +82,8 @@ public final class RunFolder {
         try {
             final Path path = makeNew(Files.createDirectories(results.resolve("runs")), name);
             Files.writeString(path.resolve(INCOMPLETE),
-                    "This run has not finished. It is kept for a look, and never compared.\n");
+                    "This run has not finished. It is kept for inspection, and is never"
+                            + " compared.\n");
             Files.createDirectory(path.resolve("jmh"));
             final RunInfo info = RunInfo.started(plan, utc(now), host, git);
             info.write(path);
@@ -90,8 +91,8 @@ public final class RunFolder {
             return new RunFolder(path, info, HostNoiseSnapshot.now());
         } catch (final IOException e) {
             throw new ResultsException(
-                    "cannot make the run folder " + name + " in " + results + ": " + Json.reason(e),
-                    e);
+                    "cannot create the run folder " + name + " in " + results + ": "
+                            + Json.reason(e), e);
         }
     }
 
@@ -231,6 +232,6 @@ public final class RunFolder {
 
     private ResultsException unfinished(final String reason, final Exception cause) {
         return new ResultsException(
-                "cannot finish the run in " + path + ", it stays INCOMPLETE: " + reason, cause);
+                "cannot finish the run in " + path + ", so it stays INCOMPLETE: " + reason, cause);
     }
 }

@@ -63,12 +63,13 @@ public record RunInfo(
         final RunInfo info = Json.read(file, new TypeReference<>() {});
         if (info.schema != SCHEMA) {
             throw new ResultsException(file + " has schema " + info.schema
-                    + " and this version reads " + SCHEMA + "; use the version that wrote it");
+                    + ", but this version reads schema " + SCHEMA
+                    + "; use the version that wrote it");
         }
         if (info.name == null || info.host == null || info.startedUtc == null
                 || info.settings == null || info.git == null || info.noise == null) {
             throw new ResultsException(file
-                    + " lacks one of name, host, started_utc, settings, git, noise; "
+                    + " is missing one of the keys name, host, started_utc, settings, git, noise; "
                     + Json.REMEDY);
         }
         return info;

@@ -99,7 +99,7 @@ public final class RunPart implements AutoCloseable {
      */
     public synchronized void record(final String name, final String tag, final Histogram interval) {
         if (!name.matches("[A-Za-z0-9._=-]+")) {
-            throw new IllegalArgumentException("no name for a histogram: '" + name + "'");
+            throw new IllegalArgumentException("invalid histogram name: '" + name + "'");
         }
         directory.ifPresent(part -> HistogramFiles.append(
                 made(part.resolve(HIST)).resolve(HistogramFiles.fileName(name)), tag, interval));
@@ -109,7 +109,7 @@ public final class RunPart implements AutoCloseable {
         try {
             return Files.createDirectories(directory);
         } catch (final IOException e) {
-            throw new ResultsException("cannot make " + directory + ": " + Json.reason(e), e);
+            throw new ResultsException("cannot create " + directory + ": " + Json.reason(e), e);
         }
     }
 

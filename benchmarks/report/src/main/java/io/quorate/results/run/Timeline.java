@@ -91,7 +91,7 @@ public record Timeline(String benchmark, SortedMap<String, String> params, int f
         } catch (final IOException e) {
             throw Json.unreadable(file, e);
         } catch (final IllegalArgumentException | IndexOutOfBoundsException e) {
-            throw new ResultsException(file + " is no time line: " + e.getMessage() + "; "
+            throw new ResultsException(file + " is not a valid timeline: " + e.getMessage() + "; "
                     + Json.REMEDY, e);
         }
     }

@@ -76,7 +76,7 @@ public record Trial(
     public Trial flagged(final String flag) {
         if (!flag.matches("[a-z0-9-]+")) {
             throw new IllegalArgumentException(
-                    "a flag is one word of a-z, 0-9 and '-', not '" + flag + "'");
+                    "a flag must be one word of a-z, 0-9 and '-', not '" + flag + "'");
         }
         final SortedSet<String> more = new TreeSet<>(flags);
         more.add(flag);

@@ -133,7 +133,7 @@ final class TrialCsvFormat {
             final int at = pair.indexOf('=');
             if (at < 1) {
                 throw new IllegalArgumentException(
-                        "its params hold '" + pair + "', not name=value");
+                        "its params contain '" + pair + "', not name=value");
             }
             params.put(pair.substring(0, at), pair.substring(at + 1));
         }

@@ -67,8 +67,8 @@ public final class TrialsCsvFile {
                 }
             } catch (final IllegalArgumentException e) {
                 throw new ResultsException(
-                        file + " is not a file of trials: line " + (i + 1) + ": " + e.getMessage()
-                                + "; " + Json.REMEDY,
+                        file + " is not a valid trials file: line " + (i + 1) + ": "
+                                + e.getMessage() + "; " + Json.REMEDY,
                         e);
             }
         }

@@ -107,6 +107,6 @@ class ComparisonSummaryTest {
         final String message = assertThrows(ResultsException.class,
                 () -> Comparison.of(a, b, Comparison.Options.DEFAULT)).getMessage();
 
-        assertTrue(message.startsWith("A had cpu available_to_jvm '2' and B '1'"), message);
+        assertTrue(message.startsWith("A had cpu available_to_jvm '2' and B had '1'"), message);
     }
 }

@@ -192,7 +192,8 @@ class ComparisonTest {
         assertRefused(a, b, "CommitThroughput.commit has durability 'page-cache' in A and 'fsync'");
         final Comparison allowed =
                 Comparison.of(a, b, Comparison.Options.DEFAULT.allowingDifferent());
-        assertTrue(allowed.notes().get(0).startsWith("not alike: CommitThroughput.commit has"));
+        assertTrue(allowed.notes().get(0).startsWith("the set-ups differ: CommitThroughput.commit"
+                + " has"));
         assertEquals("fsync", allowed.onlyOfB().get("durability"));
     }
 
@@ -209,7 +210,7 @@ class ComparisonTest {
         final Path b = runWith("b", Map.of("links", "loopback"));
         assertRefused(a, b, "the links are 'hosts' in A and 'loopback' in B");
         assertTrue(Comparison.of(a, b, Comparison.Options.DEFAULT.allowingDifferent()).notes()
-                .get(0).startsWith("not alike: the links are"));
+                .get(0).startsWith("the set-ups differ: the links are"));
     }
 
     @Test
@@ -276,7 +277,7 @@ class ComparisonTest {
         assertRefused(a, commitRun("b", 4, 100_000), "A ran on host vm2.example and B on host"
                 + " elsewhere");
         runs.fact("cpu", "model", "Xeon");
-        assertRefused(a, commitRun("b", 4, 100_000), "A had cpu model 'EPYC' and B 'Xeon'");
+        assertRefused(a, commitRun("b", 4, 100_000), "A had cpu model 'EPYC' and B had 'Xeon'");
     }
 
     @Test
@@ -285,13 +286,13 @@ class ComparisonTest {
         runs.fact("host_1.host", "name", "alpha").fact("host_1.network", "interface", "eth0");
         final Path a = commitRun("a", 4, 100_000);
         assertEquals(1, compare(a, commitRun("same", 4, 100_000)).rows().size());
-        assertRefused(here, a, "A had 0 hosts of --hosts and B 1");
+        assertRefused(here, a, "A had 0 hosts in --hosts and B had 1");
 
         runs.fact("host_1.network", "interface", "ib0");
         assertRefused(a, commitRun("b", 4, 100_000),
-                "for member 1 A had network interface 'eth0' and B 'ib0'");
+                "for member 1, A had network interface 'eth0' and B had 'ib0'");
         runs.fact("host_1.host", "name", "beta");
-        assertRefused(a, commitRun("c", 4, 100_000), "A had host name 'alpha' and B 'beta'");
+        assertRefused(a, commitRun("c", 4, 100_000), "A had host name 'alpha' and B had 'beta'");
     }
 
     @Test

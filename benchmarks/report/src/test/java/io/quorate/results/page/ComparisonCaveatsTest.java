@@ -71,8 +71,8 @@ class ComparisonCaveatsTest {
 
     @Test
     void aMissedRateIsNamedWithItsSide() {
-        assertEquals(List.of("in B, the rate was missed at rate=5000, so those latencies are of a"
-                + " queue that grew"),
+        assertEquals(List.of("in B, the offered rate was not reached at rate=5000, so those"
+                + " latencies include the wait in a growing queue"),
                 compare(commits("rate", "1000"), commits("rate", "5000")).caveats());
     }
 

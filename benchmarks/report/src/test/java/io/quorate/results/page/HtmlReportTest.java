@@ -54,7 +54,7 @@ class HtmlReportTest {
         final String html = Files.readString(report());
         assertFalse(html.contains("<link"), "a stylesheet from elsewhere");
         assertFalse(html.contains("<script src"), "a script from elsewhere");
-        assertTrue(html.contains("fast against raft-default"));
+        assertTrue(html.contains("fast compared with raft-default"));
         assertTrue(html.contains("different: B faster"));
         assertTrue(html.contains("./quorate run Failover"));
     }

@@ -143,7 +143,7 @@ class SweepTest {
         assertThrows(ResultsException.class, () -> Sweep.open(folder));
         Files.writeString(file, SweepCell.HEADER + "\nsim,3\n");
         assertTrue(assertThrows(ResultsException.class, () -> Sweep.open(folder)).getMessage()
-                .contains("line 2 is no cell"));
+                .contains("line 2 is not a valid cell"));
     }
 
     @Test

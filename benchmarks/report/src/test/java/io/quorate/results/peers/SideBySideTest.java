@@ -181,7 +181,7 @@ class SideBySideTest {
                 .filter(series -> series.params().containsKey("rate")).count());
         assertEquals(1, tables.plot(Workload.C).panels().get(0).curves().get("etcd").size());
         assertEquals(List.of("etcd: JIT compilers took more than 10 % of a processor in 1 of 1"
-                + " measurements of the throughput."), tables.notes());
+                + " measurements of throughput."), tables.notes());
     }
 
     @Test

@@ -76,7 +76,8 @@ class DisturbedSamplesTest {
         assertEquals(14, left.n());
         assertEquals(all.ofFork(1)[2], left.ofFork(1)[1]);
         assertEquals("1 of 15 samples flagged (steal 1)", run.noiseSentence());
-        assertTrue(NoiseTable.render(run).contains("they count above. Without them:"));
+        assertTrue(NoiseTable.render(run).contains("the figures above include them. Without"
+                + " them:"));
         assertTrue(ComparisonTable.render(Comparison.of(run, run, Comparison.Options.DEFAULT))
                 .contains("noise: A 1 of 15 samples flagged (steal 1), B 1 of 15"));
     }

@@ -82,8 +82,8 @@ class JmhJsonTest {
         for (int length = 0; length < whole.length(); length += 97) {
             assertSentence(whole.substring(0, length), "");
         }
-        assertSentence(whole.substring(0, whole.length() - 1), "is not whole JSON");
-        assertSentence(whole + "]", "is not whole JSON");
+        assertSentence(whole.substring(0, whole.length() - 1), "is not valid JSON");
+        assertSentence(whole + "]", "is not valid JSON");
     }
 
     @Test
@@ -95,19 +95,20 @@ class JmhJsonTest {
     @ParameterizedTest
     @ValueSource(strings = {"{}", "42", "[{}]", "[1]", "[[]]", "{\"benchmark\": \"x\"}"})
     void foreignJsonIsNamed(final String text) throws IOException {
-        assertSentence(text, "is not what JMH writes");
+        assertSentence(text, "is not a JMH result file");
     }
 
     @Test
     void aWrongValueIsNamed() throws IOException {
-        assertSentence(result("thrpt", "ops/s", "[[1, \"2\"]]"), "has \"2\" where a score belongs");
-        assertSentence(result("thrpt", "ops/s", "[[1, -2]]"), "has -2 where a score belongs");
-        assertSentence(result("thrpt", "ops/s", "[[1, \"NaN\"]]"), "where a score belongs");
+        assertSentence(result("thrpt", "ops/s", "[[1, \"2\"]]"), "has \"2\" where a score is"
+                + " expected");
+        assertSentence(result("thrpt", "ops/s", "[[1, -2]]"), "has -2 where a score is expected");
+        assertSentence(result("thrpt", "ops/s", "[[1, \"NaN\"]]"), "where a score is expected");
         assertSentence(result("thrpt", "ops/s", "[]"), "has no rawData");
         assertSentence(result("thrpt", "ops/s", "[[], []]"), "has no rawData");
         assertSentence(result("sample", "us/op", "[[1]]"), "has no rawDataHistogram");
-        assertSentence(result("fast", "ops/s", "[[1]]"), "'fast' is no mode of JMH");
-        assertSentence(result("thrpt", "ops/aeon", "[[1]]"), "'aeon' is no unit of JMH");
+        assertSentence(result("fast", "ops/s", "[[1]]"), "'fast' is not a JMH mode");
+        assertSentence(result("thrpt", "ops/aeon", "[[1]]"), "'aeon' is not a JMH unit");
         assertSentence(result("thrpt", "ops/s", "[[1]], \"rawData\": [[2]]"), "Duplicate");
     }
 

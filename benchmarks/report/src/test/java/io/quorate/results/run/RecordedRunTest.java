@@ -71,14 +71,14 @@ class RecordedRunTest {
 
     @Test
     void aFolderThatIsNoRunIsRefused() {
-        assertRefused(results, "is no run folder");
-        assertRefused(results.resolve("nowhere"), "is no run folder");
+        assertRefused(results, "is not a run folder");
+        assertRefused(results.resolve("nowhere"), "is not a run folder");
     }
 
     @Test
     void aFileThatNamesNoRunIsRefusedWithoutItsContent() throws IOException {
         final Path file = Files.copy(JmhJsonTest.golden(), results.resolve("a.json"));
-        assertRefused(file, file + " is a file, and neither a recorded run nor the name of one");
+        assertRefused(file, file + " is a file, and does not contain the name of a recorded run");
         assertTrue(assertThrows(ResultsException.class, () -> RecordedRun.open(file)).getMessage()
                 .length() < 300);
     }
@@ -89,7 +89,7 @@ class RecordedRunTest {
         run.finish();
         final Path file = run.path().resolve(name);
         Runs.overwrite(file, Files.readString(file).replaceFirst("1", "9"));
-        assertRefused(run.path(), file + " is not as the run wrote it");
+        assertRefused(run.path(), file + " has changed since the run wrote it");
     }
 
     @ParameterizedTest
@@ -99,7 +99,7 @@ class RecordedRunTest {
         final Path file = run.path().resolve(name);
         final String text = Files.readString(file);
         Runs.overwrite(file, text.substring(0, text.length() / 2));
-        assertRefused(run.path(), file + " is not as the run wrote it");
+        assertRefused(run.path(), file + " has changed since the run wrote it");
     }
 
     @Test
@@ -121,7 +121,7 @@ class RecordedRunTest {
         run.finish();
         final Path foreign = run.path().resolve("jmh/02.json");
         Runs.overwrite(foreign, "{\"context\": {}, \"benchmarks\": []}");
-        assertRefused(run.path(), foreign + " is not what JMH writes");
+        assertRefused(run.path(), foreign + " is not a JMH result file");
     }
 
     @Test
@@ -130,7 +130,7 @@ class RecordedRunTest {
         unseal();
         final Path file = run.path().resolve("run.json");
         Runs.overwrite(file, "{\"schema\": 2, \"name\": \"later\"}");
-        assertRefused(run.path(), file + " has schema 2 and this version reads 1");
+        assertRefused(run.path(), file + " has schema 2, but this version reads schema 1");
     }
 
     @Test
@@ -139,7 +139,7 @@ class RecordedRunTest {
         unseal();
         final Path file = run.path().resolve("run.json");
         Runs.overwrite(file, "{\"schema\": 1}");
-        assertRefused(run.path(), file + " lacks one of name");
+        assertRefused(run.path(), file + " is missing one of the keys name");
         Runs.overwrite(file, "[]");
         assertRefused(run.path(), file + " is not");
     }

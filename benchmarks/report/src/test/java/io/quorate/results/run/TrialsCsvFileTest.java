@@ -87,7 +87,7 @@ class TrialsCsvFileTest {
         "H/a.b,,0,0,1|line 2: it has 5 cells where the first line has 24",
         "H/a.b,,x,0,1,,,,,,,,,,,,,,,,,,,|line 2: its fork is 'x', not a whole number",
         "H/a.b,,0,0,1,,12.5,,,,,,,,,,,,,,,,,|line 2: its election_ns is '12.5', not a whole number",
-        "H/a.b,nodes,0,0,1,,,,,,,,,,,,,,,,,,,|line 2: its params hold 'nodes', not name=value"})
+        "H/a.b,nodes,0,0,1,,,,,,,,,,,,,,,,,,,|line 2: its params contain 'nodes', not name=value"})
     void aLineThatIsNoTrialIsNamed(final String text, final String why) throws IOException {
         Files.writeString(file, text.replace("H/", TrialCsvFormat.header() + "\n") + "\n");
         assertSentence(why);
