@@ -52,6 +52,6 @@ public final class ConditionWaiter {
     }
 
     private static IllegalStateException timedOut(final String what) {
-        return new IllegalStateException("waited " + SECONDS + " s in vain for " + what);
+        return new IllegalStateException("timed out after " + SECONDS + " s waiting for " + what);
     }
 }

@@ -30,17 +30,17 @@ abstract class DeployedComparison extends Verb {
     private List<String> only = new ArrayList<>();
 
     @Option(names = "--forks", paramLabel = "N", defaultValue = "5",
-            description = "New clusters for each cell of the table, at most " + FORKS_MAX
-            + ". Default: ${DEFAULT-VALUE}.")
+            description = "Forks for each cell of the table, each with a new cluster; at most "
+            + FORKS_MAX + ". Default: ${DEFAULT-VALUE}.")
     int forks;
 
     @Option(names = "--durability", paramLabel = "LEVEL", defaultValue = "page-cache",
-            description = "What an answered write survives: page-cache (the default) or fsync.")
+            description = "Durability of an acknowledged write: page-cache (the default) or fsync.")
     private String durabilityLabel;
 
     @Option(names = "--links", paramLabel = "LINKS",
             description = "What connects the nodes: hosts (network namespaces; the default where"
-            + " they can be made) or loopback.")
+            + " they can be created) or loopback.")
     private String linksLabel;
 
     @Mixin
@@ -83,7 +83,7 @@ abstract class DeployedComparison extends Verb {
                 spec.parent().commandLine().getParseResult().matchedOptions();
         if (!before.isEmpty()) {
             throw new BadInputException(before.get(0).longestName() + " has no effect before \""
-                    + spec.name() + "\"; put all options after that word");
+                    + spec.name() + "\"; put all options after the subcommand");
         }
         if (forks < 1 || forks > FORKS_MAX) {
             throw new BadInputException("--forks must be 1 to " + FORKS_MAX + ", not " + forks);
@@ -141,7 +141,7 @@ abstract class DeployedComparison extends Verb {
             final List<String> flags, final Function<ComparedSystems, String> tables)
             throws IOException {
         out().println("Systems: " + joined(systems, DeployedSystem::label) + ", each as three"
-                + " processes. Forks in all: " + forks * cases.size() + ". That takes about "
+                + " processes. Total forks: " + forks * cases.size() + ". That takes about "
                 + PeerRun.minutes(cases, forks) + " min.");
         out().flush();
         final Map<String, String> all = new TreeMap<>(settings);
@@ -155,7 +155,7 @@ abstract class DeployedComparison extends Verb {
                         + failures.entrySet().stream().map(each ->
                                 PeerResults.error(each.getKey(), each.getValue()) + "\n")
                                 .collect(Collectors.joining())
-                        + (forks == 1 ? "intervals: a single fork has none\n" : "")
+                        + (forks == 1 ? "intervals: none, because there is only one fork\n" : "")
                         + links.legend() + ComparedSystems.describe(durability.label()) + "\n");
     }
 

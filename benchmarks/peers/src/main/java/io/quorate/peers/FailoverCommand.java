@@ -25,19 +25,20 @@ import picocli.CommandLine.Option;
 
 /** {@code quorate peers failover}: one table of how long each system needs after each fault. */
 @Command(name = FailoverTable.RUN, synopsisHeading = "%nUsage: ",
-        header = "Measures how long Quorate, Aeron Cluster, etcd and ZooKeeper need to fail over.",
+        header = "Measures how long Quorate, Aeron Cluster, etcd and ZooKeeper take to fail over.",
         description = """
 
-        Each system runs as three processes. Its client sends a write every 2 ms. The time runs from
-        the fault until a new leader has answered a write that was sent after it. Short timeouts
-        always win that race, so the table also counts the elections that each system holds without
-        a fault while it is fully loaded. The whole table takes about 70 minutes.
+        Each system runs as three processes, and its client sends a write every 2 ms. Failover time
+        runs from the fault until a new leader answers a write that was sent after the fault.
+        Shorter timeouts always improve that time, so the table also counts the needless elections
+        that each system holds under full load, without a fault. The full table takes about
+        70 minutes.
         """,
         footer = """
 
         Systems: quorate, aeron-cluster, etcd, zookeeper
 
-        Faults, which all strike the leader:
+        Faults (all are applied to the leader):
           kill9         its process is killed
           pause         its process is stopped, as in a long garbage collection
           partition     it is cut off from the other nodes; the client still reaches it
@@ -49,7 +50,7 @@ import picocli.CommandLine.Option;
           quorate peers failover --heartbeat 100
           quorate peers failover --set zookeeper:syncLimit=2 --timeouts
 
-        The method, and the reason for each timeout: docs/PEERS.md""")
+        See docs/PEERS.md for the method and the reason for each timeout.""")
 final class FailoverCommand extends DeployedComparison {
     private static final int HEARTBEATS_PER_TIMEOUT = 10;
     private static final int TIMEOUT_MAX_MS = 8_000;     // a trial's limit is 20 timeouts
@@ -65,11 +66,12 @@ final class FailoverCommand extends DeployedComparison {
     private int heartbeatMs;
 
     @Option(names = "--timeout", paramLabel = "MS",
-            description = "The silence after which a leader is suspected. Default: ten heartbeats.")
+            description = "How long a leader may be silent before it is suspected."
+            + " Default: ten heartbeats.")
     private Integer timeoutMs;
 
     @Option(names = "--set", paramLabel = "SYSTEM:SETTING=VALUE",
-            description = "Replaces one of the timeouts that --timeouts prints. May be repeated.")
+            description = "Overrides one of the timeouts that --timeouts prints. May be repeated.")
     private List<String> replacements = new ArrayList<>();
 
     @Option(names = "--timeouts", description = "Prints each system's timeouts, and measures"
@@ -77,12 +79,12 @@ final class FailoverCommand extends DeployedComparison {
     private boolean printsTimeouts;
 
     @Option(names = "--trials", paramLabel = "N", defaultValue = "30",
-            description = "Faults for each cell, rounded up to a multiple of the forks. A median"
+            description = "Trials for each cell, rounded up to a multiple of --forks. A median"
             + " needs 5. Default: ${DEFAULT-VALUE}.")
     private int trials;
 
     @Option(names = "--load-seconds", paramLabel = "S", defaultValue = "15",
-            description = "How long each fork counts needless elections; 0 leaves them out."
+            description = "How long each fork counts needless elections; 0 skips that measurement."
             + " Default: ${DEFAULT-VALUE}.")
     private int loadSeconds;
 
@@ -133,9 +135,9 @@ final class FailoverCommand extends DeployedComparison {
         if (heartbeatMs < 1 || timeoutMs < 6L * heartbeatMs || timeoutMs % (2L * heartbeatMs) != 0
                 || timeoutMs > TIMEOUT_MAX_MS) {
             throw new BadInputException("a heartbeat of " + heartbeatMs + " ms and a timeout of "
-                    + timeoutMs + " ms do not work: --heartbeat must be 1 or more, and --timeout"
-                    + " 6, 8, 10 or more heartbeats, in steps of two (etcd and ZooKeeper count in"
-                    + " ticks), up to " + TIMEOUT_MAX_MS);
+                    + timeoutMs + " ms are not valid: --heartbeat must be 1 or more, and --timeout"
+                    + " must be an even number of heartbeats (etcd and ZooKeeper count in ticks),"
+                    + " at least 6 heartbeats and at most " + TIMEOUT_MAX_MS + " ms");
         }
         if (trials < 1 || loadSeconds < 0 || loadSeconds > LOAD_SECONDS_MAX) {
             throw new BadInputException("--trials must be 1 or more, and --load-seconds 0 to "
@@ -202,15 +204,15 @@ final class FailoverCommand extends DeployedComparison {
         // Aeron takes a bare number for nanoseconds, and ZooKeeper ignores a value with a unit.
         if (Stream.of("\\d{1,9}", "\\d+(us|ms|s)")
                 .anyMatch(form -> advised.matches(form) && !parts[2].matches(form))) {
-            throw new BadInputException("--set " + typed + ": write the value in the form of "
-                    + advised + ", with a unit only if that has one");
+            throw new BadInputException("--set " + typed + ": write the value in the same form as "
+                    + advised + ", with a unit only if that example has one");
         }
         if (advised.matches("true|false") && !parts[2].matches("true|false")) {
             throw new BadInputException("--set " + typed + ": the value must be true or false");
         }
         if (advised.matches("\\d.*") && !parts[2].matches("0*[1-9].*")) {
-            throw new BadInputException("--set " + typed + ": give a number above zero, in the"
-                    + " form of " + advised);
+            throw new BadInputException("--set " + typed + ": the value must be above zero, in the"
+                    + " same form as " + advised);
         }
         return system.flag(parts[1], parts[2]);
     }

@@ -84,7 +84,7 @@ final class LineProtocolPeer implements Peer {
             replies.put(END);                            // nobody waits for a program that ended
         } catch (final NumberFormatException e) {
             misspoken = e;
-            replies.add("a line without its number: " + e.getMessage());
+            replies.add("a line with a missing or invalid number: " + e.getMessage());
         } catch (final IOException e) {
             return;                                      // the program has ended
         } catch (final InterruptedException e) {

@@ -61,11 +61,11 @@ public abstract class MultiGroupPeer implements Peer {
 
     @Override
     public final void kill(final int node) {
-        throw new UnsupportedOperationException("groups are measured under load only");
+        throw new UnsupportedOperationException("failovers are not measured with --groups");
     }
 
     @Override
     public final void restart(final int node) {
-        throw new UnsupportedOperationException("groups are measured under load only");
+        throw new UnsupportedOperationException("failovers are not measured with --groups");
     }
 }

@@ -63,7 +63,7 @@ public abstract class PeerBenchmarkBase {
         try {
             Files.createDirectories(folder);
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot make " + folder, e);
+            throw new UncheckedIOException("cannot create " + folder, e);
         }
         AtomicFileWriter.replace(folder.resolve(peer + "." + layout + "." + config.payload() + "B."
                 + config.heartbeatMs() + "-" + config.electionTimeoutMs() + "ms.txt"),

@@ -92,14 +92,14 @@ record PeerComparisonPlan(List<PeerKind> kinds, Durability durability, Links lin
 
     /** Describes this comparison in one line, for the progress output. */
     String describe() {
-        return "Three nodes of each of " + able().size() + " peers "
+        return "Peers: " + able().size() + ", each with three nodes "
                 + (links == Links.SSH ? "on your hosts, " : "on this machine, ")
                 + able().stream().map(this::links).distinct().sorted()
                         .map(each -> "links " + each.label() + ", ").collect(Collectors.joining())
                 + durability.label() + ", commands of "
                 + String.join(", ", payloads.stream().map(String::valueOf).toList())
                 + " bytes, " + forks + (forks == 1 ? " fork" : " interleaved forks")
-                + " of each load; about " + PeerRun.minutes(cases(), forks) + " min.";
+                + " for each load; about " + PeerRun.minutes(cases(), forks) + " min.";
     }
 
     /** Chooses the heartbeat and election timeout of the systems in a comparison of failovers. */

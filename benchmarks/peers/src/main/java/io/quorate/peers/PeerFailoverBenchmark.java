@@ -18,7 +18,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 
 /** How long are a system's writes impossible when a fault strikes its leader? */
-@BenchmarkQuestion("How long are another system's writes impossible when its leader is lost?")
+@BenchmarkQuestion("How long is another system unable to write after it loses its leader?")
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
 public class PeerFailoverBenchmark extends PeerBenchmarkBase {

@@ -147,7 +147,7 @@ final class PeerFailoverTrial implements RepeatableTrial, FailoverTimer.Load {
     private void awaitSteady() {
         runUntil("a leader and all nodes", () -> peer.leader() >= 0 && peer.isComplete());
         final long next = sentNs.size();
-        runUntil("an answer while nothing was amiss", () -> newest >= next);
+        runUntil("an answer from the healthy cluster", () -> newest >= next);
     }
 
     private void runUntil(final String what, final BooleanSupplier condition) {
@@ -161,7 +161,7 @@ final class PeerFailoverTrial implements RepeatableTrial, FailoverTimer.Load {
     private void onAnswer(final long number) {
         if (number >= sentNs.size() || number <= newest && peer.isOrdered()) {
             throw new SafetyViolation("command " + number + " was answered after " + newest
-                    + ", of " + sentNs.size() + " that were sent");
+                    + " (" + sentNs.size() + " commands were sent)");
         }
         newest = Math.max(newest, number);
         answered++;
@@ -170,6 +170,6 @@ final class PeerFailoverTrial implements RepeatableTrial, FailoverTimer.Load {
     @Override
     public String toString() {
         return "node " + victim + " " + fault.sentence() + ", and " + answered + " of "
-                + sentNs.size() + " commands are answered";
+                + sentNs.size() + " commands were answered";
     }
 }

@@ -95,10 +95,9 @@ record PeerForkStarter(Map<String, String> settings, List<String> ownFlags,
             final String before = run.settings().getOrDefault(key, "none");
             final String now = settings.getOrDefault(key, "none");
             if (!before.equals(now)) {
-                throw new BadInputException(run.path() + " began with the " + key + " " + before
-                        + ", and would go on with " + now
-                        + "; set QUORATE_LAST_RELEASE and PATH as they were,"
-                        + " or run without --resume");
+                throw new BadInputException(run.path() + " was started with " + key + "=" + before
+                        + ", but would continue with " + now + "; restore the earlier"
+                        + " QUORATE_LAST_RELEASE and PATH, or run without --resume");
             }
         }
     }
@@ -114,7 +113,7 @@ record PeerForkStarter(Map<String, String> settings, List<String> ownFlags,
                     : hosts.onClient(command), result, output);
             return List.of();
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot make the test hosts for " + of.title() + ": "
+            throw new UncheckedIOException("cannot create the test hosts for " + of.title() + ": "
                     + e.getMessage(), e);
         }
     }

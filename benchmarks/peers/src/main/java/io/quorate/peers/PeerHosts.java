@@ -37,8 +37,8 @@ final class PeerHosts {
                     + " name " + Peer.NODES + " hosts, not " + hosts.count());
         }
         if (links != null && !isSsh) {
-            throw new BadInputException("--links " + links + " is on this machine, and does not go"
-                    + " with --hosts; leave out one of them");
+            throw new BadInputException("--links " + links + " runs all nodes on this machine, so"
+                    + " it cannot be combined with --hosts; remove one of the two");
         }
         if (SshHosts.isOnClient()) {
             SshHostLauncher.notesOn(SshHosts.givenFacts())

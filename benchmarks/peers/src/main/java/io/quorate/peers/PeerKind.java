@@ -32,7 +32,8 @@ public final class PeerKind implements Comparable<PeerKind> {
     /** Aeron Cluster and its client. */
     public static final PeerKind AERON_CLUSTER =
             new PeerKind(1, "aeron-cluster", Way.NETWORK,
-                    onDisk("its archive has no log in memory alone"), new ElectionTiming(10, 200),
+                    onDisk("its archive cannot keep the log only in memory"),
+                    new ElectionTiming(10, 200),
                     AeronClusterPeer.LAYOUTS, AeronClusterPeer::new);
     /** Apache ZooKeeper and its client. */
     public static final PeerKind ZOOKEEPER =
@@ -57,15 +58,16 @@ public final class PeerKind implements Comparable<PeerKind> {
     /** MicroRaft, submitted to at the leader. */
     public static final PeerKind MICRORAFT =
             new PeerKind(7, "microraft", Way.IN_PROCESS,
-                    durability -> durability == Durability.MEMORY ? "" : "it is measured in memory"
-                            + " only: its store on a disk is an add-on",
+                    durability -> durability == Durability.MEMORY ? "" : "it is measured only in"
+                            + " memory, because its disk storage is an add-on",
                     new ElectionTiming(1_000, 1_000), MicroRaftPeer::new);
     /** Quorate, a process for each node, and its client. */
     public static final PeerKind QUORATE_DEPLOYED = of(QuorateVariant.DEFAULT);
     /** Aeron Cluster, a process for each member, and its client. */
     public static final PeerKind AERON_CLUSTER_DEPLOYED =
             new PeerKind(9, "aeron-cluster-deployed", Way.DEPLOYED,
-                    onDisk("its archive has no log in memory alone"), new ElectionTiming(10, 200),
+                    onDisk("its archive cannot keep the log only in memory"),
+                    new ElectionTiming(10, 200),
                     AeronMultiProcessPeer.LAYOUTS, AeronMultiProcessPeer::new);
     /** ZooKeeper, a process for each server, and its client. */
     public static final PeerKind ZOOKEEPER_DEPLOYED =
@@ -171,7 +173,7 @@ public final class PeerKind implements Comparable<PeerKind> {
         return PeerHosts.machines().stream().filter(host -> !EtcdPeer.isInstalled(host)).findFirst()
                 .map(host -> "there is no etcd on the PATH"
                         + (host.isThisMachine() ? "" : " of " + host.address())
-                        + "; install it, on Debian by apt-get install etcd-server").orElse("");
+                        + "; install it (on Debian: apt-get install etcd-server)").orElse("");
     }
 
     /** The systems that come with Quorate, in the order of the table. */
@@ -280,7 +282,7 @@ public final class PeerKind implements Comparable<PeerKind> {
     public static PeerKind of(final String label) {
         return named().filter(kind -> kind.label.equals(label)).findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("there is no peer '" + label
-                        + "'; there are " + labels()));
+                        + "'; choose from " + labels()));
     }
 
     /** Finds a system that comes with Quorate, those of {@code --groups} included. */

@@ -100,7 +100,7 @@ final class PeerLoad {
         final long answered = answeredInWarmUp + loop.offered();
         awaitApplied(peer, answered, number -> {});
         if (peer.applied() != answered) {
-            throw new SafetyViolation(answered + " commands were sent and answered, and the leader"
+            throw new SafetyViolation(answered + " commands were sent and answered, but the leader"
                     + " has applied " + peer.applied());
         }
     }
@@ -112,7 +112,7 @@ final class PeerLoad {
             return peer.applied() >= answered;
         });
         if (!isApplied) {
-            throw new SafetyViolation("lost: " + answered + " commands were answered, and the"
+            throw new SafetyViolation("lost: " + answered + " commands were answered, but the"
                     + " leader has applied " + peer.applied());
         }
     }

@@ -52,8 +52,8 @@ final class PeerLoadTarget implements LoadTarget {
 
     private void onAnswer(final long number) {
         if (number != completed && peer.isOrdered()) {
-            throw new SafetyViolation("command " + number + " was answered where " + completed
-                    + " was next");
+            throw new SafetyViolation("command " + number + " was answered out of order; expected "
+                    + completed);
         }
         completed++;
     }

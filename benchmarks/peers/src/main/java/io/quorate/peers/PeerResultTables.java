@@ -69,7 +69,8 @@ record PeerResultTables(PeerComparisonPlan plan, PeerResults results) {
                 .filter(series -> series.benchmark().equals(PeerLatencyBenchmark.LATENCIES))
                 .map(series -> series.params().get("peer")).toList();
         plan.able().stream().filter(kind -> !drawn.contains(kind.label())).forEach(kind -> text
-                .append(kind + ": no latency by load, as it failed or answers out of order\n"));
+                .append(kind + ": no latency by load, because it failed"
+                        + " or answers out of order\n"));
         return text.toString();
     }
 
@@ -160,12 +161,12 @@ record PeerResultTables(PeerComparisonPlan plan, PeerResults results) {
         text.append(noise());
         plan.kinds().forEach(kind -> text.append(compilers(kind)));
         if (plan.forks() == 1) {
-            text.append("intervals: a single fork has none\n");
+            text.append("intervals: none, because there is only one fork\n");
         }
         if (plan.trials() > 0) {
             text.append("failover: a median needs " + Quantile.needed(0.5) + " trials; heartbeats"
                     + " and timeouts apply where they can be set.\n          A kill is the easiest"
-                    + " fault; \"quorate peers failover\" has silent ones too\n");
+                    + " fault; \"quorate peers failover\" also measures silent faults\n");
         }
         return text.toString();
     }
@@ -182,7 +183,7 @@ record PeerResultTables(PeerComparisonPlan plan, PeerResults results) {
                 : "noise: other work took " + FigureFormat.percent(sample.exact(0.5))
                         + " of the processors at the median and up to "
                         + FigureFormat.percent(sample.max()) + ": a quiet machine gives better\n"
-                        + "       figures, above all for systems with many threads\n";
+                        + "       figures, especially for systems with many threads\n";
     }
 
     /** Reports forks whose JIT compilers began again after the warm-up. They count all the same. */

@@ -60,8 +60,8 @@ record PeerRun(String name, List<String> commandLine, List<BenchmarkCase> cases,
             if (!failures.isEmpty()) {
                 final boolean isFinal = RunJournal.read(folder).failures().stream()
                         .filter(RunJournal.FailedFork::violation).count() == failures.size();
-                out.println("recorded in " + folder + ", which stays INCOMPLETE and has the errors"
-                        + " in broken/failures.txt"
+                out.println("recorded in " + folder + ", which stays INCOMPLETE; the errors are in"
+                        + " broken/failures.txt"
                         + (isFinal ? "" : RunRecorder.resumeHint(commandLine)));
                 return ExitCode.FAILED;
             }

@@ -115,7 +115,7 @@ public class PeerWorkloadBenchmark extends PeerBenchmarkBase {
         ConditionWaiter.await("all followers to catch up with the load", cluster::isCaughtUp);
         if (processes.term() != term) {
             throw new IllegalStateException("the leader changed during the measurement, so the"
-                    + " figures would be those of an election; run it again on a quieter machine");
+                    + " figures would include an election; run it again on a quieter machine");
         }
     }
 

@@ -27,46 +27,48 @@ import picocli.CommandLine.Option;
 /** {@code quorate peers}: other systems and Quorate, side by side in one run. */
 @Command(name = "peers",
         subcommands = {FailoverCommand.class, YcsbCommand.class, LocksCommand.class},
-        header = "Measures other systems beside Quorate in one run, and records it.",
+        header = "Compares Quorate with other systems in one run, and records it.",
         synopsisHeading = "%nUsage: ",
         description = """
 
-        Each system gets three nodes, on this machine or on your --hosts, and a client. All get the
-        same commands, durability and window. Each JMH fork measures one load on a new cluster, and
-        the forks are interleaved.
-        Shown are geometric means over the forks with their 95 %% intervals, and how each compares
-        with Quorate used in the same way: by a client over the network, submitted to in the
-        leader's process, or deployed with a process for each node. Deployed nodes and their client
-        each run on a test host of their own; nodes that share a JVM use loopback.
+        Each system runs three nodes, on this machine or on your --hosts, and one client. All
+        systems get the same commands, durability and window. Each JMH fork measures one load on a
+        new cluster, and the forks are interleaved.
 
-        What cannot be measured shows a dash, and the reason below the table. A peer that applied
-        fewer commands than it answered, or more without a failover, shows ERROR and no number.
+        The tables show geometric means over the forks, with 95 %% intervals. Each system is
+        compared with Quorate used in the same way: through a client on the network, called in the
+        leader's process, or deployed with a process for each node. Deployed nodes and their client
+        each run on a separate test host; nodes that share a JVM use loopback.
+
+        A figure that cannot be measured is shown as a dash, with the reason below the table. A peer
+        shows ERROR if it applied fewer commands than it answered, or if it applied more although
+        there was no failover.
         """,
         footer = """
 
         Columns:
-          x quorate   commits a second, as a share of Quorate's used in the same way
-          bytes/op    allocated on the heap for a command, by nodes and client together; a dash if
-                      the nodes are processes, whose heaps the suite cannot see
-          CPU s/M     processor time of a million commands, by nodes and client together
-          failover    from killing the leader until a command sent after that is answered, at a
-                      setting that is common to all and at each peer's lowest sensible one
+          x quorate   commits per second, relative to Quorate used in the same way
+          bytes/op    heap allocation per command, by nodes and client together; a dash if the
+                      nodes are separate processes, whose heaps the suite cannot see
+          CPU s/M     CPU seconds per million commands, for nodes and client together
+          failover    time from killing the leader until a command sent after that is answered;
+                      measured with common timeouts, and with each peer's lowest usable ones
 
         Examples:
-          quorate peers                                       all, about 90 minutes
+          quorate peers                                       all systems, about 90 minutes
           quorate peers --only quorate,aeron-cluster          two of them
           quorate peers --only quorate-deployed,aeron-cluster-deployed
                                                               with a process for each node
           quorate peers failover                              one table of four faults
           quorate peers ycsb                                  mixes of reads and updates
           quorate peers --hosts alpha,beta,gamma              on three servers of your own
-          quorate peers --durability fsync --forks 5          synced before it is answered
+          quorate peers --durability fsync --forks 5          sync to disk before answering
           quorate peers --rates 1000,10000,100000             latency against offered load, too
-          quorate peers --groups --forks 1                    shards beside SOFAJRaft's groups
+          quorate peers --groups --forks 1                    shards against SOFAJRaft's groups
           quorate peers --full --only quorate-deployed,aeron-cluster-deployed
                                                               32 bytes to 16 KiB, also with fsync
 
-        How each is tuned, and what the figures cannot say: docs/PEERS.md""")
+        See docs/PEERS.md for how each system is tuned, and for the limits of these figures.""")
 public final class PeersCommand extends Verb {
     private static final String NAME = "peers";
     private static final List<Integer> WINDOWS = List.of(1, 64, 1024);
@@ -78,10 +80,10 @@ public final class PeersCommand extends Verb {
     private static final int RATE_MAX = 10_000_000;
 
     @Option(names = "--only", paramLabel = "NAME", split = ",",
-            description = "These peers alone, separated by commas: quorate,"
+            description = "Measures only these peers, separated by commas: quorate,"
             + " aeron-cluster, zookeeper, etcd, ratis, quorate-in-process, sofajraft,"
             + " microraft, quorate-deployed, aeron-cluster-deployed, zookeeper-deployed."
-            + " The last three and etcd run as processes, so only these work with --hosts."
+            + " The last three and etcd run as separate processes, which --hosts requires."
             + " Variants of Quorate run only if named:"
             + " quorate-deployed-no-offload, quorate-deployed-8-processors,"
             + " quorate-deployed-keys, quorate-deployed-driver-thread,"
@@ -91,7 +93,7 @@ public final class PeersCommand extends Verb {
 
     @Option(names = "--links", paramLabel = "LINKS",
             description = "What connects deployed nodes: hosts (network namespaces with MTU 1500;"
-            + " the default where they can be made), hosts-lossy or hosts-reordering (the same,"
+            + " the default where they can be created), hosts-lossy or hosts-reordering (the same,"
             + " losing or reordering some datagrams), loopback (datagrams of 1,408 bytes), or"
             + " loopback-64k (datagrams of 64 KiB, a laboratory set-up).")
     private String links;
@@ -99,34 +101,36 @@ public final class PeersCommand extends Verb {
     @Mixin
     private HostsOptions hosts = new HostsOptions();
 
-    @Option(names = "--groups", description = "Quorate's shards beside SOFAJRaft's groups instead:"
-            + " 1, 3, 12 and 48 groups on the same three nodes, with 1,024 and 16,384 commands"
-            + " outstanding, and without load.")
+    @Option(names = "--groups", description = "Compares Quorate's shards with SOFAJRaft's groups"
+            + " instead: 1, 3, 12 and 48 groups on the same three nodes, with 1,024 and 16,384"
+            + " commands outstanding, and without load.")
     private boolean isOfGroups;
 
     @Option(names = "--peer", paramLabel = "JAR",
-            description = "A system of your own, in a jar: see benchmarks/peers/examples.")
+            description = "Adds your own system from a jar; see benchmarks/peers/examples.")
     private List<Path> jars = new ArrayList<>();
 
     @Option(names = "--program", paramLabel = "NAME=COMMAND",
-            description = "A system of your own, run by a program that speaks lines of text.")
+            description = "Adds your own system, run by a program that uses a line-based text"
+            + " protocol; see benchmarks/peers/examples.")
     private List<String> programs = new ArrayList<>();
 
     @Option(names = "--durability", paramLabel = "LEVEL",
-            description = "What an answered command survives: page-cache (the default), fsync,"
-            + " memory.")
+            description = "Durability of an acknowledged command: page-cache (the default), fsync"
+            + " or memory.")
     private String durability;
 
-    @Option(names = "--full", description = "Commands of 32, 256, 1024 and 16384 bytes: one run"
-            + " with page-cache and one with fsync, unless --durability names one.")
+    @Option(names = "--full", description = "Measures commands of 32, 256, 1024 and 16384 bytes:"
+            + " one run with page-cache and one with fsync, unless --durability names one.")
     private boolean isFull;
 
     @Option(names = "--payloads", paramLabel = "BYTES", split = ",",
-            description = "Lengths of commands, 8 to 65536, separated by commas; 32 unless told.")
+            description = "Command sizes, 8 to 65536, separated by commas. Default: 32.")
     private List<Integer> payloads = new ArrayList<>();
 
     @Option(names = "--windows", paramLabel = "N", split = ",",
-            description = "Commands outstanding, separated by commas; 1,64,1024 unless told.")
+            description = "Numbers of outstanding commands, separated by commas."
+            + " Default: 1,64,1024.")
     private List<Integer> windows = new ArrayList<>();
 
     @Option(names = "--rates", paramLabel = "PER_SECOND", split = ",",
@@ -135,22 +139,22 @@ public final class PeersCommand extends Verb {
     private List<Integer> rates = new ArrayList<>();
 
     @Option(names = "--forks", paramLabel = "N", defaultValue = "3",
-            description = "JVMs for each peer and load, ${DEFAULT-VALUE} unless told.")
+            description = "JVMs for each peer and load. Default: ${DEFAULT-VALUE}.")
     private int forks;
 
     @Option(names = "--seconds", paramLabel = "S", defaultValue = "2",
-            description = "How long a fork measures its load, ${DEFAULT-VALUE} s unless told."
-            + " It first warms up for three quarters of that time, and then until the compilers"
-            + " rest, up to a minute.")
+            description = "How long a fork measures its load. It first warms up for three quarters"
+            + " of that time, and then for up to a minute until the JIT compilers are idle."
+            + " Default: ${DEFAULT-VALUE}.")
     private double seconds;
 
     @Option(names = "--failovers", paramLabel = "N", defaultValue = "2",
-            description = "Leaders killed in each fork at each of the two settings,"
-            + " ${DEFAULT-VALUE} unless told; 0 for none.")
+            description = "How many times each fork kills the leader, at each of the two timeout"
+            + " settings; 0 skips failovers. Default: ${DEFAULT-VALUE}.")
     private int failovers;
 
-    @Option(names = "--resume", description = "Goes on with the newest run of the same command that"
-            + " was interrupted, or had an error: forks that ended well are not run again.")
+    @Option(names = "--resume", description = "Continues the newest interrupted or failed run of"
+            + " the same command. Forks that succeeded are not run again.")
     private boolean isResumed;
 
     @Override
@@ -194,7 +198,7 @@ public final class PeersCommand extends Verb {
             out().println("note: --failovers has no effect with --groups");
         }
         if (isFull && !payloads.isEmpty()) {
-            out().println("note: --payloads replaces the lengths of --full");
+            out().println("note: --payloads overrides the command sizes of --full");
         }
         final List<String> elsewhere = plan.able().stream()
                 .filter(kind -> plan.links(kind) != plan.links()).map(PeerKind::label).toList();
@@ -216,8 +220,8 @@ public final class PeersCommand extends Verb {
     private List<PeerKind> kinds(final List<PeerKind> external) {
         if (isOfGroups) {
             if (!only.isEmpty() || !external.isEmpty() || isFull) {
-                throw new BadInputException("--groups measures Quorate's shards and SOFAJRaft's"
-                        + " groups alone; leave out --only, --peer, --program and --full");
+                throw new BadInputException("--groups measures only Quorate's shards and"
+                        + " SOFAJRaft's groups; leave out --only, --peer, --program and --full");
             }
             return PeerKind.GROUPED;
         }
@@ -245,7 +249,7 @@ public final class PeersCommand extends Verb {
         kinds.stream().filter(kind -> areNamed && !kind.runsOnOtherMachines()).findFirst()
                 .ifPresent(kind -> {
                     throw new BadInputException(kind + " runs only on this machine; with --hosts,"
-                            + " --only takes " + Stream.of(PeerKind.values())
+                            + " --only accepts " + Stream.of(PeerKind.values())
                                     .filter(PeerKind::runsOnOtherMachines).map(PeerKind::label)
                                     .collect(Collectors.joining(",")));
                 });
@@ -315,7 +319,7 @@ public final class PeersCommand extends Verb {
         if (rates.stream().anyMatch(rate -> rate < RATE_MIN || rate > RATE_MAX)
                 || rates.stream().distinct().count() == 1 || !rates.isEmpty() && isOfGroups) {
             throw new BadInputException("--rates needs two or more rates of 100 to 10000000"
-                    + " commands a second, and does not go with --groups");
+                    + " commands a second, and cannot be combined with --groups");
         }
         return rates.stream().distinct().sorted().toList();
     }

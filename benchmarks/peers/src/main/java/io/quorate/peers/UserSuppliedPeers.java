@@ -55,8 +55,8 @@ final class UserSuppliedPeers {
         for (final PeerKind kind : kinds) {
             if (PeerKind.builtIn(kind.label()).isPresent()
                     || Collections.frequency(kinds, kind) > 1) {
-                throw new IllegalArgumentException("there is a peer '" + kind + "' already; give"
-                        + " yours another name");
+                throw new IllegalArgumentException("a peer named '" + kind + "' already exists;"
+                        + " give yours another name");
             }
         }
         return new UserSuppliedPeers(kinds, jars, programs);
@@ -75,7 +75,7 @@ final class UserSuppliedPeers {
                     .filter(provider -> provider.type().getClassLoader() == loader)
                     .map(provider -> kind(provider.get())).toList();
             if (found.isEmpty()) {
-                throw new IllegalArgumentException(jar + " names no peer; its file"
+                throw new IllegalArgumentException(jar + " does not declare a peer; its file"
                         + " META-INF/services/" + PeerProvider.class.getName()
                         + " must name a class");
             }
@@ -99,7 +99,7 @@ final class UserSuppliedPeers {
 
     private static String checked(final String name) {
         if (!name.matches(NAME)) {
-            throw new IllegalArgumentException("'" + name + "' is no name for a peer; use"
+            throw new IllegalArgumentException("'" + name + "' is not a valid peer name; use"
                     + " lower-case letters, digits and dashes");
         }
         return name;

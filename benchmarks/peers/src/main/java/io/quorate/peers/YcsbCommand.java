@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
         Each system runs as three processes. Many clients read and update records of 1,000 random
         bytes, and a few keys are much hotter than the others (Zipfian). Each fork first measures
         the throughput with 1,024 operations outstanding, and then the latency at each offered rate.
-        A latency counts from the moment at which its operation was due. It takes about an hour.
+        Latency is measured from the moment an operation was due. A full run takes about an hour.
         """,
         footer = """
 
@@ -39,7 +39,7 @@ import picocli.CommandLine.Option;
         Example:
           quorate peers ycsb --only quorate,etcd --workloads A --rates 2000,8000
 
-        The method, and what each system's reads promise: docs/PEERS.md""")
+        See docs/PEERS.md for the method and each system's read guarantees.""")
 final class YcsbCommand extends DeployedComparison {
     private static final int RATE_MIN = 100;
     private static final int RATE_MAX = 10_000_000;
@@ -65,8 +65,8 @@ final class YcsbCommand extends DeployedComparison {
     private int records;
 
     @Option(names = "--seconds", paramLabel = "S", defaultValue = "2",
-            description = "How long a fork measures each rate. The throughput gets five times"
-            + " as long. Default: ${DEFAULT-VALUE}.")
+            description = "How long a fork measures each rate. Peak throughput is measured five"
+            + " times as long. Default: ${DEFAULT-VALUE}.")
     private double seconds;
 
     private List<Workload> workloads;
@@ -108,8 +108,8 @@ final class YcsbCommand extends DeployedComparison {
         }
         if (clients < 1 || clients > CLIENTS_MAX || records < 1
                 || records > RECORDS_MAX || !(seconds >= 1 && seconds <= 300)) {
-            throw new BadInputException("give 1 to " + CLIENTS_MAX + " --clients, 1 to "
-                    + RECORDS_MAX + " --records, and 1 to 300 --seconds");
+            throw new BadInputException("--clients must be 1 to " + CLIENTS_MAX
+                    + ", --records 1 to " + RECORDS_MAX + ", and --seconds 1 to 300");
         }
     }
 

@@ -54,7 +54,8 @@ class DeployedComparisonTest extends PeersCommandLine {
         "peers failover --set zookeeper:tickTime=1s | --set zookeeper:tickTime=1s: write the value",
         "peers failover --set quorate:heartbeat=20  | --set quorate:heartbeat=20: write the value",
         "peers failover --set etcd:pre-vote=maybe | --set etcd:pre-vote=maybe: the value must be",
-        "peers failover --set quorate:heartbeat=0ms | --set quorate:heartbeat=0ms: give a number",
+        "peers failover --set quorate:heartbeat=0ms | --set quorate:heartbeat=0ms: the value must"
+                + " be above zero",
         "peers ycsb --forks 2147483647            | --forks must be 1 to 1000",
         "peers failover --trials 0                | --trials must be 1 or more",
         "peers failover --set etcd=3              | --set etcd=3 must have the form",
@@ -68,7 +69,7 @@ class DeployedComparisonTest extends PeersCommandLine {
         "peers ycsb --durability memory           | --durability must be page-cache or fsync",
         "peers ycsb --hosts a,b                   | each system has 3 nodes, so --hosts must name",
         "peers --hosts a,b,c --only ratis         | ratis runs only on this machine",
-        "peers --hosts a,b,c --links loopback     | --links loopback is on this machine",
+        "peers --hosts a,b,c --links loopback     | --links loopback runs all nodes on this",
     })
     void badInputIsRefusedBeforeAnythingStarts(final String typed, final String sentence) {
         assertRefused(typed, sentence);

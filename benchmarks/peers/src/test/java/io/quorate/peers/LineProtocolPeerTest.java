@@ -50,7 +50,7 @@ class LineProtocolPeerTest extends PeerContract {
         jar.toFile().deleteOnExit();
         final IllegalArgumentException refusal = assertThrows(IllegalArgumentException.class,
                 () -> UserSuppliedPeers.of(List.of(jar), List.of()));
-        assertTrue(refusal.getMessage().contains("names no peer"), refusal.getMessage());
+        assertTrue(refusal.getMessage().contains("does not declare a peer"), refusal.getMessage());
     }
 
     @Test

@@ -92,7 +92,7 @@ class PeerLoadTest {
             }
         };
 
-        assertEquals("12 commands were sent and answered, and the leader has applied 13",
+        assertEquals("12 commands were sent and answered, but the leader has applied 13",
                 assertThrows(SafetyViolation.class, () -> run(repeating)).getMessage());
     }
 

@@ -111,8 +111,8 @@ class PeersCommandTest extends PeersCommandLine {
 
         assertTrue(out.toString().lines().anyMatch(line -> line.matches(
                 "\\s+32\\s+1  aeron-cluster  network  loopback\\s+-")), out.toString());
-        assertTrue(out.toString().contains("aeron-cluster: its archive has no log in memory"),
-                out.toString());
+        assertTrue(out.toString().contains("aeron-cluster: its archive cannot keep the log only in"
+                + " memory"), out.toString());
     }
 
     @Test
@@ -153,17 +153,18 @@ class PeersCommandTest extends PeersCommandLine {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
-        "peers --only raft            | --only: there is no peer 'raft'; there are quorate,",
+        "peers --only raft            | --only: there is no peer 'raft'; choose from quorate,",
         "peers --only quorate,quorate | --only names a peer twice: quorate,quorate",
         "peers --durability paper     | --durability must be memory, page-cache or fsync, not 'p",
         "peers --forks 0              | --forks must be 1 or more, --failovers 0 or more, and",
         "peers --seconds 0.01         | --forks must be 1 or more, --failovers 0 or more, and",
-        "peers --groups --full        | --groups measures Quorate's shards and SOFAJRaft's",
+        "peers --groups --full        | --groups measures only Quorate's shards and SOFAJRaft's",
         "peers --payloads 32,4        | --payloads must be 8 to 65536 bytes, not [32, 4]",
         "peers --rates 1000           | --rates needs two or more rates of 100 to 10000000",
-        "peers --links wifi           | --links must be hosts, loopback or loopback-64k (with",
+        "peers --links wifi           | --links must be hosts, loopback or loopback-64k (or ssh",
         "peers --links hosts --program a=b | --links hosts: a starts its own nodes, which cannot",
-        "peers --program etcd=b       | there is a peer 'etcd' already; give yours another name",
+        "peers --program etcd=b       | a peer named 'etcd' already exists; give yours another"
+                + " name",
         "peers --windows 0            | --windows must be 1 to 16384 commands, not [0]",
         "peers --fast                 | Unknown option: '--fast'; \"quorate peers --help\" tells",
     })

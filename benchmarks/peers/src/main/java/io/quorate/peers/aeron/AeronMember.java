@@ -111,7 +111,7 @@ final class AeronMember implements PeerNode {
     @Override
     public void start() {
         final int type = ConsensusModule.Configuration.CONSENSUS_MODULE_STATE_TYPE_ID;
-        ConditionWaiter.await("the end of member " + node + "'s last life",
+        ConditionWaiter.await("member " + node + "'s previous instance to stop",
                 () -> ClusterCounters.find(counters, type, node) == CountersReader.NULL_COUNTER_ID);
         state.reset();
         if (cycle == null) {

@@ -125,7 +125,7 @@ public final class EtcdMessages {
             }
             return 0;
         } catch (final IOException e) {
-            throw new UncheckedIOException("etcd's answer is no protobuf", e);
+            throw new UncheckedIOException("etcd's answer is not valid protobuf", e);
         }
     }
 
@@ -141,7 +141,7 @@ public final class EtcdMessages {
             }
             return new byte[0];
         } catch (final IOException e) {
-            throw new UncheckedIOException("etcd's answer is no protobuf", e);
+            throw new UncheckedIOException("etcd's answer is not valid protobuf", e);
         }
     }
 
@@ -157,7 +157,7 @@ public final class EtcdMessages {
             try {
                 return stream.readAllBytes();
             } catch (final IOException e) {
-                throw new UncheckedIOException("etcd's answer broke off", e);
+                throw new UncheckedIOException("cannot read etcd's answer", e);
             }
         }
     }

@@ -59,7 +59,7 @@ final class JRaftMember implements PeerNode {
         try {
             Files.createDirectories(Path.of(directory));
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot make " + directory, e);
+            throw new UncheckedIOException("cannot create " + directory, e);
         }
         service = shared == null ? new RaftGroupService(group, self, options())
                 : new RaftGroupService(group, self, options(), shared, true);

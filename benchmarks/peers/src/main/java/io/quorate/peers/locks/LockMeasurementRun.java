@@ -108,7 +108,8 @@ final class LockMeasurementRun {
             new Thread(locked, "next owner").start();
             TimeUnit.MILLISECONDS.sleep(BEFORE_KILL_MS);
             if (locked.isDone()) {
-                throw new IllegalStateException("the lock was granted while its owner lived");
+                throw new IllegalStateException("the lock was granted while its owner was still"
+                        + " alive");
             }
             final long killedNs = System.nanoTime();
             owner.kill();
@@ -147,7 +148,7 @@ final class LockMeasurementRun {
     }
 
     private static void awaitLine(final ChildProcess owner, final String line) {
-        ConditionWaiter.await("'" + line + "' of the other owner", () -> {
+        ConditionWaiter.await("'" + line + "' from the other owner", () -> {
             final boolean hasEnded = !owner.handle().isAlive();
             final boolean isThere = linesOf(owner).contains(line);
             if (hasEnded && !isThere) {

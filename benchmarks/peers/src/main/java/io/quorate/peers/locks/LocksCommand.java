@@ -23,37 +23,40 @@ import picocli.CommandLine.Option;
 
 /** {@code quorate peers locks}: Quorate's locks beside those of etcd and Curator, in one run. */
 @Command(name = "locks", synopsisHeading = "%nUsage: ",
-        header = "Measures locks beside those of etcd, and of Curator on ZooKeeper.",
+        header = "Compares Quorate's locks with those of etcd, and of Curator on ZooKeeper.",
         description = """
 
-        Three members and two owners as processes on this machine, without fsync; about six
-        minutes. Times are medians. A session's timeout is 4 s, and 10 s for the idle clients,
-        which share one process.
+        Runs three members and two lock owners as processes on this machine, without fsync. This
+        takes about six minutes. All times are medians. The session timeout is 4 s, except for the
+        idle clients, which use 10 s and share one process.
         """,
         footer = """
 
         Columns:
-          commit    a small write and its answer, after a pause of 5 ms
-          unlock    from the call of unlock to the next owner's first line of code
-          kill -9   from the kill of the owner to the same
-          idle      processor time of the busiest member, as a share of one core, while clients
-                    with a session and a watch do nothing; they wait six times --seconds first""")
+          commit    latency of a small write, after a pause of 5 ms
+          unlock    time from the call to unlock until the next owner has the lock
+          kill -9   time from killing the owner until the next owner has the lock
+          idle      CPU use of the busiest member, as a share of one core, while clients that each
+                    have a session and a watch do nothing; measured after six times --seconds""")
 public final class LocksCommand extends Verb {
     private static final int KILLS_BY_TIMEOUT = 3;       // each takes the session's timeout
 
     @Option(names = "--only", paramLabel = "NAME", split = ",",
-            description = "Of quorate, etcd and curator; all unless given.")
+            description = "Measures only these systems, separated by commas: quorate, etcd,"
+            + " curator. Default: all.")
     private List<String> only = List.of("quorate", "etcd", "curator");
 
     @Option(names = "--seconds", paramLabel = "N",
-            description = "Of the handovers, and of the idle time; 10 unless given.")
+            description = "How long to measure the handovers, and the idle CPU use. Default: 10.")
     private int seconds = 10;
 
     @Option(names = "--kills", paramLabel = "N",
-            description = "Of Quorate's owners; 11 unless given. The others get 3 at most.")
+            description = "How many lock owners to kill; at most 3 for systems other than Quorate."
+            + " Default: 11.")
     private int kills = 11;
 
-    @Option(names = "--clients", paramLabel = "N", description = "Idle ones; 100 unless given.")
+    @Option(names = "--clients", paramLabel = "N",
+            description = "The number of idle clients. Default: 100.")
     private int clients = 100;
 
     @Option(names = "--owner-jdk", paramLabel = "HOME",
@@ -96,7 +99,7 @@ public final class LocksCommand extends Verb {
     private static LockServiceKind systemOf(final String name) {
         return Stream.of(LockServiceKind.values()).filter(system -> system.toString().equals(name))
                 .findFirst().orElseThrow(() -> new BadInputException("--only " + name
-                        + " is no lock service; say quorate, etcd or curator"));
+                        + " is not a lock service; choose quorate, etcd or curator"));
     }
 
     private void measure(final LockServiceKind system, final Columns table) throws Exception {
@@ -147,7 +150,8 @@ public final class LocksCommand extends Verb {
 
     private static double medianMs(final List<Long> timesNs) {
         return timesNs.stream().sorted().skip(timesNs.size() / 2).findFirst().orElseThrow(
-                () -> new IllegalStateException("the owners took no turns; raise --seconds")) / 1e6;
+                () -> new IllegalStateException("the lock never changed owners; raise"
+                        + " --seconds")) / 1e6;
     }
 
     private static String figure(final double value, final int decimals) {

@@ -37,7 +37,7 @@ public final class MicroRaftPeer extends LocallyStartedPeer<MicroRaftMember> {
         settings = timing(config) + "\nspeed of the clock = " + speed(config);
         names.forEach(name -> start(all.get(name)));
         awaitLeader("MicroRaft");
-        ConditionWaiter.await("a leader of MicroRaft that takes commands", this::isReady);
+        ConditionWaiter.await("MicroRaft's leader to accept commands", this::isReady);
     }
 
     /** Whether the leader accepts commands, which it does once its first entry is committed. */

@@ -95,7 +95,8 @@ public enum QuorateVariant {
                             : "it mounts a loop device, and needs root and the package xfsprogs";
         }
         return this != RELEASED || Files.exists(releasedJars().resolve("quorate-server.jar")) ? ""
-                : RELEASE + " names no release; set it to what \".ci/released COMMIT\" prints";
+                : RELEASE + " does not point to a release; set it to the output of"
+                        + " \".ci/released COMMIT\"";
     }
 
     /** The release's commit, by which {@code .ci/released} names its folder; else the path. */

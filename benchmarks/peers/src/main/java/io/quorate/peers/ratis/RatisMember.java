@@ -64,7 +64,7 @@ final class RatisMember implements PeerNode {
                     .build();
             server.start();
         } catch (final IOException e) {
-            throw new UncheckedIOException("a server of Ratis did not start", e);
+            throw new UncheckedIOException("a Ratis server did not start", e);
         }
     }
 
@@ -160,14 +160,14 @@ final class RatisMember implements PeerNode {
         try {
             server.close();
         } catch (final IOException e) {
-            throw new UncheckedIOException("a server of Ratis did not stop", e);
+            throw new UncheckedIOException("a Ratis server did not stop", e);
         }
     }
 
     private void awaitEnd() {
         if (end != null) {
             final Thread ending = end;
-            ConditionWaiter.await("the end of a server of Ratis", () -> !ending.isAlive());
+            ConditionWaiter.await("a Ratis server to stop", () -> !ending.isAlive());
         }
     }
 

@@ -76,7 +76,7 @@ public final class RatisPeer extends LocallyStartedPeer<RatisMember> {
         try {
             client.close();
         } catch (final IOException e) {
-            throw new UncheckedIOException("the client of Ratis did not stop", e);
+            throw new UncheckedIOException("the Ratis client did not stop", e);
         }
         super.close();
     }

@@ -35,7 +35,8 @@ final class ZooKeeperClient implements KeyValueClient {
     ZooKeeperClient(final String servers, final int sessionMs) {
         this.sessionMs = sessionMs;
         this.servers = servers;
-        ConditionWaiter.await("ZooKeeper's client", () -> session().getState().isConnected());
+        ConditionWaiter.await("ZooKeeper's client to connect",
+                () -> session().getState().isConnected());
     }
 
     /** Opens a new session if the last one has expired, as an application has to. */
@@ -44,7 +45,8 @@ final class ZooKeeperClient implements KeyValueClient {
             try {
                 session = new ZooKeeper(servers, sessionMs, event -> {});
             } catch (final IOException e) {
-                throw new UncheckedIOException("ZooKeeper's client has no way to its servers", e);
+                throw new UncheckedIOException("ZooKeeper's client cannot connect to its servers",
+                        e);
             }
         }
         return session;
