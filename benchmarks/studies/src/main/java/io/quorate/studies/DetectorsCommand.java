@@ -17,28 +17,30 @@ import picocli.CommandLine.Option;
         synopsisHeading = "%nUsage: ",
         description = """
 
-        In virtual time, so that days take seconds: each detector watches the same leader in the
-        same weather of delay, jitter, loss and pauses, while it lives and when it dies.
+        Each detector watches the same leader under the same delay, jitter, loss and pauses, both
+        while the leader is alive and after it crashes. This runs in virtual time, so simulated days
+        take seconds.
         """,
         footer = """
 
         Examples:
-          quorate detectors                                    24 hours and 300 deaths a cell
-          quorate detectors --hours 240 --markdown FILE.md     ten days, as a page""")
+          quorate detectors                                    24 hours and 300 crashes per cell
+          quorate detectors --hours 240 --markdown FILE.md     ten days, also as a Markdown page""")
 final class DetectorsCommand extends Verb {
     @Option(names = "--hours", paramLabel = "H", defaultValue = "24",
-            description = "Virtual hours for which each living leader is watched, 24 unless told.")
+            description = "Virtual hours for which each live leader is watched. Default: 24.")
     private int hours;
 
     @Option(names = "--deaths", paramLabel = "N", defaultValue = "300",
-            description = "How many leaders die for each detector and weather, 300 unless told.")
+            description = "Leader crashes for each detector and network condition. Default: 300.")
     private int deaths;
 
     @Option(names = "--seed", paramLabel = "S", defaultValue = "42",
-            description = "Decides all chance, 42 unless told.")
+            description = "The seed of all random choices. Default: 42.")
     private long seed;
 
-    @Option(names = "--markdown", paramLabel = "FILE", description = "Writes the page there too.")
+    @Option(names = "--markdown", paramLabel = "FILE",
+            description = "Also writes the results to this file, as Markdown.")
     private Path markdown;
 
     @Override

@@ -55,8 +55,8 @@ final class FollowerCatchUpSimulation {
         away.startIfDown();
         cluster.until(() -> away.agent().appliedIndex() >= all);
         if (isCompacted != snapshotIndex(away) >= all) {
-            throw new IllegalStateException("it was to come back by a "
-                    + (isCompacted ? "snapshot" : "log") + ", and came by the other");
+            throw new IllegalStateException("the follower should have caught up from the "
+                    + (isCompacted ? "snapshot" : "log") + ", but did not");
         }
         return cluster.nowNs() - fromNs;
     }

@@ -96,7 +96,7 @@ final class LeaderDiscoverySimulation {
     private void turnUntil(final BooleanSupplier holds) {
         for (int turns = 0; !holds.getAsBoolean(); turns++) {
             if (turns == TURNS_MAX) {
-                throw new IllegalStateException("a client is not answered");
+                throw new IllegalStateException("a client got no answer");
             }
             cluster.pass(TURN_NS);
             client.doWork();

@@ -76,8 +76,8 @@ public final class MeasurementSelfTest {
         }
         final int most = BinomialDistribution.of(comparisons, 1 - Interval.CONFIDENCE)
                 .inverseCumulativeProbability(1 - FALSE_ALARM);
-        return new Outcome("A/A: equal things, " + comparisons + " times", different
-                + " called different (" + rows + " rows); by chance up to " + most,
+        return new Outcome("A/A: identical set-ups, " + comparisons + " times", different
+                + " called different (" + rows + " rows); allowed: at most " + most,
                 different <= most && rows >= comparisons);
     }
 
@@ -89,8 +89,10 @@ public final class MeasurementSelfTest {
         final int held = new IntervalCoverage(1).count(kind, SIMULATED_RUNS);
         final int least = BinomialDistribution.of(SIMULATED_RUNS, Interval.CONFIDENCE)
                 .inverseCumulativeProbability(FALSE_ALARM);
-        return new Outcome("95 % interval of " + kind.description(), "holds the truth in " + held
-                + " of " + SIMULATED_RUNS + " runs; by chance at least " + least, held >= least);
+        return new Outcome("95 % interval of " + kind.description(),
+                "contains the true value in " + held + " of " + SIMULATED_RUNS
+                        + " runs; required: at least " + least,
+                held >= least);
     }
 
     /**
@@ -107,7 +109,7 @@ public final class MeasurementSelfTest {
                 row.b().figure().estimate() - row.a().figure().estimate()))).orElseThrow();
         final double foundMs =
                 (most.b().figure().estimate() - most.a().figure().estimate()) / 1e6;
-        return new Outcome("planted: " + PLANTED_MS + " ms in the handling of votes",
+        return new Outcome("injected: a delay of " + PLANTED_MS + " ms in vote handling",
                 String.format(Locale.ROOT, "%.2f ms in phase %s, %s", foundMs, most.metric().name(),
                         most.verdict()),
                 most.metric().name().equals(Measure.VOTE_NS.title())
@@ -127,7 +129,7 @@ public final class MeasurementSelfTest {
         closed.complete(COMMANDS);
         final double openMs = open.latencyNs().getValueAtPercentile(99) / 1e6;
         final double closedMs = closed.latencyNs().getValueAtPercentile(99) / 1e6;
-        return new Outcome("planted: a stall of " + STALL_MS + " ms", String.format(Locale.ROOT,
+        return new Outcome("injected: a stall of " + STALL_MS + " ms", String.format(Locale.ROOT,
                 "p99 %.1f ms in the open loop, %.4f ms in the closed one", openMs, closedMs),
                 openMs > STALL_MS / 4.0 && closedMs < STALL_MS / 4.0);
     }

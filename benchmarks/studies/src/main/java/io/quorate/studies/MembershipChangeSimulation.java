@@ -124,7 +124,7 @@ final class MembershipChangeSimulation {
      */
     private void load(final int turns) {
         if (turns == TURNS_MAX) {
-            throw new IllegalStateException("a change of members does not end");
+            throw new IllegalStateException("a membership change did not finish");
         }
         cluster.pass(TURN_NS);
         final SimulatedNode leader = cluster.leader();

@@ -18,21 +18,22 @@ import picocli.CommandLine.Parameters;
 
 /** {@code quorate paper}: published elections, done again in virtual time. */
 @Command(name = "paper",
-        header = "Reproduces published elections with the real node, in virtual time.",
+        header = "Reproduces published election results with the real node, in virtual time.",
         synopsisHeading = "%nUsage: ",
         description = """
 
-        raft-16a      the Raft paper, figure 16 above: split votes by randomness
-        raft-16b      the same, below: elections by timeout
-        thesis-split  section 9.2: split votes by latency
-        thesis-wan    section 9.4: across a continent
-        thesis-open   sections 9.7 and 10.4: what the thesis asks and does not answer, ten
-                      questions: clients, first-commit, follower-failure, reconfiguration,
-                      compaction, restart, initial-terms, asymmetric-latency, loss, clock-drift
-        defaults      the timeouts that known systems ship with
+        raft-16a      Raft paper, figure 16 (top): split votes by the spread of the timeout
+        raft-16b      Raft paper, figure 16 (bottom): election time by timeout
+        thesis-split  Raft thesis, section 9.2: split votes by latency
+        thesis-wan    Raft thesis, section 9.4: elections across a continent
+        thesis-open   Raft thesis, sections 9.7 and 10.4: ten questions that it leaves open:
+                      clients, first-commit, follower-failure, reconfiguration, compaction,
+                      restart, initial-terms, asymmetric-latency, loss, clock-drift
+        defaults      the default timeouts of well-known systems
 
-        Prints what was found, the thesis' formula beside it, and each published figure with the
-        tolerance within which ours agrees. The exit code is 1 if one does not.
+        Prints the results next to the prediction of the thesis' formula, and then each published
+        figure with the range that counts as agreement. Exits with code 1 if a result is outside its
+        range.
         """,
         footer = """
 
@@ -64,18 +65,18 @@ final class PaperCommand extends Verb {
             "thesis-open", Id.THESIS_OPEN, "defaults", Id.DEFAULTS);
 
     @Option(names = "--elections", paramLabel = "N", defaultValue = "3000",
-            description = "Elections for each row, ${DEFAULT-VALUE} unless told.")
+            description = "Elections for each row. Default: ${DEFAULT-VALUE}.")
     private int elections;
 
     @Option(names = "--question", paramLabel = "Q", split = ",",
-            description = "Of thesis-open: only these; all ten unless told.")
+            description = "For thesis-open: answers only these questions. Default: all ten.")
     private List<String> questions = List.of();
 
-    @Option(names = "--real", description = "Of thesis-open: on this machine, through JMH, what a"
-            + " benchmark in real time can tell; in virtual time unless told.")
+    @Option(names = "--real", description = "For thesis-open: runs JMH benchmarks on this machine,"
+            + " for the questions that have one. Default: virtual time.")
     private boolean isReal;
 
-    @Parameters(paramLabel = "ID", description = "Which of those above.")
+    @Parameters(paramLabel = "ID", description = "The study to run, from the list above.")
     private String id;
 
     @Override
@@ -85,8 +86,8 @@ final class PaperCommand extends Verb {
                     + TypoSuggestion.to(id, IDS.keySet()) + "?");
         }
         if (elections < 100) {
-            throw new BadInputException("--elections must be 100 or more: fewer say nothing of a"
-                    + " tail");
+            throw new BadInputException("--elections must be 100 or more, because tail percentiles"
+                    + " need enough samples");
         }
         if (IDS.get(id) == Id.THESIS_OPEN) {
             open(new ThesisQuestionsStudy(questions));
@@ -140,7 +141,7 @@ final class PaperCommand extends Verb {
 
     private int judge(final List<PublishedClaim> claims) {
         if (claims.isEmpty()) {
-            out().println("Nothing was published to compare with.");
+            out().println("There are no published figures to compare with.");
             out().flush();
             return ExitCode.OK;
         }

@@ -74,14 +74,14 @@ public final class PaperReproductions {
         row("150-155 ms, logs of unequal length",
                 VirtualClusterSettings.of(5, 150, 155, Wire.of(ONE_WAY_MS)).unequal());
         return List.of(
-                new PublishedClaim("150-151 ms: median, ms, of a second and more", 1200,
+                new PublishedClaim("150-151 ms: median, ms (a second or more)", 1200,
                         least.median(), 600, 12_000),
                 PublishedClaim.near("150-155 ms: median, ms", 287, little.median(), 0.25),
-                PublishedClaim.within("150-155 ms: over in one round, %", 29,
+                PublishedClaim.within("150-155 ms: finished in one round, %", 29,
                         POINTS * little.firstRound(), 20),
-                PublishedClaim.within("150-175 ms: over in one round, %", 84,
+                PublishedClaim.within("150-175 ms: finished in one round, %", 84,
                         POINTS * more.firstRound(), 15),
-                PublishedClaim.within("150-200 ms: over in one round, %", 93,
+                PublishedClaim.within("150-200 ms: finished in one round, %", 93,
                         POINTS * enough.firstRound(), 15),
                 new PublishedClaim("150-200 ms: worst, ms, within a factor of two", 513,
                         enough.max(), 256, 1026),
@@ -119,7 +119,7 @@ public final class PaperReproductions {
         final List<PublishedClaim> claims = new ArrayList<>();
         final double[][] published = {{1, 0.06}, {10, 5.2}, {20, 18.1}};
         for (final double[] pair : published) {
-            final ElectionStatistics found = row("one way " + pair[0] + " ms",
+            final ElectionStatistics found = row("one-way delay " + pair[0] + " ms",
                     VirtualClusterSettings.of(5, 400, 500, Wire.of(pair[0])));
             claims.add(PublishedClaim.within("split in the first round with " + pair[0] + " ms, %",
                     pair[1], POINTS * (1 - found.firstRound()), Math.max(0.5, 0.25 * pair[1])));
@@ -139,10 +139,10 @@ public final class PaperReproductions {
         final double more = 35 + 70;     // it was under way, and a pre-vote asks and hears
         return List.of(
                 PublishedClaim.near(
-                        "one failed: mean since the last heartbeat, ms, less a pre-vote", 475,
-                        one.mean() + since - more, 0.15),
+                        "one failed: mean since the last heartbeat, ms, excluding the pre-vote",
+                        475, one.mean() + since - more, 0.15),
                 PublishedClaim.near("two failed: the same", 650, two.mean() + since - more, 0.2),
-                PublishedClaim.near("two failed to one failed", 650 / 475.0,
+                PublishedClaim.near("two failed relative to one failed", 650 / 475.0,
                         (two.mean() + since - more)
                                 / (one.mean() + since - more), 0.2));
     }

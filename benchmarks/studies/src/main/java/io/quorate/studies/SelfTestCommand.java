@@ -17,19 +17,24 @@ import picocli.CommandLine.Option;
 
 /** {@code quorate selftest}: whether the instruments measure what they say. */
 @Command(name = "selftest",
-        header = "Tests the instruments: equal things, planted faults, the intervals.",
+        header = "Checks that the suite's measurements and statistics are correct.",
         synopsisHeading = "%nUsage: ",
         description = """
 
-        Equal things must not be called different more often than chance allows, which is one
-        comparison in 20 on average; a delay planted in the handling of votes must be found, and
-        attributed to the vote; a stall must show in the open loop's p99, and be missed by the
-        closed loop's, as such loops do. Each kind of 95 %% interval must hold the known truth of
-        simulated runs that often. The exit code is 1 if any of it is not so.
+        It checks that:
+          - identical set-ups are called different no more often than chance allows (on average,
+            in one comparison of 20)
+          - a delay injected into vote handling is found, and attributed to the vote phase
+          - an injected stall shows in the open loop's p99 but, as expected, not in the closed
+            loop's
+          - each kind of 95 %% interval contains the known true value in 95 %% of simulated runs
+
+        Exits with code 1 if any check fails.
         """)
 final class SelfTestCommand extends Verb {
     @Option(names = "--comparisons", paramLabel = "N", defaultValue = "20",
-            description = "How often equal things are compared, ${DEFAULT-VALUE} unless told.")
+            description = "How many times identical set-ups are compared."
+            + " Default: ${DEFAULT-VALUE}.")
     private int comparisons;
 
     @Override
@@ -41,9 +46,9 @@ final class SelfTestCommand extends Verb {
         try {
             final MeasurementSelfTest test = new MeasurementSelfTest(scratch);
             final List<MeasurementSelfTest.Outcome> outcomes = new ArrayList<>();
-            progress("comparing equal things");
+            progress("comparing identical set-ups");
             outcomes.add(test.equalThings(comparisons));
-            progress("looking for planted faults");
+            progress("looking for injected faults");
             outcomes.addAll(List.of(test.plantedDelay(), test.plantedStall()));
             for (final IntervalCoverage.Kind kind : IntervalCoverage.Kind.values()) {
                 progress("checking the interval of " + kind.description());
@@ -51,7 +56,7 @@ final class SelfTestCommand extends Verb {
             }
             final TextTable table = new TextTable().left("control").left("found").left("");
             outcomes.forEach(outcome -> table.row(outcome.what(), outcome.found(),
-                    outcome.passes() ? "as it must be" : "WRONG"));
+                    outcome.passes() ? "as expected" : "WRONG"));
             out().println(table);
             out().flush();
             return outcomes.stream().allMatch(MeasurementSelfTest.Outcome::passes) ? ExitCode.OK

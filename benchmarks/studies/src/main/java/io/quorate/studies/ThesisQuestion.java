@@ -13,27 +13,27 @@ public enum ThesisQuestion {
     FIRST_COMMIT("first-commit", "10.4", "How fast does a new leader commit its first entry?",
             "FailoverTimeBenchmark.failover"),
     /** Of members that are down besides. */
-    FOLLOWER_FAILURE("follower-failure", "10.4", "What does it cost that a follower is down?",
-            ""),
+    FOLLOWER_FAILURE("follower-failure", "10.4",
+            "How much slower is an election while a follower is down?", ""),
     /** Of other members. */
-    RECONFIGURATION("reconfiguration", "10.4", "What does a change of members cost?",
+    RECONFIGURATION("reconfiguration", "10.4", "What does a membership change cost?",
             "MembershipChangeBenchmark.replace"),
     /** Of snapshots. */
     COMPACTION("compaction", "10.4", "What does compaction cost?",
             "SnapshotBenchmark.baseline SnapshotBenchmark.taken"
                     + " SnapshotBenchmark.installed"),
     /** Of all members at once. */
-    RESTART("restart", "10.4", "How fast is a cluster back that was stopped?",
+    RESTART("restart", "10.4", "How fast does a stopped cluster recover?",
             "ElectionLatencyBenchmark.elect"),
     /** Of members that remember different terms. */
     INITIAL_TERMS("initial-terms", "9.7", "What if members begin in different terms?", ""),
     /** Of a network that is slower one way. */
-    ASYMMETRIC_LATENCY("asymmetric-latency", "9.7", "What if some members' words travel longer?",
+    ASYMMETRIC_LATENCY("asymmetric-latency", "9.7", "What if some members' messages take longer?",
             ""),
     /** Of a network that loses messages. */
     LOSS("loss", "9.7", "What if many messages are lost?", ""),
     /** Of clocks. */
-    CLOCK_DRIFT("clock-drift", "9.7", "What if clocks run apart?", "");
+    CLOCK_DRIFT("clock-drift", "9.7", "What if clocks drift apart?", "");
 
     private final String label;
     private final String section;

@@ -60,11 +60,11 @@ public final class ThesisQuestionExperiments {
             case COMPACTION -> compaction();
             case RESTART -> restart();
             case INITIAL_TERMS -> initialTerms();
-            case ASYMMETRIC_LATENCY -> vary("5 ms one way, of odd members' words %s times that",
+            case ASYMMETRIC_LATENCY -> vary("5 ms one way, %s times that from odd-numbered members",
                     times -> Wire.of(5).uneven(times), 1, 4, 10);
             case LOSS -> vary("%s %% of all messages lost", share -> lan.losing(share / POINTS),
                     0, 5, 20, 40);
-            case CLOCK_DRIFT -> vary("the slowest and the fastest clock %s %% off",
+            case CLOCK_DRIFT -> vary("slowest and fastest clock off by %s %%",
                     share -> lan.drifting(share / POINTS), 0, 1, 10, 30);
         };
         return new Reply(List.copyOf(rows), reading);
@@ -76,19 +76,19 @@ public final class ThesisQuestionExperiments {
         final ElectionStatistics hasty = found(20);
         found(150);
         final ElectionStatistics patient = found(1000);
-        newcomer("a newcomer, by way of any member", true);
-        final ElectionStatistics told = newcomer("a newcomer, told who leads", false);
-        return sentence("Nine of ten clients whose leader crashed are answered within %s ms of the"
-                + " next one's election if they take 20 ms of silence for a sign, and within %s ms"
-                + " if they wait a second: the members tell them of the new leader; one that never"
-                + " asked before, and has to open a session, is answered in %s ms.", hasty.p90(),
-                patient.p90(), told.median());
+        newcomer("a new client, forwarded to the leader", true);
+        final ElectionStatistics told = newcomer("a new client, redirected to the leader", false);
+        return sentence("After the leader crashes, 90 %% of clients get an answer within %s ms of"
+                + " the new leader's election if their response timeout is 20 ms, and within %s ms"
+                + " if it is 1 s, because the members announce the new leader to them. A new"
+                + " client, which has to open a session first, gets an answer in %s ms.",
+                hasty.p90(), patient.p90(), told.median());
     }
 
     private ElectionStatistics found(final int silenceMs) {
         final LeaderDiscoverySimulation clients =
                 new LeaderDiscoverySimulation(calm, VirtualClusterSettings.nanos(silenceMs), true);
-        return times("after a crash, asking again after " + silenceMs + " ms", CLIENTS_MAX,
+        return times("after a crash, retrying after " + silenceMs + " ms", CLIENTS_MAX,
                 clients::afterCrash);
     }
 
@@ -100,12 +100,13 @@ public final class ThesisQuestionExperiments {
     }
 
     private String firstCommit() {
-        final ElectionStatistics near = commit("one way 0.1 ms", calm);
-        final ElectionStatistics far = commit("one way 5 ms",
+        final ElectionStatistics near = commit("one-way delay 0.1 ms", calm);
+        final ElectionStatistics far = commit("one-way delay 5 ms",
                 VirtualClusterSettings.of(NODES, MIN_MS, MAX_MS, Wire.of(5)));
-        return sentence("The entry that opens a term is committed %s ms after another member hears"
-                + " the new leader where one way takes 0.1 ms, and %s ms where it takes 5: it"
-                + " travels with the leader's first words, and costs their way back.",
+        return sentence("The first entry of a term is committed %s ms after another member hears"
+                + " from the new leader if the one-way delay is 0.1 ms, and after %s ms if it is 5"
+                + " ms. The entry travels with the leader's first message, so it waits only for the"
+                + " reply.",
                 near.median(), far.median());
     }
 
@@ -121,8 +122,9 @@ public final class ThesisQuestionExperiments {
     private String followerFailure() {
         final ElectionStatistics none = papers.row("all others are up", calm);
         final ElectionStatistics one = papers.row("one more is down", calm.dead(1));
-        return sentence("With one of four survivors down as well an election takes %s ms where it"
-                + " took %s: fewer draw a timeout, so the shortest of them is longer.",
+        return sentence("With one of the four followers down as well, an election takes %s ms"
+                + " instead of %s ms. Fewer members draw a random timeout, so the shortest one is"
+                + " longer.",
                 one.median(), none.median());
     }
 
@@ -132,9 +134,10 @@ public final class ThesisQuestionExperiments {
                 "the leader replaced");
         final ElectionStatistics all = change(MembershipChangeSimulation.Replaced.ALL,
                 "all five replaced");
-        return sentence("Commits go on: the widest gap is %s ms while the leader itself gives way"
-                + " and %s ms while all members do, at a command each quarter of a millisecond;"
-                + " nobody waits for an election timeout, as leadership is transferred.",
+        return sentence("Commits continue during the change. With a command every 0.25 ms, the"
+                + " longest gap between commits is %s ms when the leader is replaced, and %s ms"
+                + " when all members are. No member waits for an election timeout, because"
+                + " leadership is transferred.",
                 leader.median(), all.median());
     }
 
@@ -153,20 +156,21 @@ public final class ThesisQuestionExperiments {
             changeMs[i] = changes.changeNs() / 1e6;
             gapMs[i] = changes.gapNs() / 1e6;
         }
-        told(name + ": until it is agreed on", ElectionStatistics.ofTimes(changeMs));
-        return told(name + ": widest gap of commits", ElectionStatistics.ofTimes(gapMs));
+        told(name + ": until the change is committed", ElectionStatistics.ofTimes(changeMs));
+        return told(name + ": longest gap between commits", ElectionStatistics.ofTimes(gapMs));
     }
 
     private String compaction() {
-        returns("1,000 entries, by log", 1000, 0);
-        final ElectionStatistics log = returns("10,000 entries, by log", 10_000, 0);
-        final ElectionStatistics snapshot = returns("10,000 entries, by a snapshot of 4 MiB",
+        returns("1,000 entries, from the log", 1000, 0);
+        final ElectionStatistics log = returns("10,000 entries, from the log", 10_000, 0);
+        final ElectionStatistics snapshot = returns("10,000 entries, from a snapshot of 4 MiB",
                 10_000, 4 << 20);
-        final ElectionStatistics fast = times("the same, heartbeats of 10 ms for " + MIN_MS / 2,
-                RETURNS_MAX, returning(calm.heartbeatMs(10), 10_000, 4 << 20));
-        return sentence("A member that lacks 10,000 entries is back in %s ms by its leader's log,"
-                + " and in %s ms by a snapshot of 4 MiB in their place; with heartbeats of 10 ms"
-                + " that is %s ms. Disks and bandwidth are free here: --real counts them.",
+        final ElectionStatistics fast = times("the same, heartbeats of 10 ms instead of "
+                + MIN_MS / 2, RETURNS_MAX, returning(calm.heartbeatMs(10), 10_000, 4 << 20));
+        return sentence("A member that is 10,000 entries behind catches up in %s ms from the"
+                + " leader's log, and in %s ms from a snapshot of 4 MiB, or in %s ms with"
+                + " heartbeats of 10 ms. Virtual time ignores disks and bandwidth; use --real to"
+                + " include them.",
                 log.median(), snapshot.median(), fast.median());
     }
 
@@ -185,19 +189,19 @@ public final class ThesisQuestionExperiments {
     private String restart() {
         final ElectionStatistics all = restarted("all members at once", 0);
         return sentence("A stopped cluster has a leader again %s ms after all its members are"
-                + " back, 99 times of 100 within %s ms: the shortest of five timeouts, from the"
-                + " moment of the start.", all.median(), all.p99());
+                + " back, with a p99 of %s ms. That is the shortest of five election timeouts,"
+                + " counted from the start.", all.median(), all.p99());
     }
 
     // ---- 9.7 ------------------------------------------------------------------------------------
 
     private String initialTerms() {
-        final ElectionStatistics equal = restarted("all remember one term", 0);
+        final ElectionStatistics equal = restarted("all in the same term", 0);
         final ElectionStatistics near = restarted("terms up to 10 apart", 10);
         final ElectionStatistics apart = restarted("terms up to 1,000 apart", 1000);
-        return sentence("Members whose terms are up to 10 apart have a leader in %s ms where equal"
-                + " ones have it in %s; up to 1,000 apart it takes %s ms, and %s %% of elections"
-                + " are over in one round beyond the newest term.", near.median(),
+        return sentence("Members whose terms are up to 10 apart elect a leader in %s ms, compared"
+                + " with %s ms for equal terms. With terms up to 1,000 apart it takes %s ms, and %s"
+                + " %% of elections finish one term after the highest initial term.", near.median(),
                 equal.median(), apart.median(), POINTS * apart.firstRound());
     }
 
@@ -218,9 +222,10 @@ public final class ThesisQuestionExperiments {
         }
         final ElectionStatistics first = found.get(0);
         final ElectionStatistics last = found.get(found.size() - 1);
-        return sentence("From the first of these rows to the last the median goes from %s to %s"
-                + " ms, the p99 from %s to %s ms, and the share of elections of one round from %s"
-                + " to %s %%.", first.median(), last.median(), first.p99(), last.p99(),
+        return sentence("From the first row to the last, the median goes from %s to %s"
+                + " ms, the p99 from %s to %s ms, and the share of elections that finish in one"
+                + " round from %s to %s %%.",
+                first.median(), last.median(), first.p99(), last.p99(),
                 POINTS * first.firstRound(), POINTS * last.firstRound());
     }
 

@@ -76,8 +76,8 @@ final class ThesisQuestionsStudy {
                     virtual) + "; run it without --real");
         }
         final MeasurementPlan plan = MeasurementPlan.of("thesis-open", commandLine, stages);
-        out.println("On this machine, about " + plan.seconds() + " s."
-                + (virtual.isEmpty() ? "" : " Only virtual time answers "
+        out.println("Running on this machine for about " + plan.seconds() + " s."
+                + (virtual.isEmpty() ? "" : " Skipped, because they need virtual time: "
                         + String.join(", ", virtual) + "."));
         out.flush();
         final Path folder = PlanRunner.record(plan, false).get(0);

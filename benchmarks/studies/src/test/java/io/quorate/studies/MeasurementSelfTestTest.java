@@ -39,7 +39,7 @@ class MeasurementSelfTestTest {
         final MeasurementSelfTest.Outcome outcome = selfTest.coverage(IntervalCoverage.Kind.GOAL);
         assertPasses(outcome);
         assertTrue(outcome.found().matches(
-                "holds the truth in 9[3-7]\\d of 1000 runs; by chance at least 927"),
+                "contains the true value in 9[3-7]\\d of 1000 runs; required: at least 927"),
                 outcome.found());
     }
 

@@ -51,7 +51,7 @@ class StudiesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "paper raft-16c                | there is no paper raft-16c; did you mean raft-16",
-        "paper raft-16b --elections 9  | --elections must be 100 or more: fewer say nothing of",
+        "paper raft-16b --elections 9  | --elections must be 100 or more, because tail percentiles",
     })
     void badInputIsOneSentenceAndExitCodeTwo(final String typed, final String sentence) {
         assertEquals(2, run(typed));
