@@ -247,7 +247,7 @@ class QuorateScriptTest {
         final Outcome outcome = quorate();
 
         assertEquals(2, outcome.exitCode());
-        assertTrue(outcome.text().endsWith("the build failed; Maven says why above.\n"));
+        assertTrue(outcome.text().endsWith("the build failed; see Maven's output above.\n"));
         assertFalse(outcome.text().contains("-jar"));
     }
 

@@ -42,7 +42,7 @@ class JvmFlagsTest {
         final IllegalStateException refusal = assertThrows(IllegalStateException.class,
                 () -> JvmFlags.require("jdk.internal.misc", "jdk.internal.loader"));
 
-        assertEquals("This JVM keeps packages closed that Quorate needs;"
+        assertEquals("This JVM has not opened the JDK packages that Quorate needs;"
                 + " start java with --add-opens=java.base/jdk.internal.loader=ALL-UNNAMED",
                 refusal.getMessage());
     }

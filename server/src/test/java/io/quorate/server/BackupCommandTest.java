@@ -78,7 +78,7 @@ class BackupCommandTest {
 
         assertEquals(ExitCode.FAILED, run.code());
         assertEquals("failed", run.json().get("error").asText());
-        assertTrue(run.err().contains("any.properties is not a back-up"), run.err());
+        assertTrue(run.err().contains("any.properties is not a backup"), run.err());
     }
 
     @Test

@@ -122,7 +122,7 @@ class BackupUnderLoadTest {
         restore.destroyForcibly().waitFor();
 
         final Run start = Run.of("node", copy.file(1).toString());
-        assertTrue(start.err().contains("not restored completely"), start.toString());
+        assertTrue(start.err().contains("not completely restored"), start.toString());
         final Run again = Run.of(words);
         assertEquals(ExitCode.OK, again.code(), again.toString());
     }

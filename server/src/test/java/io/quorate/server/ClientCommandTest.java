@@ -146,7 +146,7 @@ class ClientCommandTest {
                 out + "" + err);
         assertTrue(client("members add 2 " + cluster.address(2)).startsWith("0 "), out + "" + err);
         assertTrue(client("members add 2 " + cluster.address(4))
-                .startsWith("2 quorate: there is a member 2 already"), err.toString());
+                .startsWith("2 quorate: member 2 already exists"), err.toString());
         assertTrue(client("members promote 9").startsWith("2 quorate: there is no member 9"),
                 err.toString());
     }

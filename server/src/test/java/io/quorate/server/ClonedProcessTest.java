@@ -31,11 +31,12 @@ class ClonedProcessTest {
             final String clone = cluster.startClone(3);
             final String move = "members move 3 " + clone;
             Eventually.until("status to name both processes", () -> cluster.attempt("status")
-                    .matches("(?s).*two processes are member 3: one answers at "
+                    .matches("(?s).*two processes claim to be member 3: one answers at "
                             + cluster.address(3) + ".* run: " + move + ".*"));
 
             final String refusal = cluster.attempt(move);
-            assertTrue(refusal.startsWith("1\n") && refusal.contains("is not moved to " + clone)
+            assertTrue(refusal.startsWith("1\n")
+                    && refusal.contains("cannot move member 3 to " + clone)
                     && refusal.contains("still answers at " + cluster.address(3)), refusal);
 
             cluster.kill(1);

@@ -87,7 +87,7 @@ class NodeCommandTest {
         final List<String> said = node.inputReader().lines().toList();
         assertEquals(1, said.size(), said.toString());
         assertTrue(said.get(0).startsWith("quorate: " + directory.resolve("node.properties")
-                + ": durability = fsync is more than storage = memory can keep; set"), said.get(0));
+                + ": durability = fsync is not possible with storage = memory; set"), said.get(0));
     }
 
     @Test

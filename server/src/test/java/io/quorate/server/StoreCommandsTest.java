@@ -41,7 +41,7 @@ class StoreCommandsTest {
                     status);
             final String refusal = client("put c " + "v".repeat(32 << 10));
             assertTrue(refusal.startsWith("1 ")
-                    && refusal.contains("raise max-state in its file"), refusal);
+                    && refusal.contains("raise max-state on that member"), refusal);
         }
     }
 

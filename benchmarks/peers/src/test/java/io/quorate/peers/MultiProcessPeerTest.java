@@ -80,7 +80,7 @@ class MultiProcessPeerTest {
 
             final String said = assertThrows(IllegalStateException.class, peer::isCaughtUp)
                     .getMessage();
-            assertTrue(said.contains("ended by itself"), said);
+            assertTrue(said.contains("exited unexpectedly"), said);
         }
     }
 

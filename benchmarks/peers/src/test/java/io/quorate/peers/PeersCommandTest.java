@@ -78,7 +78,7 @@ class PeersCommandTest extends PeersCommandLine {
                 .codeOfCases().size());
         assertFalse(row("mine").endsWith("ERROR"), out.toString());
         assertEquals(2, run(typed + " --resume"));
-        assertTrue(err.toString().contains("was interrupted at this commit"), err.toString());
+        assertTrue(err.toString().contains("there is no interrupted run of"), err.toString());
     }
 
     @Test
@@ -166,7 +166,7 @@ class PeersCommandTest extends PeersCommandLine {
         "peers --program etcd=b       | a peer named 'etcd' already exists; give yours another"
                 + " name",
         "peers --windows 0            | --windows must be 1 to 16384 commands, not [0]",
-        "peers --fast                 | Unknown option: '--fast'; \"quorate peers --help\" tells",
+        "peers --fast                 | Unknown option: '--fast'; see \"quorate peers --help\"",
     })
     void badInputIsOneSentenceAndExitCodeTwo(final String typed, final String sentence) {
         assertRefused(typed, sentence);

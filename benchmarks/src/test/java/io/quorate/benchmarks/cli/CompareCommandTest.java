@@ -63,6 +63,6 @@ class CompareCommandTest {
     @Test
     void commaSeparatedValuesComeWithTheWarningOnFewForks() throws IOException {
         assertEquals(ExitCode.OK, compare(10, "--csv"));
-        assertTrue(err.toString().contains("So few forks"), err.toString());
+        assertTrue(err.toString().contains("With so few forks"), err.toString());
     }
 }

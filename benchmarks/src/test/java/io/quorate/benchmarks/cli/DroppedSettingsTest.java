@@ -82,11 +82,11 @@ class DroppedSettingsTest {
         "run Restart -p network=one-rack -p links=hosts --resume; leave out links=hosts",
         "compare links=hosts nodes=3 -p roundTripMs=5 --benchmark Restart --resume; links=hosts",
         "run ShardsFailover -p roundTripMs=450 --resume; heartbeat of 50 ms plus roundTripMs=450",
-        "run DeployedCommits -p window=0 --resume; window=0 does not fit",
+        "run DeployedCommits -p window=0 --resume; window=0 is not valid for",
         "compare wan wan --effect 0 --resume; the smallest effect of interest",
         "compare nodes=3 durability=fsync --resume; only with --allow-different",
         "experiment --heartbeats , --resume; --heartbeats has no value between its commas",
-        "experiment --short -p rate=0 --resume; rate=0 does not fit"})
+        "experiment --short -p rate=0 --resume; rate=0 is not valid for"})
     void aCommandThatCannotWorkIsRefusedBeforeAnyFork(final String typed, final String reason) {
         final String said = said(typed);
 

@@ -44,7 +44,7 @@ class HostsOptionsTest {
 
     @Test
     void theLinksOfSshNeedHosts() {
-        assertRefused("run DeployedCommits -p links=ssh", "need your hosts");
+        assertRefused("run DeployedCommits -p links=ssh", "needs your own hosts");
     }
 
     private static void assertRefused(final String typed, final String reason) {

@@ -87,7 +87,7 @@ class JmhLauncherTest {
         assertFalse(JmhLauncher.review(JmhLauncher.parse(words),
                 JmhLauncher.params(List.of(words)), notes::add));
         assertEquals(List.of(
-                "some cases will fail: window=0 does not fit Floor.floor: it must be 1 or more",
+                "some cases will fail: window=0 is not valid for Floor.floor: it must be 1 or more",
                 "windw has no effect in Floor.floor, which has no such parameter"), notes);
     }
 }

@@ -39,7 +39,8 @@ class ParameterRangesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
-        "DeployedCommits -p payload=0; payload=0 does not fit DeployedCommits.commit: it must be 8",
+        "DeployedCommits -p payload=0; payload=0 is not valid for DeployedCommits.commit:"
+                + " it must be 8",
         "DeployedCommits -p window=0; it must be 1 to 1024",
         "DeployedCommits -p nodes=0; it must be 1 to 31",
         "DeployedCommits -p links=hosts-lossy; links must be hosts, loopback, loopback-64k or ssh",
@@ -51,9 +52,9 @@ class ParameterRangesTest {
         "CommitThroughput -p client=network -p window=2048; it must be 1 to 1024",
         "CommitThroughput -p roundTripMs=1000; must be above roundTripMs=1000",
         "FailoverTime -p rate=300000; it must be 1 to 100000",
-        "Producers -p window=4; producers=8 does not fit",
+        "Producers -p window=4; producers=8 is not valid for",
         "ReadBenchmark -p nodes=1; 2 or more for member=follower",
-        "SnapshotBenchmark -p nodes=2; nodes=2 does not fit Snapshot.installed",
+        "SnapshotBenchmark -p nodes=2; nodes=2 is not valid for Snapshot.installed",
         "RemoteReads -p cluster=any -p level=fresh; level must be",
         "LogSync -p storage=memory; storage must be mapped or chronicle",
         "CoreStep -p batch=100; a divisor of 64"})

@@ -56,7 +56,7 @@ class RunCommandTest {
                 .map(PerformanceGoals.Rule::what).toList();
 
         assertEquals(6, held.size(), held.toString());
-        assertTrue(held.get(0).startsWith("throughput by the floor's"), held.toString());
+        assertTrue(held.get(0).startsWith("throughput / floor"), held.toString());
     }
 
     @ParameterizedTest

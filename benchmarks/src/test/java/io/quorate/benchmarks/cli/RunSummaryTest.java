@@ -184,8 +184,8 @@ class RunSummaryTest {
 
         final List<String> bars = bars();
 
-        assertEquals(List.of("throughput by the floor's, mapped log, window 1024 >= 0.500 0.250"
-                + " one fork open", "throughput of Chronicle by the mapped log's, window 1024"
+        assertEquals(List.of("throughput / floor, mapped log, window 1024 >= 0.500 0.250"
+                + " one fork open", "throughput, Chronicle / mapped log, window 1024"
                         + " >= 0.800 0.900 one fork open"), bars);
     }
 
@@ -203,7 +203,7 @@ class RunSummaryTest {
         latency("commit", 100_000, commitParams("fsync"));
         latency("commit", 20_000, commitParams("page-cache"));
 
-        assertEquals(List.of("p50 of fsync by a sync's and page-cache's, mapped log, window 1"
+        assertEquals(List.of("p50, fsync / (one sync + page-cache), mapped log, window 1"
                 + " <= 1.50 2.00 one fork open"), bars());
     }
 
@@ -256,9 +256,10 @@ class RunSummaryTest {
                 + result("FloorBenchmark.floor", "'transport': 'aeron-udp', 'payload': '32',"
                         + " 'window': '1024'", "4000000.0") + "]");
 
-        assertEquals(List.of("10^7 entries opened, mapped log, seconds <= 1.00 0.400 one fork"
+        assertEquals(List.of("time to open 10^7 entries, mapped log, seconds <= 1.00 0.400"
+                + " one fork"
                 + " open",
-                "entries a second caught up by the floor's, mapped log >= 0.500 0.500 one fork"
+                "catch-up rate / floor throughput, mapped log >= 0.500 0.500 one fork"
                         + " open"),
                 bars());
     }

@@ -113,7 +113,7 @@ class SshHostLauncherTest {
 
         hosts.asRoot("gamma", "echo other > /proc/sys/kernel/hostname");
         start(typed + " --resume");
-        assertEnds(2, "for member 1 A had host name 'gamma' and B 'other'");
+        assertEnds(2, "for member 1, A had host name 'gamma' and B had 'other'");
         hosts.asRoot("gamma", "echo gamma > /proc/sys/kernel/hostname");
         start(typed + " --resume");
         assertEnds(0, "lacks the forks from before the interruption (1)");
@@ -163,9 +163,10 @@ class SshHostLauncherTest {
     @Test
     void aHostThatCannotBeUsedIsRefusedWithTheReason() throws IOException {
         assertRefused("--hosts alpha,root@alpha", "alpha and root@alpha are the same host");
-        assertRefused("--hosts beta=10.232.0.9", "[10.232.0.2], and 10.232.0.9 is none of them");
+        assertRefused("--hosts beta=10.232.0.9",
+                "[10.232.0.2], and 10.232.0.9 is not one of them");
         assertRefused("--hosts gamma --hosts-java /run/bin/java", "is version 11.0.2");
-        assertRefused("--hosts beta --hosts-dir /nowhere", "has no directory /nowhere");
+        assertRefused("--hosts beta --hosts-dir /nowhere", "has no writable directory /nowhere");
         assertRefused("--hosts beta --ssh-option PubkeyAuthentication=no", "Permission denied");
         hosts.asRoot("beta", "mount -o remount,size=1m /tmp");
         assertRefused("--hosts beta", "cannot store files in /tmp");

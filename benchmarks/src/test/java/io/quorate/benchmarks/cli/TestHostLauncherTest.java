@@ -90,7 +90,8 @@ class TestHostLauncherTest {
     @Test
     void hostsThatWereAskedForAndCannotBeMadeAreRefusedWithTheReason() throws Exception {
         assertEquals(2, quorate("gate --deployed --links hosts", "echo not permitted; exit 1"));
-        assertTrue(output.startsWith("quorate: test hosts cannot be made here (not permitted); "),
+        assertTrue(output.startsWith("quorate: cannot create test hosts on this machine"
+                + " (not permitted); "),
                 output);
     }
 

@@ -168,7 +168,7 @@ class TuneCommandTest {
     @Test
     void whatCannotBeIsRefused() {
         assertTrue(tune(ExitCode.BAD_INPUT, "--needless", "0").contains("must be above 0"));
-        assertTrue(tune(ExitCode.BAD_INPUT, "--sample", "long").contains("is no time"));
+        assertTrue(tune(ExitCode.BAD_INPUT, "--sample", "long").contains("is not a duration"));
         assertTrue(tune(ExitCode.BAD_INPUT, "--round-trip", "0.5").contains("whole milliseconds"));
         assertTrue(tune(ExitCode.BAD_INPUT, "--network", "three-regions", "--round-trip", "0ms")
                 .contains("--round-trip 0 cannot replace"));

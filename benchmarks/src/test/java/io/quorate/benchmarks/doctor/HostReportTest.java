@@ -78,7 +78,7 @@ class HostReportTest {
     @Test
     void theVerbPrintsATableOrJson(@TempDir final Path directory) {
         assertTrue(doctor("--dir", directory.toString(), "--seconds", "1")
-                .contains("Heartbeat and election timeout for this host: ./quorate tune"));
+                .contains("heartbeat and election timeout for this host, run ./quorate tune"));
         final String json = doctor("--dir", directory.toString(), "--seconds", "1", "--json");
         assertTrue(json.startsWith("{") && json.contains("\"heartbeatMs\""), json);
     }

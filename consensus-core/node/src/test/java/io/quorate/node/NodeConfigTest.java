@@ -171,7 +171,7 @@ class NodeConfigTest {
         "max-command=2MiB      | max-command = 2MiB   | out of range                  | 1MiB",
         "health.quiet=500ms    | health.quiet = 500ms | longer than                   | 10 times",
         "health.stand-after=0  | health.stand-after   | out of range                  | 1 to",
-        "storage=              | storage =            | says nothing                  | memory",
+        "storage=              | storage =            | is empty                      | memory",
         "hartbeat=10ms         | hartbeat             | not a known key               | heartbeat?",
         "Heartbeat=10ms        | Heartbeat            | not a known key               | heartbeat?",
         "member.N=a:1          | member.N             | not a known key               | member.",

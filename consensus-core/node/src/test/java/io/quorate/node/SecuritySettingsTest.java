@@ -94,10 +94,10 @@ class SecuritySettingsTest {
     @CsvSource(delimiter = '|', textBlock = """
             security = required                                     | security.key is missing
             security = accepted;security.key = DIR/own.key          | security.keys is missing
-            FILES security = accepted;security.clients = required   | does not go with
-            FILES security.clients = required                       | does not go with
+            FILES security = accepted;security.clients = required   | cannot be combined with
+            FILES security.clients = required                       | cannot be combined with
             FILES security = on                                     | must be off or accepted or
-            security = required;security.key = DIR;security.keys = x| is no file of keys
+            security = required;security.key = DIR;security.keys = x| is not a key file
             """)
     void aContradictionIsNamed(final String lines, final String reason) {
         final String message = assertThrows(ConfigException.class, () -> load(lines)).getMessage();

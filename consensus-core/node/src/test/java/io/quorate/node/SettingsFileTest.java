@@ -78,26 +78,26 @@ class SettingsFileTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
-        "/data #1                | put a blank behind the # of a comment, or quotes",
-        "#data                   | put a blank behind the # of a comment, or quotes",
-        "# our disk              | says nothing",
-        "/data ; our disk        | begin it with #",
-        "/data // our disk       | begin it with #",
+        "/data #1                | put a space after the # of a comment, or put quotes",
+        "#data                   | put a space after the # of a comment, or put quotes",
+        "# our disk              | is empty",
+        "/data ; our disk        | begin the comment with #",
+        "/data // our disk       | begin the comment with #",
         "/data;                  | ends in ;",
         "/data,                  | ends in ,",
-        "\"/data                 | begins with a quote",
-        "/data\"                 | ends in a quote",
-        "\"/data\"/x             | behind its closing quote",
-        "\u201C/data\u201D       | quotation marks of a printed text",
-        "~anna/data              | another user's directory",
-        "${NO_SUCH_VARIABLE}/x   | no such variable",
-        "$NO_SUCH_VARIABLE/x     | no such variable",
-        "$(pwd)/data             | write the value out",
+        "\"/data                 | has no closing quote",
+        "/data\"                 | no opening quote",
+        "\"/data\"/x             | after its closing quote",
+        "\u201C/data\u201D       | typographic quotes",
+        "~anna/data              | another user's home directory",
+        "${NO_SUCH_VARIABLE}/x   | variable is unset or empty",
+        "$NO_SUCH_VARIABLE/x     | variable is unset or empty",
+        "$(pwd)/data             | write the value itself",
         "%APPDATA%/x             | as ${NAME}",
-        "C:\\quorate\\data       | write a backslash twice",
-        "\\data                  | write a backslash twice",
+        "C:\\quorate\\data       | write the backslash twice",
+        "\\data                  | write the backslash twice",
         "/da\u200Bta             | U+200B",
-        "file:///data            | write the path alone",
+        "file:///data            | write only the path",
     })
     void aPathThatMayMeanAnotherIsRefusedWithItsLine(final String text, final String cause) {
         final String said = refusal(NODE + "directory = " + text);
@@ -109,7 +109,7 @@ class SettingsFileTest {
     @ParameterizedTest
     @ValueSource(strings = {"C:\\\\quorate\\\\data", "C:/quorate/data", "data\\\\1"})
     void aPathOfWindowsIsRefusedOnOtherHosts(final String text) {
-        assertTrue(refusal(NODE + "directory = " + text).contains("path of Windows"));
+        assertTrue(refusal(NODE + "directory = " + text).contains("Windows path"));
     }
 
     @Test

@@ -45,7 +45,7 @@ class TcpSettingsTest {
     @CsvSource(delimiter = '|', textBlock = """
             transport.tcp.port-ofset=1000                         | is not a known key
             transport.tcp.port-offset=many                        | must be a whole number
-            transport.tcp.port-offset=0 detector.link=tcp         | names the port of detector.link
+            transport.tcp.port-offset=0 detector.link=tcp         | the port that detector.link
             transport.tcp.max-clients=5                           | needs a TCP port
             transport.tcp.listen=0.0.0.0                          | needs a TCP port
             transport.client=tcp                                  | needs a TCP port

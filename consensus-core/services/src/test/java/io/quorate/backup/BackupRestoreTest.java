@@ -136,7 +136,7 @@ class BackupRestoreTest {
         for (final RecordDatabase each : List.of(ofBackup, old)) {
             final String refusal = assertThrows(RuntimeException.class,
                     () -> clusters.launch(copy, new Persistent(each))).getMessage();
-            assertTrue(refusal.contains("a restored backup is another cluster"), refusal);
+            assertTrue(refusal.contains("a restored backup counts as another cluster"), refusal);
         }
 
         final RecordDatabase empty = new RecordDatabase();
@@ -233,7 +233,7 @@ class BackupRestoreTest {
         for (final NodeConfig member : copy) {
             final String refusal = assertThrows(ConfigException.class,
                     () -> RaftNode.launch(member, new KeyValueStore())).getMessage();
-            assertTrue(refusal.contains("not restored completely"), refusal);
+            assertTrue(refusal.contains("not completely restored"), refusal);
         }
         backup.restore(copy);
         assertHoldsTheBackup(clusters.launch(copy));

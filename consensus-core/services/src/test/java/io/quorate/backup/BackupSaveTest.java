@@ -178,7 +178,7 @@ class BackupSaveTest {
         final String refusal = assertThrows(ClientException.class,
                 () -> Backup.at(file).save(client)).getMessage();
 
-        assertTrue(refusal.contains("takes no snapshots"), refusal);
+        assertTrue(refusal.contains("does not take snapshots"), refusal);
     }
 
     @Test

@@ -84,10 +84,10 @@ class LateMemberTest {
         final String failure = Await.found("its end", node::failure).getMessage();
         clusters.close();
 
-        assertTrue(failure.contains("has begun a new history without them"), failure);
+        assertTrue(failure.contains("began a new history without them"), failure);
         final String refusal = assertThrows(ConfigException.class,
                 () -> clusters.launch(late, new KeyValueStore())).getMessage();
-        assertTrue(refusal.contains("that its cluster has given up"), refusal);
+        assertTrue(refusal.contains("that its cluster discarded"), refusal);
         Recovery.force(late, Set.of(3));
         assertEquals("alice", BackupClusters.get(clusters.launch(List.of(late)), "owner"));
     }

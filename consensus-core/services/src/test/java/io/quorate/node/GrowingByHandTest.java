@@ -77,7 +77,8 @@ class GrowingByHandTest {
         final RaftNode second = start(2, 3);
         final RaftNode third = start(3, 3);
         await("word of what to do",
-                () -> second.explain().toString().contains("have member 1 add it: members add 2"));
+                () -> second.explain().toString()
+                        .contains("ask member 1 to add it: members add 2"));
         assertFalse(second.role() == Role.LEADER || third.role() == Role.LEADER);
         await("leader", () -> first.role() == Role.LEADER);
 

@@ -76,9 +76,9 @@ class StateRoomTest {
         final long lastIndex = leader.raft().lastIndex();
 
         assertEquals(Outcome.TOO_LARGE, execute(cluster.aFollower(), put(3)));
-        assertEquals("the state is full: the command adds 290 bytes to 580, and member "
-                + cluster.id(cluster.aFollower()) + " has room for 580B; delete data, or raise"
-                + " max-state in its file", replies.get(0).text());
+        assertEquals("the state is full: the command adds 290 bytes to the current 580, and member "
+                + cluster.id(cluster.aFollower()) + " has a limit of 580B; delete data, or raise"
+                + " max-state on that member", replies.get(0).text());
         assertEquals(lastIndex, leader.raft().lastIndex());
 
         cluster.aFollower().limitState(3 * ENTRY);

@@ -52,7 +52,7 @@ class GermanHostTest {
         final Members members = new Members(host, 1, Members.onDisk("disk", "mapped", "page-cache"))
                 .wrapIn(german).startAll();
 
-        members.awaitLog(1, "the member goes on until its present file is full", 1);
+        members.awaitLog(1, "the member will stop when its current log file is full", 1);
 
         members.awaitLog(1, "Speicherplatz", 1);
         assertEquals("ok", members.client("put key value"));

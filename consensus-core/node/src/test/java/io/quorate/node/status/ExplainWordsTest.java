@@ -75,9 +75,9 @@ class ExplainWordsTest {
         // granted, refusal, ago ms
         "true,  NONE,         1,    grants its vote",
         "false, LOG_BEHIND,   1,    refuses: has a newer log",
-        "false, VOTED,        1,    'refuses: has voted for another, or knows a newer term'",
-        "false, PROMISED,     1,    'refuses: is bound by a promise, for 40 ms'",
-        "false, HEARS_LEADER, 1,    'refuses: hears a leader, for 40 ms'",
+        "false, VOTED,        1,    'refuses: has voted for another member, or knows a newer term'",
+        "false, PROMISED,     1,    'refuses: has promised not to vote for others, for 40 ms'",
+        "false, HEARS_LEADER, 1,    'refuses: still has a leader, for 40 ms'",
         "false, HEARS_LEADER, 2000, does not answer",
         "false, ,             1,    does not answer"})
     void whatAVoterAnswers(final boolean isGranted, final VoteRefusal refusal, final long agoMs,
