@@ -5,8 +5,13 @@ import io.quorate.server.cli.Printable;
 import io.quorate.server.cli.RawArguments;
 import java.io.PrintWriter;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.function.UnaryOperator;
+import picocli.CommandLine.Help;
+import picocli.CommandLine.IHelpSectionRenderer;
 import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -43,8 +48,12 @@ public final class CommandRunner {
         } catch (final BadInputException e) {
             return report(e);
         }
+        final Map<String, IHelpSectionRenderer> sections =
+                new HashMap<>(commands.getHelpSectionMap());
+        sections.put(UsageMessageSpec.SECTION_KEY_SYNOPSIS, CommandRunner::synopsis);
         return takingArgumentsAsTyped(commands).setOut(out).setErr(err)
                 .setUsageHelpWidth(HELP_WIDTH)
+                .setHelpSectionMap(sections)
                 .setExecutionStrategy(parsed -> {
                     refuseEmptyLists(parsed);
                     return new CommandLine.RunLast().execute(parsed);
@@ -57,6 +66,15 @@ public final class CommandRunner {
                     return ExitCode.BAD_INPUT;
                 })
                 .execute(recovered);
+    }
+
+    /** Adds the client's FILE to the synopsis of its actions, because picocli leaves it out. */
+    private static String synopsis(final Help help) {
+        if (!help.commandSpec().qualifiedName().startsWith("quorate client ")
+                || help.commandSpec().usageMessage().customSynopsis().length > 0) {
+            return help.synopsis(help.synopsisHeadingLength());
+        }
+        return help.abbreviatedSynopsis().replaceFirst("client", "client FILE");
     }
 
     /** A list of nothing but commas would else look like an option that was not given. */

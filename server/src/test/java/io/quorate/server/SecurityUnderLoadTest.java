@@ -66,7 +66,7 @@ class SecurityUnderLoadTest {
         restartClient(cluster.processes.clientFile());
 
         restartMembers("accepted", "");
-        awaitNote("talks in clear text with a client at 127.0.0.1:");
+        awaitNote("communicates in clear text with a client at 127.0.0.1:");
         awaitNote("security = required would cut off only those clients");
         restartClient(cluster.client("shop"));
         awaitNote("security = required would cut off nobody");

@@ -81,7 +81,7 @@ public final class BugReportCommand extends ClientVerb {
         out.set("missing", status.silent());
         status.silent().forEach(id ->
                 out.note("member " + id + " did not answer; add its log and its configuration by"
-                        + " hand"));
+                + " hand"));
     }
 
     /**

@@ -54,9 +54,9 @@ final class SecurityStatusText {
     private static void addTroubles(final String member, final SecurityStatus security,
             final List<String> lines) {
         security.clearText()
-                .forEach(other -> lines.add(member + " talks in clear text with " + other));
+                .forEach(other -> lines.add(member + " communicates in clear text with " + other));
         if (security.clearTextCount() > security.clearText().size()) {
-            lines.add(member + " talks in clear text with "
+            lines.add(member + " communicates in clear text with "
                     + (security.clearTextCount() - security.clearText().size()) + " more");
         }
         if (!security.unproved().isEmpty()) {

@@ -36,14 +36,14 @@ class SecurityStatusTextTest {
     @Test
     void aMemberInClearTextIsNamedWithTheReason() {
         assertEquals(List.of("security = accepted on members [1]", "security = off on members [2]",
-                "member 1 talks in clear text with member 2 at b:1 (it has no key)"),
+                "member 1 communicates in clear text with member 2 at b:1 (it has no key)"),
                 notes(accepted(new ClearText(2, "b:1", "it has no key")), SecurityStatus.OFF));
     }
 
     @Test
     void clientsInClearTextCanBeKept() {
         assertEquals(List.of(ALL_ACCEPT,
-                "member 2 talks in clear text with a client at c:1 (it has no key)",
+                "member 2 communicates in clear text with a client at c:1 (it has no key)",
                 "security = required would cut off only those clients; security.clients = accepted"
                         + " would keep them"),
                 notes(accepted(), accepted(new ClearText(0, "c:1", "it has no key"))));

@@ -89,7 +89,8 @@ final class SnapshotManager {
             throw new IllegalStateException("the log begins with entry "
                     + storage.log().firstIndex() + " and no snapshot covers the earlier entries;"
                     + " restore the original snapshots/, or, if there are other members, move this"
-                    + " member's directory away and let it rejoin");
+                    + " member's directory away and let it rejoin as docs/operations/MEMBERS.md"
+                    + " describes");
         }
     }
 

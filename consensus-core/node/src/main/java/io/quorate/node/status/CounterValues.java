@@ -88,7 +88,7 @@ public final class CounterValues {
             case OVERLOADED -> NodeCounter.OVERLOADED;
             case REFUSED -> NodeCounter.ORDERS_REFUSED;
             case ACCEPTED, STOPPED ->
-                throw new IllegalArgumentException(outcome + " is no answer of a node");
+                throw new IllegalArgumentException(outcome + " is not an answer of a node");
         });
     }
 

@@ -1,0 +1,29 @@
+package io.quorate.server;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What {@code --help} prints. */
+class HelpTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            get         | get [OPTIONS] KEY
+            members add | members add [OPTIONS] ID HOST:PORT [observer]
+            lock        | lock NAME [OPTION...] -- COMMAND...
+            """)
+    void theUsageOfAClientActionNamesTheFileOnce(final String action, final String usage) {
+        final StringWriter help = new StringWriter();
+        final PrintWriter out = new PrintWriter(help, true);
+
+        assertEquals(ExitCode.OK, new CommandRunner(out, out, UnaryOperator.identity())
+                .run(Main.commands(), ("client f " + action + " --help").split(" ")));
+        assertTrue(help.toString().lines().toList().contains("Usage: quorate client FILE " + usage),
+                help::toString);
+    }
+}
