@@ -223,7 +223,7 @@ final class GateCommand extends Verb {
                     counts.replaceAll(SyscallAndDiskGate::limit);
                     writeBaseline(file,
                             "Upper limits for the cost of 1,000 commits on deployed members:"
-                            + " quorate gate --deployed", counts);
+                                    + " quorate gate --deployed", counts);
                     out.println(counts.size() + " limits saved in " + file);
                     return ExitCode.OK;
                 }

@@ -36,36 +36,36 @@ import picocli.CommandLine;
         exitCodeList = {"0:success", "1:a failure or a regression", "2:bad input; nothing was run"},
         footer = """
 
-            Examples:
-              quorate quick                                 measure the main figures
-              quorate tune                                  choose a heartbeat and timeout
-              quorate run Election -p heartbeatMs=10,50     run and record one benchmark
-              quorate compare raft-default raft-fast        which configuration is better?
-              quorate compare main HEAD                     is my patch slower?
-              quorate report                                write the latest run as an HTML page
-              quorate node FILE                             run one member of a cluster
-              quorate client FILE status                    show the status of each member
+        Examples:
+          quorate quick                                 measure the main figures
+          quorate tune                                  choose a heartbeat and timeout
+          quorate run Election -p heartbeatMs=10,50     run and record one benchmark
+          quorate compare raft-default raft-fast        which configuration is better?
+          quorate compare main HEAD                     is my patch slower?
+          quorate report                                write the latest run as an HTML page
+          quorate node FILE                             run one member of a cluster
+          quorate client FILE status                    show the status of each member
 
-            More verbs:
-              list         Lists the benchmarks, with their questions and parameters.
-              experiment   Plots how the heartbeat affects elections, failovers and commits.
-              peers        Compares Quorate with other systems in one run.
-              scenario     Injects faults into a cluster, and shows what its clients see.
-              sim          Checks safety under faults, in virtual time.
-              history      Checks linearizability under faults, with members in one JVM.
-              endure       Checks safety under faults, with members as separate processes.
-              doctor       Checks this host for problems that disturb measurements.
-              sweep        Measures a grid of heartbeats and timeouts; same as tune KEY=V1,V2.
-              gate         Checks a change for regressions, such as extra messages or system calls.
-              publish      Adds recorded runs to the docs.
-              paper        Reproduces published experiments.
-              detectors    Compares failure detectors.
-              selftest     Checks the suite's own measuring tools.
-              keygen       Creates a private key, and prints its line for the list of trusted keys.
-              backup       Checks or restores a backup.
-              recover      Recovers from damaged data or a lost majority, as a last resort.
-              status       Same as client FILE status.
-              members      Same as client FILE members.""")
+        More verbs:
+          list         Lists the benchmarks, with their questions and parameters.
+          experiment   Plots how the heartbeat affects elections, failovers and commits.
+          peers        Compares Quorate with other systems in one run.
+          scenario     Injects faults into a cluster, and shows what its clients see.
+          sim          Checks safety under faults, in virtual time.
+          history      Checks linearizability under faults, with members in one JVM.
+          endure       Checks safety under faults, with members as separate processes.
+          doctor       Checks this host for problems that disturb measurements.
+          sweep        Measures a grid of heartbeats and timeouts; same as tune KEY=V1,V2.
+          gate         Checks a change for regressions, such as extra messages or system calls.
+          publish      Adds recorded runs to the docs.
+          paper        Reproduces published experiments.
+          detectors    Compares failure detectors.
+          selftest     Checks the suite's own measuring tools.
+          keygen       Creates a private key, and prints its line for the list of trusted keys.
+          backup       Checks or restores a backup.
+          recover      Recovers from damaged data or a lost majority, as a last resort.
+          status       Same as client FILE status.
+          members      Same as client FILE members.""")
 public final class Quorate {
     /** The first page of the help, in the order in which people need them. */
     private static final List<Class<? extends Verb>> FIRST_VERBS = List.of(QuickCommand.class,

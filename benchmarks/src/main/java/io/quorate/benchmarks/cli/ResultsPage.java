@@ -153,7 +153,7 @@ final class ResultsPage {
                         .thenComparingInt(run -> -forksInAll(run)))
                 .filter(run -> networks.add(network(run))).toList();
         if (!runs.isEmpty()) {
-            add("## What the heartbeat costs and buys");
+            add("## Effect of the heartbeat interval");
             add("This is Quorate alone, in a laboratory set-up with all members in one JVM."
                     + " [TUNING](TUNING.md) explains how to choose a heartbeat.");
         }

@@ -143,7 +143,7 @@ class RemoteScenarioTest {
     void whatNobodyCanDoOrIsOfAnotherClusterIsRefusedBeforeAnythingIsStruck() {
         assertEquals("fault pause needs an injector on a remote cluster, but "
                 + directory.resolve("injector") + " does not support this fault", refusal(3,
-                "pause", true));
+                        "pause", true));
         assertEquals("fault crash needs an injector on a remote cluster, but there is none:"
                 + " name one with --injector", refusal(3, "crash", false));
         assertEquals("the scenario needs voters 1 to 5, but " + cluster.file()

@@ -29,7 +29,7 @@ class CounterChangeLoggerTest {
         }
         assertEquals(List.of("WARNING is overloaded and refused 5 requests because of breaker.heap"
                 + " (0 bytes in use)", "WARNING is overloaded and refused 50 requests because of"
-                + " breaker.heap (0 bytes in use)"), logged);
+                        + " breaker.heap (0 bytes in use)"), logged);
     }
 
     @Test
