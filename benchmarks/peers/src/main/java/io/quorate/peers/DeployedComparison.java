@@ -2,6 +2,7 @@ package io.quorate.peers;
 
 import io.quorate.benchmarks.cli.BenchmarkCase;
 import io.quorate.benchmarks.cli.HostsOptions;
+import io.quorate.benchmarks.cli.MeasurementPlan;
 import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.port.Durability;
 import io.quorate.results.Links;
@@ -23,15 +24,13 @@ import picocli.CommandLine.Option;
 
 /** What the subcommands of {@code peers} share that compare systems of three processes. */
 abstract class DeployedComparison extends Verb {
-    private static final int FORKS_MAX = 1_000;
-
     @Option(names = "--only", paramLabel = "NAME", split = ",",
             description = "Measures only these systems, separated by commas.")
     private List<String> only = new ArrayList<>();
 
     @Option(names = "--forks", paramLabel = "N", defaultValue = "5",
             description = "Forks for each cell of the table, each with a new cluster; at most "
-            + FORKS_MAX + ". Default: ${DEFAULT-VALUE}.")
+            + MeasurementPlan.FORKS_MAX + ". Default: ${DEFAULT-VALUE}.")
     int forks;
 
     @Option(names = "--durability", paramLabel = "LEVEL", defaultValue = "page-cache",
@@ -85,9 +84,7 @@ abstract class DeployedComparison extends Verb {
             throw new BadInputException(before.get(0).longestName() + " has no effect before \""
                     + spec.name() + "\"; put all options after the subcommand");
         }
-        if (forks < 1 || forks > FORKS_MAX) {
-            throw new BadInputException("--forks must be 1 to " + FORKS_MAX + ", not " + forks);
-        }
+        MeasurementPlan.requireValidForks(forks);
         if (!List.of("page-cache", "fsync").contains(durabilityLabel)) {
             throw new BadInputException("--durability must be page-cache or fsync, not '"
                     + durabilityLabel + "'");

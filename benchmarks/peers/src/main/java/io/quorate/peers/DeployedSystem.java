@@ -71,6 +71,15 @@ public enum DeployedSystem {
         };
     }
 
+    /** Throws if the system would refuse these timeouts, as far as the suite knows its rules. */
+    void requireUsable(final Map<String, String> timeouts) {
+        if (this == QUORATE) {
+            QuorateMultiProcessPeer.requireUsable(timeouts);
+        } else if (this == ETCD) {
+            EtcdPeer.requireUsable(timeouts);
+        }
+    }
+
     /** Returns the timeouts with which this fork starts the system. */
     public Map<String, String> timeouts(final PeerConfig config) {
         final Map<String, String> timeouts =

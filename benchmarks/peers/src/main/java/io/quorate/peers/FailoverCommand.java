@@ -1,11 +1,13 @@
 package io.quorate.peers;
 
 import io.quorate.benchmarks.cli.BenchmarkCase;
+import io.quorate.benchmarks.cli.IgnoredOptions;
 import io.quorate.benchmarks.cli.JmhStage;
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.process.Host;
 import io.quorate.benchmarks.process.Partition;
 import io.quorate.benchmarks.process.ProgramFinder;
+import io.quorate.node.ConfigException;
 import io.quorate.results.Links;
 import io.quorate.results.peers.ComparedSystems;
 import io.quorate.results.peers.FailoverTable;
@@ -15,9 +17,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -89,6 +93,7 @@ final class FailoverCommand extends DeployedComparison {
     private int loadSeconds;
 
     private final Map<DeployedSystem, Map<String, String>> timeouts = new LinkedHashMap<>();
+    private final Set<String> replaced = new HashSet<>();
     private List<Fault> wanted;
     private List<String> flags;
 
@@ -108,6 +113,21 @@ final class FailoverCommand extends DeployedComparison {
         systems.forEach(system ->
                 timeouts.put(system, new LinkedHashMap<>(system.advised(heartbeatMs, timeoutMs))));
         flags = replacements.stream().map(this::replace).toList();
+        timeouts.forEach(FailoverCommand::requireUsable);
+        if (printsTimeouts) {
+            IgnoredOptions.note(spec, "with --timeouts, which measures nothing", "--faults",
+                    "--trials", "--load-seconds", "--forks", "--durability", "--links", "--resume");
+        }
+    }
+
+    private static void requireUsable(final DeployedSystem system,
+            final Map<String, String> settings) {
+        try {
+            system.requireUsable(settings);
+        } catch (final ConfigException | IllegalArgumentException e) {
+            throw new BadInputException("--set: " + system.label() + " cannot start with these"
+                    + " settings: " + e.getMessage(), e);
+        }
     }
 
     @Override
@@ -196,6 +216,10 @@ final class FailoverCommand extends DeployedComparison {
         final DeployedSystem system = DeployedSystem.named(parts[0]).filter(timeouts::containsKey)
                 .orElseThrow(() -> new BadInputException("--set " + typed + ": this run measures"
                         + " only " + joined(timeouts.keySet(), DeployedSystem::label)));
+        if (!replaced.add(system.label() + ":" + parts[1])) {
+            throw new BadInputException("--set " + typed + ": another --set already changes that"
+                    + " setting; leave one out");
+        }
         final String advised = timeouts.get(system).replace(parts[1], parts[2]);
         if (advised == null) {
             throw new BadInputException("--set " + typed + ": " + system.label() + " has the"

@@ -99,15 +99,24 @@ final class LineProtocolPeer implements Peer {
         try {
             final String reply = replies.poll(ConditionWaiter.SECONDS, TimeUnit.SECONDS);
             if (reply == null || !reply.startsWith(word)) {
-                throw new IllegalStateException("'" + line + "' was answered with '" + reply
-                        + "', not with '" + word + "'; the program's last lines: "
-                        + ChildProcess.lastLines(log));
+                throw new IllegalStateException(describe(line, word, reply)
+                        + "; the program's last lines: " + ChildProcess.lastLines(log));
             }
             return reply.substring(word.length()).strip();
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while waiting for '" + word + "'", e);
         }
+    }
+
+    /** Says what came instead of the reply {@code word}; {@code reply} is null after a timeout. */
+    static String describe(final String line, final String word, final String reply) {
+        if (reply == null) {
+            return "the program did not answer '" + line + "' with '" + word + "' within "
+                    + ConditionWaiter.SECONDS + " s (check that it flushes its output)";
+        }
+        return reply.equals(END) ? "the program closed its output before it answered '" + line + "'"
+                : "'" + line + "' was answered with '" + reply + "', not with '" + word + "'";
     }
 
     private void write(final String line) {

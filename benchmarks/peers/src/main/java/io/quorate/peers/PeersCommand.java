@@ -1,6 +1,8 @@
 package io.quorate.peers;
 
 import io.quorate.benchmarks.cli.HostsOptions;
+import io.quorate.benchmarks.cli.IgnoredOptions;
+import io.quorate.benchmarks.cli.MeasurementPlan;
 import io.quorate.benchmarks.cli.RunRecorder;
 import io.quorate.benchmarks.process.Host;
 import io.quorate.benchmarks.process.TestHosts;
@@ -193,9 +195,8 @@ public final class PeersCommand extends Verb {
     }
 
     private void noteIdleOptions(final PeerComparisonPlan plan) {
-        if (isOfGroups && failovers > 0
-                && spec.commandLine().getParseResult().hasMatchedOption("--failovers")) {
-            out().println("note: --failovers has no effect with --groups");
+        if (isOfGroups && failovers > 0) {
+            IgnoredOptions.note(spec, "with --groups", "--failovers");
         }
         if (isFull && !payloads.isEmpty()) {
             out().println("note: --payloads overrides the command sizes of --full");
@@ -299,9 +300,9 @@ public final class PeersCommand extends Verb {
 
     private PeerComparisonPlan plan(final List<PeerKind> kinds, final Durability level,
             final Links chosen) {
-        if (forks < 1 || failovers < 0 || !(seconds >= 0.1 && seconds <= 600)) {
-            throw new BadInputException("--forks must be 1 or more, --failovers 0 or more, and"
-                    + " --seconds 0.1 to 600");
+        MeasurementPlan.requireValidForks(forks);
+        if (failovers < 0 || !(seconds >= 0.1 && seconds <= 600)) {
+            throw new BadInputException("--failovers must be 0 or more, and --seconds 0.1 to 600");
         }
         return new PeerComparisonPlan(kinds, level, chosen, payloads(), windows(), rates(), seconds,
                 isOfGroups ? 0 : failovers, forks);

@@ -42,6 +42,17 @@ class DeployedComparisonTest extends PeersCommandLine {
                 "aeron-cluster:aeron.cluster.election.timeout=200ms")), out.toString());
     }
 
+    @Test
+    void validSettingsArePrintedWithANoteOnTheOptionsOfAMeasurement() {
+        assertEquals(0, run("peers failover --links loopback --only quorate --timeouts --trials 5"
+                + " --set quorate:heartbeat=1s --set quorate:election-timeout=3s..4s"),
+                err.toString());
+
+        assertTrue(out.toString().contains("quorate:election-timeout=3s..4s"), out.toString());
+        assertTrue(err.toString().contains("note: --trials has no effect with --timeouts"),
+                err.toString());
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "peers --forks 2 failover                 | --forks has no effect before \"failover\"",
@@ -56,6 +67,12 @@ class DeployedComparisonTest extends PeersCommandLine {
         "peers failover --set etcd:pre-vote=maybe | --set etcd:pre-vote=maybe: the value must be",
         "peers failover --set quorate:heartbeat=0ms | --set quorate:heartbeat=0ms: the value must"
                 + " be above zero",
+        "peers failover --set quorate:election-timeout=900ms..0ms | --set: quorate cannot start",
+        "peers failover --set quorate:heartbeat=2s    | --set: quorate cannot start",
+        "peers failover --set quorate:detector=luck   | --set: quorate cannot start",
+        "peers failover --set etcd:election-timeout=249 | --set: etcd cannot start",
+        "peers failover --set etcd:pre-vote=true --set etcd:pre-vote=false"
+                + " | --set etcd:pre-vote=false: another --set",
         "peers ycsb --forks 2147483647            | --forks must be 1 to 1000",
         "peers failover --trials 0                | --trials must be 1 or more",
         "peers failover --set etcd=3              | --set etcd=3 must have the form",

@@ -1,5 +1,6 @@
 package io.quorate.peers;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -42,6 +43,12 @@ class LineProtocolPeerTest extends PeerContract {
                 () -> new LineProtocolPeer(List.of("false"),
                         PeerConfig.ofLoad(Durability.PAGE_CACHE, 32, 1, directory)));
         assertFalse(failure.getMessage().contains("'null'"), failure.getMessage());
+    }
+
+    @Test
+    void aMissingAnswerIsReportedAsATimeout() {
+        assertEquals("the program did not answer 'kill 1' with 'ok' within 180 s (check that it"
+                + " flushes its output)", LineProtocolPeer.describe("kill 1", "ok", null));
     }
 
     @Test

@@ -1,5 +1,9 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.benchmarks.deployed.DeployedCrowdBenchmark;
+import io.quorate.benchmarks.deployed.DeployedFailoverBenchmark;
+import io.quorate.benchmarks.deployed.RestartBenchmark;
+import io.quorate.benchmarks.deployed.StartUpBenchmark;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +34,14 @@ public record BenchmarkCase(String title, BenchmarkListEntry benchmark,
         double seconds) {
     /** About how long a trial takes, if nothing better is known. */
     static final double TRIAL_SECONDS = 0.5;
+    /**
+     * The benchmarks whose trials take much longer, with the seconds of a trial in recorded runs on
+     * two cores. These include the untimed work, such as starting members and warming them up.
+     */
+    private static final Map<String, Double> LONG_TRIALS = Map.of(
+            RestartBenchmark.class.getName(), 28.0, StartUpBenchmark.class.getName(), 6.0,
+            DeployedFailoverBenchmark.class.getName(), 14.0,
+            DeployedCrowdBenchmark.class.getName(), 35.0);
     /** Of a JVM and its cluster. */
     static final double START_SECONDS = 2;
 
@@ -50,7 +62,7 @@ public record BenchmarkCase(String title, BenchmarkListEntry benchmark,
         final int measured = options.getMeasurementIterations()
                 .orElse(entry.getMeasurementIterations().orElse(Defaults.MEASUREMENT_ITERATIONS));
         final double seconds = entry.getMode() == Mode.SingleShotTime
-                ? (warmups + measured) * TRIAL_SECONDS
+                ? (warmups + measured) * trialSeconds(entry)
                 : warmups * seconds(options.getWarmupTime()
                         .orElse(entry.getWarmupTime().orElse(Defaults.WARMUP_TIME)))
                         + measured * seconds(options.getMeasurementTime().orElse(
@@ -58,6 +70,11 @@ public record BenchmarkCase(String title, BenchmarkListEntry benchmark,
         return new BenchmarkCase(BenchmarkCatalogue.shortName(entry), entry, params, options,
                 options.getForkCount().orElse(entry.getForks().orElse(Defaults.MEASUREMENT_FORKS)),
                 warmups + measured, START_SECONDS + seconds);
+    }
+
+    /** Estimates how long one trial of a single-shot benchmark takes. */
+    static double trialSeconds(final BenchmarkListEntry entry) {
+        return LONG_TRIALS.getOrDefault(entry.getUserClassQName(), TRIAL_SECONDS);
     }
 
     static double seconds(final TimeValue time) {

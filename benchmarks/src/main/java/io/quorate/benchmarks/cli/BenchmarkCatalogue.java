@@ -24,7 +24,7 @@ import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** Finds the benchmarks in this jar, and checks their parameters. */
-public final class BenchmarkCatalogue {
+final class BenchmarkCatalogue {
     private static final int LONGEST_FILE_NAME = 255;
     private static final List<String> ALL = List.of(".*");
 

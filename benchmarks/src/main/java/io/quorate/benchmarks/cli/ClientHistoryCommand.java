@@ -72,13 +72,14 @@ final class ClientHistoryCommand extends Verb {
     @Override
     public Integer call() throws IOException {
         if (checked != null) {
+            IgnoredOptions.noteAllBut(spec, "with --check, which only reads a file", "--check");
             return check(checked) ? ExitCode.OK : ExitCode.FAILED;
         }
         requireSound();
         final HistoryRun run =
                 new HistoryRun(operations, faults.equals("standard"), seed, transport);
         HistoryFile.write(file, run.run(this::say));
-        say("faults struck: " + lowercase(run.struck()));
+        say("faults injected: " + lowercase(run.struck()));
         final boolean isLinearizable = check(file);
         if (faults.equals("standard") && run.struck().containsValue(0)) {
             say("at least one kind of fault never occurred, so this run proves little; run it again"

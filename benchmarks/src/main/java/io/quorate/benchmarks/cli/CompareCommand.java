@@ -10,6 +10,7 @@ import io.quorate.results.compare.ComparisonCsv;
 import io.quorate.results.compare.ComparisonRow.ComparisonVerdict;
 import io.quorate.results.compare.ComparisonSummary;
 import io.quorate.results.compare.ComparisonTable;
+import io.quorate.results.run.RunInfo;
 import io.quorate.server.BadInputException;
 import io.quorate.server.Durations;
 import io.quorate.server.ExitCode;
@@ -70,8 +71,6 @@ import picocli.CommandLine.Parameters;
           quorate compare results/runs/A results/runs/latest --fail-on slower""")
 final class CompareCommand extends Verb {
     private static final String RESUME = "--resume";
-    private static final List<String> OF_FORKS = List.of("--config", "--benchmark", "-p", "-wi",
-            "-i", "-w", "-r", "--trials", "--ab-forks", "--budget", "--seed", "--hosts");
 
     /** What makes the exit code 1. */
     enum FailOn {
@@ -157,9 +156,11 @@ final class CompareCommand extends Verb {
         final Comparison.Options options = options();    // throws before anything is measured
         final boolean hasHosts = hosts.count() > 0;
         if (isJson) {
-            noteIdle("--json is printed instead", List.of("--csv", "--md"));
+            IgnoredOptions.note(spec, "with --json", "--csv", "--md", "--all");
         } else if (isCsv) {
-            noteIdle("--csv is printed instead", List.of("--md"));
+            IgnoredOptions.note(spec, "with --csv", "--md", "--all");
+        } else if (isMarkdown) {
+            IgnoredOptions.note(spec, "with --md", "--all");
         }
         builds = builds();
         final long folders = builds.isEmpty()
@@ -173,7 +174,9 @@ final class CompareCommand extends Verb {
                     + String.join(" ", sides) + "; name only one kind");
         }
         if (folders != 0) {
-            noteIdle("recorded runs are only read", OF_FORKS);
+            IgnoredOptions.noteAllBut(spec, "with recorded runs, which are only read", "A B",
+                    "--effect", "--headline", "--allow-different", "--fail-on", "--all", "--json",
+                    "--csv", "--md");
             return compare(sides.stream().map(Path::of).toList(), options);
         }
         if (hasHosts && !stages.hasBenchmark()) {
@@ -199,8 +202,9 @@ final class CompareCommand extends Verb {
             return compare(runs, options);
         } catch (final ResultsException refusal) {
             throw new ResultsException(refusal.getMessage() + "\nTo compare what was just measured"
-                    + " with other options, add them to: quorate compare "
-                    + runs.stream().map(Path::toString).collect(Collectors.joining(" ")), refusal);
+                    + " with other options, add them to: " + RunInfo.shellCommand(Stream.concat(
+                            Stream.of("compare"), runs.stream().map(Path::toString)).toList()),
+                    refusal);
         }
     }
 
@@ -265,8 +269,8 @@ final class CompareCommand extends Verb {
         Stream.concat(sides.stream(), Stream.ofNullable(config)).forEach(side ->
                 ParameterEffects.replaced(List.of(side.split(",", -1))).forEach(this::note));
         if (builds.isEmpty()) {
-            noteIdle("it applies only to builds, and these sides are configurations",
-                    List.of("--config"));
+            IgnoredOptions.note(spec, "with configurations, because it applies only to builds",
+                    "--config");
             round.replacedDifferences(named()).forEach(key -> note("the sides differ in " + key
                     + ", but -p sets the same value for all of them"));
         }
@@ -372,11 +376,6 @@ final class CompareCommand extends Verb {
             note("the forks of " + build.name() + " all use the same random numbers, so the"
                     + " confidence intervals of its trials are too narrow");
         }
-    }
-
-    private void noteIdle(final String why, final List<String> options) {
-        options.stream().filter(spec.commandLine().getParseResult()::hasMatchedOption)
-                .forEach(option -> say(option + " has no effect: " + why));
     }
 
     /** Says something that limits the answer, and keeps it for the record. */

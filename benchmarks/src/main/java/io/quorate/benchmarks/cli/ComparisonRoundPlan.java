@@ -166,7 +166,8 @@ record ComparisonRoundPlan(String benchmark, Map<String, List<String>> typed,
         all.putAll(BenchmarkCatalogue.known(params, only));
         all.values().removeIf(List.of("")::equals);      // JMH can't be given an empty value
         final boolean isOfTrials = entry.getMode() == Mode.SingleShotTime;
-        final double seconds = isOfTrials ? TRIAL_SECONDS : seconds(entry.getMeasurementTime());
+        final double seconds = isOfTrials ? BenchmarkCase.trialSeconds(entry)
+                : seconds(entry.getMeasurementTime());
         return singles(all).map(one -> iterations.applyTo(new JmhStage(
                 BenchmarkCatalogue.shortName(entry) + " with " + side,
                 only, one, 1, entry.getWarmupIterations().orElse(0),

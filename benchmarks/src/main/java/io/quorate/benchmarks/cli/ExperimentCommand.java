@@ -144,10 +144,7 @@ final class ExperimentCommand extends Verb {
     /** Returns a stage for each benchmark in each cell. */
     List<JmhStage> stages() {
         final int rounds = requireNonNullElse(forks, isShort ? 3 : 5);
-        if (rounds < 1) {
-            throw new BadInputException("--forks must be 1 or more; confidence intervals need at"
-                    + " least 2");
-        }
+        MeasurementPlan.requireValidForks(rounds);
         final Map<String, List<String>> typed = BenchmarkCatalogue.parse(params);
         if (isShort) {
             typed.putIfAbsent("storage", List.of("mapped"));     // its forks start sooner

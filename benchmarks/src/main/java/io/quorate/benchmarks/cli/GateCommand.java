@@ -89,15 +89,18 @@ final class GateCommand extends Verb {
             throw new BadInputException("--links is only for --deployed; leave it out");
         }
         if (isExact) {
+            IgnoredOptions.noteAllBut(spec, "with --exact", "--exact", "--baseline", "--update");
             return exact(baselineOr("exact.properties"));
         }
         if (isDeployed) {
+            IgnoredOptions.note(spec, "with --deployed", "--max-slowdown", "RUN");
             return deployed();
         }
         if (baseline == null || candidate == null) {
             throw new BadInputException("gate needs --exact, --deployed, or --baseline RUN and a"
                     + " RUN to judge");
         }
+        IgnoredOptions.note(spec, "with recorded runs, which are only read", "--update");
         final Comparison comparison = Comparison.of(baseline, candidate,
                 Comparison.Options.DEFAULT.withEffect(maxSlowdownPercent / 100));
         out().print(ComparisonTable.render(comparison));

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.server.BadInputException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -24,6 +25,8 @@ public record MeasurementPlan(List<String> commandLine, List<Side> sides, long s
         Duration budget, List<String> notes) {
     /** The seed of a run for which none is given. */
     public static final long SEED = 42;
+    /** The limit of {@code --forks}. A plan lists all its forks before it runs the first. */
+    public static final int FORKS_MAX = 1_000;
 
     private static final Duration UNLIMITED = Duration.ofNanos(Long.MAX_VALUE);
 
@@ -57,6 +60,13 @@ public record MeasurementPlan(List<String> commandLine, List<Side> sides, long s
     public MeasurementPlan(final List<String> commandLine, final List<Side> sides, final long seed,
             final Duration budget) {
         this(commandLine, sides, seed, budget, List.of());
+    }
+
+    /** Throws a {@link BadInputException} unless {@code forks} is a valid {@code --forks}. */
+    public static void requireValidForks(final int forks) {
+        if (forks < 1 || forks > FORKS_MAX) {
+            throw new BadInputException("--forks must be 1 to " + FORKS_MAX + ", not " + forks);
+        }
     }
 
     /** Returns a copy with these notes. */

@@ -3,8 +3,6 @@ package io.quorate.benchmarks.cli;
 import io.quorate.benchmarks.network.NetworkFiles;
 import io.quorate.results.network.Network;
 import io.quorate.server.BadInputException;
-import java.util.ArrayList;
-import java.util.List;
 import picocli.CommandLine.Option;
 
 /** The options by which a command is given a network. */
@@ -60,17 +58,5 @@ final class NetworkOptions {
             throw new BadInputException(option + " and -p set the same thing; leave one out");
         }
         return ofOption != null ? ofOption : ofParam != null ? ofParam : otherwise;
-    }
-
-    /** Returns these options as they were typed. */
-    List<String> arguments() {
-        final List<String> arguments = new ArrayList<>();
-        if (name != null) {
-            arguments.add(NETWORK + "=" + name);
-        }
-        if (roundTrip != null) {
-            arguments.add(ROUND_TRIP + "=" + roundTrip);
-        }
-        return arguments;
     }
 }

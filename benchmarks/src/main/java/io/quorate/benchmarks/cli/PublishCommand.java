@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -53,14 +54,9 @@ final class PublishCommand extends Verb {
         final Path home = Path.of(System.getProperty("quorate.home", ""));
         final Path recorded = Files.createDirectories(home.resolve(RECORDED));
         final List<String> names = new ArrayList<>();
-        for (final Path run : runs) {
-            final RecordedRun finished = RecordedRun.open(run);
-            final Path to = recorded.resolve(finished.path().getFileName());
-            if (Files.exists(to)) {
-                throw new BadInputException(to + " already exists, and a published run is never"
-                        + " overwritten");
-            }
-            RedactedRunCopy.copy(finished, to, home);
+        for (final Map.Entry<Path, RecordedRun> run : openAll(recorded).entrySet()) {
+            final Path to = run.getKey();
+            RedactedRunCopy.copy(run.getValue(), to, home);
             names.add(to.getFileName().toString());
             out().println("recorded " + to);
         }
@@ -79,6 +75,24 @@ final class PublishCommand extends Verb {
         out().println("The pages match the recorded runs.");
         out().flush();
         return ExitCode.OK;
+    }
+
+    /** Opens and checks all runs before any is copied, and returns them by their new folders. */
+    private Map<Path, RecordedRun> openAll(final Path recorded) {
+        final Map<Path, RecordedRun> opened = new LinkedHashMap<>();
+        for (final Path run : runs) {
+            final RecordedRun finished = RecordedRun.open(run);
+            final Path to = recorded.resolve(finished.path().getFileName());
+            if (Files.exists(to)) {
+                throw new BadInputException(to + " already exists, and a published run is never"
+                        + " overwritten");
+            }
+            if (opened.put(to, finished) != null) {
+                throw new BadInputException("the run " + to.getFileName() + " is named twice;"
+                        + " name it only once");
+            }
+        }
+        return opened;
     }
 
     /** Returns the text of each page with figures, generated from the recorded runs. */

@@ -56,6 +56,9 @@ final class ReportCommand extends Verb {
 
     @Override
     public Integer call() {
+        if (pictures == null) {
+            IgnoredOptions.note(spec, "without --pictures DIRECTORY", "--figure");
+        }
         final Path latest =
                 Path.of(System.getProperty("quorate.home", ""), "results", "runs", "latest");
         final HtmlReport report = HtmlReport.of(runs.isEmpty() ? List.of(latest) : runs);

@@ -12,6 +12,7 @@ import io.quorate.results.peers.WorkloadTables.Workload;
 import io.quorate.results.peers.WorkloadTables;
 import io.quorate.results.run.PeerSeries.Statistic;
 import io.quorate.results.run.RecordedRun;
+import io.quorate.results.run.RunInfo;
 import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -224,7 +225,7 @@ final class ResultsPage {
                     + "." + systems.peers().stream().flatMap(peer -> systems.version(peer)
                             .map(version -> " " + ComparedSystems.title(peer) + " " + version + ".")
                             .stream()).collect(Collectors.joining()));
-            add("```\n" + RunRecorder.typed(run.info().commandLine()) + "\n```");
+            add("```\n" + RunInfo.shellCommand(run.info().commandLine()) + "\n```");
         }
     }
 

@@ -142,6 +142,8 @@ final class RunCommand extends Verb {
         final String[] forJmh = PlannedNetwork.withLinks(all, this::note).toArray(String[]::new);
         final CommandLineOptions typed = JmhLauncher.parse(forJmh);
         if (JmhLauncher.isQuestion(typed)) {
+            IgnoredOptions.note(spec, "when JMH only prints a list or its help", "--name",
+                    "--idle-cost", "--flame", "--resume");
             return JmhLauncher.run(forJmh);
         }
         final Set<BenchmarkListEntry> chosen =

@@ -5,6 +5,7 @@ import io.quorate.results.host.Environment;
 import io.quorate.results.run.Git;
 import io.quorate.results.run.InterruptedRun;
 import io.quorate.results.run.RunFolder;
+import io.quorate.results.run.RunInfo;
 import io.quorate.results.run.RunPlan;
 import io.quorate.server.BadInputException;
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Collectors;
 
 /**
  * Keeps a run's folder in {@code results/runs} while the run is under way. An interrupt ends the
@@ -59,7 +59,8 @@ public final class RunRecorder implements AutoCloseable {
             final Git git) {
         return InterruptedRun.newest(results(), name, commandLine, git)
                 .orElseThrow(() -> new BadInputException("there is no interrupted run of "
-                        + typed(commandLine) + " at this commit; run it without --resume"));
+                        + RunInfo.shellCommand(commandLine)
+                        + " at this commit; run it without --resume"));
     }
 
     /** Returns whether this build has an interrupted run with this name and command line. */
@@ -113,19 +114,11 @@ public final class RunRecorder implements AutoCloseable {
     public static String resumeHint(final List<String> commandLine) {
         return switch (commandLine.isEmpty() ? "" : commandLine.get(0)) {
             case "compare", "experiment", "peers", "quick", "run" ->
-                "; resume it with: " + typed(commandLine) + " --resume";
-            case "sweep", "tune" -> "; " + typed(commandLine)
+                "; resume it with: " + RunInfo.shellCommand(commandLine) + " --resume";
+            case "sweep", "tune" -> "; " + RunInfo.shellCommand(commandLine)
                     + " resumes after the last completed fork";
             default -> "";
         };
-    }
-
-    /** The command line, quoted for a shell. */
-    static String typed(final List<String> commandLine) {
-        return "./quorate " + commandLine.stream()
-                .map(word -> word.matches("[A-Za-z0-9_./=,:@%+-]+") ? word
-                        : "'" + word.replace("'", "'\\''") + "'")
-                .collect(Collectors.joining(" "));
     }
 
     /** The run's folder. */

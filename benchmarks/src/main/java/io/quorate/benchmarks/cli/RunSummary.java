@@ -15,6 +15,7 @@ import io.quorate.results.election.ElectionModel;
 import io.quorate.results.run.BenchmarkMetric;
 import io.quorate.results.run.Measure;
 import io.quorate.results.run.RecordedRun;
+import io.quorate.results.run.RunInfo;
 import io.quorate.results.run.Series;
 import io.quorate.results.stats.FigureFormat;
 import io.quorate.results.stats.ForkEstimate;
@@ -125,7 +126,7 @@ final class RunSummary {
                 + run.environment().fact("cpu", "logical_count") + " processors, hypervisor: "
                 + run.environment().fact("host", "hypervisor") + ", JDK "
                 + run.environment().fact("jvm", "version") + ", `"
-                + RunRecorder.typed(run.info().commandLine()) + "`";
+                + RunInfo.shellCommand(run.info().commandLine()) + "`";
     }
 
     /**

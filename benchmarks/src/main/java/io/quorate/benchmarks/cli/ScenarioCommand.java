@@ -12,6 +12,7 @@ import io.quorate.benchmarks.scenario.ScenarioRun;
 import io.quorate.results.Links;
 import io.quorate.results.network.Network;
 import io.quorate.results.run.RunFolder;
+import io.quorate.results.run.RunInfo;
 import io.quorate.results.run.RunPart;
 import io.quorate.results.run.Trial;
 import io.quorate.server.BadInputException;
@@ -30,7 +31,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -95,7 +95,7 @@ final class ScenarioCommand extends Verb {
     @Option(names = "--list", description = "Lists the built-in scenarios.")
     private boolean isList;
 
-    @Option(names = "--show", description = "Prints the file of a built-in scenario.")
+    @Option(names = "--show", description = "Prints the scenario's file, and runs nothing.")
     private boolean isShown;
 
     @Option(names = "--repeat", paramLabel = "N", defaultValue = "1",
@@ -133,6 +133,7 @@ final class ScenarioCommand extends Verb {
     @Override
     public Integer call() {
         if (isList) {
+            IgnoredOptions.noteAllBut(spec, "with --list", "--list");
             list();
             return ExitCode.OK;
         }
@@ -142,7 +143,8 @@ final class ScenarioCommand extends Verb {
         }
         final Scenario scenario = ScenarioFinder.of(word);
         if (isShown) {
-            out().print(ScenarioFinder.text(scenario.name()));
+            IgnoredOptions.noteAllBut(spec, "with --show", "--show", "SCENARIO");
+            out().print(ScenarioFinder.text(word));
             out().flush();
             return ExitCode.OK;
         }
@@ -189,6 +191,9 @@ final class ScenarioCommand extends Verb {
             throw new BadInputException("--injector needs --cluster FILE; members that the scenario"
                     + " starts itself need no injector");
         }
+        if (where.cluster != null && times == 1) {
+            IgnoredOptions.note(spec, "with --cluster, unless you add --repeat", "--seed");
+        }
         try (ClusterUnderTest target = target(scenario)) {
             return where.isVirtual ? run(scenario, target) : record(scenario, target);
         } catch (final SimulationFailure failure) {
@@ -203,7 +208,8 @@ final class ScenarioCommand extends Verb {
             return ScenarioClusterFactory.remote(scenario, cluster,
                     injector == null ? null : new ExternalFaultInjector(injector));
         }
-        return where.isVirtual ? ScenarioClusterFactory.virtual(scenario, seed)
+        return where.isVirtual
+                ? ScenarioClusterFactory.virtual(scenario, seed, RunInfo.shellCommand(typed()))
                 : where.isOnProcesses ? ScenarioClusterFactory.processes(scenario, seed)
                 : ScenarioClusterFactory.inProcess(scenario, seed);
     }
@@ -213,7 +219,7 @@ final class ScenarioCommand extends Verb {
         final SortedMap<String, List<String>> params = new TreeMap<>();
         params(scenario).forEach((key, value) -> params.put(key, List.of(value)));
         final RunFolder folder = new JmhFork().newFolder("scenario-" + scenario.name(),
-                commandLine(), List.of(params));
+                typed(), List.of(params));
         final RunRecorder recorder = new RunRecorder(folder);
         try (recorder) {
             System.setProperty(RunFolder.PROPERTY, folder.path().toString());
@@ -267,14 +273,6 @@ final class ScenarioCommand extends Verb {
                 || "shared".equals(settings.get("transport.aeron.threading"));
         return Map.of(Links.KEY, Links.LOOPBACK.label(),
                 "driver", hasDriverThread ? "own-thread" : "auto");
-    }
-
-    private List<String> commandLine() {
-        return Stream.concat(Stream.of("scenario", word, where.isOnProcesses ? "--processes" : "",
-                where.cluster == null ? "" : "--cluster=" + where.cluster,
-                injector == null ? "" : "--injector='" + injector + "'",
-                times > 1 ? "--repeat=" + times : ""), networkOptions.arguments().stream())
-                .filter(text -> !text.isEmpty()).toList();
     }
 
     private void requireHealth(final ScenarioRun run) {

@@ -39,7 +39,8 @@ import picocli.CommandLine.TypeConversionException;
 
         Exits with code 0 if no rule violation was found. On a violation, it prints the seed and
         the command that replays it, and exits with code 1. A run of 300 seeds or more also exits
-        with code 1 if some kind of fault never occurred.
+        with code 1 if some kind of fault never occurred. Because --with, --without, --nodes and
+        fewer than 5 --minutes can rule faults out, such a run needs only the faults of --with.
         """,
         footer = """
 
@@ -52,6 +53,8 @@ import picocli.CommandLine.TypeConversionException;
         A seed prints the same trace hash in every run, on every machine and JDK.
         docs/authors/SIMULATION.md explains what is simulated and which rules are checked.""")
 final class SimCommand extends Verb {
+    private static final int USUAL_MINUTES = 5;
+
     @Option(names = "--seeds", paramLabel = "N", description = "How many seeds to run.")
     private Integer seeds;
 
@@ -60,7 +63,7 @@ final class SimCommand extends Verb {
             + " its trace.")
     private Long seed;
 
-    @Option(names = "--minutes", paramLabel = "M", defaultValue = "5",
+    @Option(names = "--minutes", paramLabel = "M", defaultValue = "" + USUAL_MINUTES,
             description = "Virtual minutes of faults for each seed; default: 5.")
     private int minutes;
 
@@ -104,11 +107,15 @@ final class SimCommand extends Verb {
         } catch (final IllegalArgumentException e) {
             throw new BadInputException("--" + e.getMessage(), e);
         }
+        with.stream().filter(without::contains).distinct().forEach(fault -> out().println(
+                "note: --with " + FaultNameConverter.of(fault) + " has no effect, because"
+                        + " --without names that fault too"));
     }
 
     private Simulation simulation(final long of) {
         final Simulation simulation = Simulation.of(of).minutes(minutes).replayWith(
-                "./quorate sim --seed %d" + (minutes == 5 ? "" : " --minutes " + minutes)
+                "./quorate sim --seed %d"
+                        + (minutes == USUAL_MINUTES ? "" : " --minutes " + minutes)
                         + (nodes == null ? "" : " --nodes " + nodes)
                         + option("--with", with) + option("--without", without))
                 .with(with.toArray(Fault[]::new)).without(without.toArray(Fault[]::new));
@@ -116,8 +123,11 @@ final class SimCommand extends Verb {
     }
 
     private static String option(final String name, final List<Fault> faults) {
-        return faults.isEmpty() ? "" : faults.stream().map(FaultNameConverter::of)
-                .collect(Collectors.joining(",", " " + name + " ", ""));
+        return faults.isEmpty() ? "" : " " + name + " " + names(faults, ",");
+    }
+
+    private static String names(final List<Fault> faults, final String separator) {
+        return faults.stream().map(FaultNameConverter::of).collect(Collectors.joining(separator));
     }
 
     private int replay() {
@@ -136,15 +146,35 @@ final class SimCommand extends Verb {
             out().flush();
         });
         campaign.report().forEach(out()::println);
-        if (!campaign.missing().isEmpty()) {
+        final int exitCode = judgeCoverage(campaign.missing());
+        out().flush();
+        return exitCode;
+    }
+
+    /** Prints the verdict on a run without violations, in which these faults never occurred. */
+    int judgeCoverage(final List<Fault> missing) {
+        final List<Fault> untested = missing.stream().filter(this::isRequired).toList();
+        if (!untested.isEmpty()) {
             out().println("the run fails because it did not test these faults, which never"
-                    + " occurred: " + campaign.missing());
-            out().flush();
+                    + " occurred: " + names(untested, ", "));
             return ExitCode.FAILED;
         }
+        if (!missing.isEmpty()) {
+            out().println("note: these faults never occurred with your options: "
+                    + names(missing, ", "));
+        }
         out().println("no rule violation was found");
-        out().flush();
         return ExitCode.OK;
+    }
+
+    /**
+     * Whether the run must contain this fault. Faults depend on each other and on the size of the
+     * cluster, so an option can also rule out faults that it does not name.
+     */
+    private boolean isRequired(final Fault fault) {
+        final boolean isRestricted = !with.isEmpty() || !without.isEmpty() || nodes != null
+                || minutes < USUAL_MINUTES;
+        return !isRestricted || (with.contains(fault) && !without.contains(fault));
     }
 
     /** Converts the names of the simulator's faults, as in {@code late-founder}. */
@@ -254,7 +284,7 @@ final class SimCommand extends Verb {
             return simulatedNs / 3600e9;
         }
 
-        /** The faults that never occurred, although this many seeds should have produced them. */
+        /** The faults that never occurred; none if there are too few seeds to expect them all. */
         List<Fault> missing() {
             return seeds >= ENOUGH_FOR_ALL_FAULTS ? coverage.missing() : List.of();
         }
@@ -273,9 +303,9 @@ final class SimCommand extends Verb {
                             "slowest check       %.1f ms: %,d operations of seed %d",
                             slowestCheck.served().checkNs() / 1e6, slowestCheck.served().checked(),
                             slowestCheck.seed()),
-                    "faults struck       " + coverage.toString().replace(", ", "\n"
+                    "faults injected     " + coverage.toString().replace(", ", "\n"
                             + " ".repeat(20)),
-                    "roles that they struck"));
+                    "faults by role"));
             lines.addAll(new CoverageTable(coverage).lines());
             return lines;
         }

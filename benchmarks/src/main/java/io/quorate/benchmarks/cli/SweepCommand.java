@@ -7,6 +7,7 @@ import io.quorate.results.election.SweepCell;
 import io.quorate.results.network.Network;
 import io.quorate.results.page.Sweep;
 import io.quorate.results.page.SweepTable;
+import io.quorate.results.run.RunInfo;
 import io.quorate.results.stats.FigureFormat;
 import io.quorate.server.BadInputException;
 import io.quorate.server.Durations;
@@ -156,10 +157,7 @@ final class SweepCommand extends Verb {
         if (count.asked() < 1) {
             throw new BadInputException(used + " must be 1 or more, not " + count.asked());
         }
-        if (spec.commandLine().getParseResult().hasMatchedOption(idle)) {
-            note(idle + " has no effect " + (isSimulated ? "with" : "without") + " --sim; use "
-                    + used);
-        }
+        IgnoredOptions.note(spec, (isSimulated ? "with" : "without") + " --sim; use " + used, idle);
         count.note(used).ifPresent(this::note);
         return count;
     }
@@ -232,7 +230,7 @@ final class SweepCommand extends Verb {
         out().println(dropped.isEmpty() ? "No cell was dropped."
                 : "Dropped:\n  " + String.join("\n  ", dropped));
         shown.notes().forEach(this::note);
-        out().println("figures in " + shown.report(RunRecorder.typed(typed())));
+        out().println("figures in " + shown.report(RunInfo.shellCommand(typed())));
         out().flush();
     }
 }

@@ -9,6 +9,7 @@ import io.quorate.results.election.HostPauseLog;
 import io.quorate.results.election.LeaderChecks;
 import io.quorate.results.election.SpuriousElectionEstimate;
 import io.quorate.results.network.Network;
+import io.quorate.results.run.RunInfo;
 import io.quorate.results.stats.FigureFormat;
 import io.quorate.server.BadInputException;
 import io.quorate.server.Durations;
@@ -30,7 +31,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -88,6 +88,9 @@ final class TuneCommand extends Verb {
     private static final double NONE_SEEN = 3;
     private static final double UNUSABLE_PER_HOUR = 3600;
     private static final int LOADED_RATE = 1000;       // commands a second, which can be lost too
+    /** The options that a follow-up command does not repeat. */
+    private static final List<String> OF_ONE_CALL =
+            List.of("--sample", "--background", "--measured");
 
     @Option(names = "--sample", paramLabel = "TIME", defaultValue = "1m",
             description = "The minimum length of the sample; default: ${DEFAULT-VALUE}. A shorter"
@@ -148,9 +151,9 @@ final class TuneCommand extends Verb {
                 Files.createDirectories(folder).resolve(isBusy ? BUSY : QUIET), isBusy, out());
         final Duration wanted = Durations.parse(length);
         if (isBackground) {
-            kept.fillInBackground(length, Stream.concat(Stream.of("--needless",
-                    "" + needlessPerDay, "--nodes", "" + nodes, "--elections", "" + elections),
-                    networkOptions.arguments().stream()).toList());
+            kept.fillInBackground(length, sameOptions("--pauses").toList());
+            out().println("To see its progress, run: " + followUp());
+            out().flush();
             return ExitCode.OK;
         }
         kept.fill(wanted);
@@ -183,8 +186,8 @@ final class TuneCommand extends Verb {
         }
         final String obstacle = point(TIMEOUTS_MS[TIMEOUTS_MS.length - 1]).obstacle(false);
         if (measured > 0 && isBackground) {
-            note("--measured has no effect with --background; run it again without --background"
-                    + " when the sample is complete");
+            IgnoredOptions.note(spec, "with --background; run it again without --background when"
+                    + " the sample is complete", "--measured");
         } else if (measured > 0 && !obstacle.isEmpty()) {
             throw new BadInputException("--measured cannot run: " + obstacle);
         }
@@ -318,6 +321,8 @@ final class TuneCommand extends Verb {
                 + ", at most " + perDay(needless.atMost())
                 + " needless elections a day (95 % bound), and likely "
                 + perDay(needless.likely()) + ".");
+        out().println(pauses.count() == 0 ? "No sampled pause lasted a millisecond or more."
+                : "The longest sampled pause was " + FigureFormat.of(pauses.longestMs()) + " ms.");
         out().println("Put this in each member's configuration file:");
         out().println("  heartbeat = " + answer.heartbeatMs() + "ms");
         out().println("  election-timeout = " + answer.timeoutMinMs() + "ms.."
@@ -336,8 +341,8 @@ final class TuneCommand extends Verb {
                                     + " especially if the host was busy with other work, so tune"
                                     + " stays near the usual timeouts for now. If the host was"
                                     + " unusually busy, start a new sample with --pauses DIR.")
-                    + " For a reliable answer, run: ./quorate tune --sample 1h --background"
-                    + sameOptions());
+                    + " For a reliable answer, run: "
+                    + followUp("--sample", "1h", "--background"));
         } else if (!isMissed && HOURS_PER_DAY * needless.atMost() > needlessPerDay) {
             printProof(hoursToProve(needlessPerDay, HOURS_PER_DAY * byLoss(answer.timeoutMinMs())));
         }
@@ -361,8 +366,8 @@ final class TuneCommand extends Verb {
                     + HostPauseStore.OLDEST.toDays() + " days count.");
         } else {
             out().println("A sample of " + time(hours) + " without a pause that causes an election"
-                    + " would prove at most " + limit + " needless elections a day: ./quorate tune"
-                    + " --sample " + (int) hours + "h --background" + sameOptions());
+                    + " would prove at most " + limit + " needless elections a day: "
+                    + followUp("--sample", (int) hours + "h", "--background"));
         }
     }
 
@@ -374,9 +379,19 @@ final class TuneCommand extends Verb {
         return Math.ceil(HOURS_PER_DAY * NONE_SEEN / Math.max(0, limitPerDay - byLossPerDay));
     }
 
-    private String sameOptions() {
-        return (isBusy ? " --busy" : "") + networkOptions.arguments().stream()
-                .map(argument -> " " + argument).collect(Collectors.joining());
+    /** Returns the command that asks the same question again, with {@code more} options. */
+    private String followUp(final String... more) {
+        return RunInfo.shellCommand(Stream.of(Stream.of("tune"), Stream.of(more), sameOptions())
+                .flatMap(words -> words).toList());
+    }
+
+    /** Returns the typed options that decide the answer, except {@code omitted}. */
+    private Stream<String> sameOptions(final String... omitted) {
+        return spec.commandLine().getParseResult().matchedOptions().stream()
+                .filter(option -> !OF_ONE_CALL.contains(option.longestName())
+                        && !List.of(omitted).contains(option.longestName()))
+                .map(option -> option.longestName() + (option.typeInfo().isBoolean() ? ""
+                        : "=" + option.originalStringValues().get(0)));
     }
 
     private static String perDay(final double perHour) {
@@ -461,14 +476,10 @@ final class TuneCommand extends Verb {
             command.addAll(ChildProcess.java(List.of(), Main.class, List.of("tune", "--pauses",
                     hlog.toAbsolutePath().getParent().toString(), "--sample", length)));
             command.addAll(options);
-            if (isBusy) {
-                command.add("--busy");
-            }
             final Process sampler = new ProcessBuilder(command).redirectErrorStream(true)
                     .redirectOutput(answer.toFile()).start();
             say("Process " + sampler.pid() + " is sampling in the background until the sample"
-                    + " covers " + length + ", and will write its answer to " + answer
-                    + ". \"quorate tune" + (isBusy ? " --busy" : "") + "\" shows its progress.");
+                    + " covers " + length + ", and will write its answer to " + answer + ".");
         }
 
         private void take(final Duration missing) {

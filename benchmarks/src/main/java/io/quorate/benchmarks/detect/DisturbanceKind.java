@@ -1,5 +1,8 @@
 package io.quorate.benchmarks.detect;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** Disturbances between a live leader and its detectors. All delays are one way. */
 public enum DisturbanceKind {
     /** A quiet network and a process that never pauses. */
@@ -49,6 +52,8 @@ public enum DisturbanceKind {
                 return weather;
             }
         }
-        throw new IllegalArgumentException("unknown weather '" + label + "'");
+        throw new IllegalArgumentException("unknown weather '" + label + "'; choose from "
+                + Stream.of(values()).map(DisturbanceKind::label)
+                        .collect(Collectors.joining(", ")));
     }
 }

@@ -48,9 +48,15 @@ public final class ScenarioClusterFactory {
         return ClusterRig.launch(RigConfig.of(params), new ScenarioRigCustomizer(scenario));
     }
 
-    /** A simulated cluster in virtual time. */
+    /** A simulated cluster in virtual time, whose failures name the scenario and the seed. */
     public static ClusterUnderTest virtual(final Scenario scenario, final long seed) {
-        return new SimulatedCluster(scenario, seed);
+        return virtual(scenario, seed, "the scenario " + scenario.name() + " with seed " + seed);
+    }
+
+    /** A simulated cluster in virtual time, whose failures name the command {@code replay}. */
+    public static ClusterUnderTest virtual(final Scenario scenario, final long seed,
+            final String replay) {
+        return new SimulatedCluster(scenario, seed, replay);
     }
 
     /**

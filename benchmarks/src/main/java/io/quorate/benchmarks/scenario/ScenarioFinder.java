@@ -44,8 +44,11 @@ public final class ScenarioFinder {
         }
     }
 
-    /** The text of a scenario in this jar. */
+    /** Returns the text of a scenario that {@link #of} accepts. */
     public static String text(final String name) {
+        if (!NAMES.contains(name)) {
+            return TomlFiles.read(Path.of(name));
+        }
         final String path = "/io/quorate/benchmarks/scenarios/" + name + ".toml";
         try (InputStream in = ScenarioFinder.class.getResourceAsStream(path)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);

@@ -33,14 +33,12 @@ final class SimulatedCluster implements ClusterUnderTest {
     private final List<SimulatedGroup> groups = new ArrayList<>();   // by shard
     private final Set<Integer> standing = new HashSet<>();
 
-    SimulatedCluster(final Scenario scenario, final long seed) {
+    SimulatedCluster(final Scenario scenario, final long seed, final String replay) {
         members = scenario.members();
         final NodeConfig node = scenario.config();
         for (int shard = 0; shard < node.shards(); shard++) {
             final Rehearsal rehearsal = new Rehearsal(seed + shard, config(node, shard),
-                    scenario.load()::store, "./quorate scenario " + scenario.name() + " --sim"
-                            + (scenario.network().isNone() ? ""
-                                    : " " + scenario.network().asOption()) + " --seed " + seed);
+                    scenario.load()::store, replay);
             final Arrivals arrivals = new Arrivals(scenario.network(), ~(seed + shard));
             rehearsal.delay((from, to, length) ->
                     arrivals.ofMessage(from, to, length, rehearsal.nowNs()) - rehearsal.nowNs());

@@ -33,8 +33,8 @@ class DroppedSettingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
-        "compare wan wan --json --md; --md has no effect: --json is printed instead",
-        "compare wan wan --csv --md; --md has no effect: --csv is printed instead",
+        "compare wan wan --json --md; --md has no effect with --json",
+        "compare wan wan --csv --md; --md has no effect with --csv",
         "compare wan nodes=3,nodes=5; nodes=3 has no effect: nodes=5 replaces it",
         "compare wan wan -p rate=5 -p rate=6; rate=5 has no effect: rate=6 replaces it",
         "compare wan wan -r 2s; -r and -w have no effect where an iteration is one trial",
@@ -83,6 +83,7 @@ class DroppedSettingsTest {
         "compare links=hosts nodes=3 -p roundTripMs=5 --benchmark Restart --resume; links=hosts",
         "run ShardsFailover -p roundTripMs=450 --resume; heartbeat of 50 ms plus roundTripMs=450",
         "run DeployedCommits -p window=0 --resume; window=0 is not valid for",
+        "run Detector -p weather=fog --resume; choose from calm, jitter, loss-2%",
         "compare wan wan --effect 0 --resume; the smallest effect of interest",
         "compare nodes=3 durability=fsync --resume; only with --allow-different",
         "experiment --heartbeats , --resume; --heartbeats has no value between its commas",

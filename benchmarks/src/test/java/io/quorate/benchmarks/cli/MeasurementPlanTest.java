@@ -54,4 +54,13 @@ class MeasurementPlanTest {
         assertEquals(List.of(1, 2, 3, 4),
                 turns.stream().map(MeasurementPlan.Turn::number).toList());
     }
+
+    /** The recorded run of this benchmark took 172 s. */
+    @Test
+    void theEstimateForRestartsIncludesTheLoadBeforeEachOne() {
+        final List<BenchmarkCase> cases = BenchmarkCase.of(JmhLauncher.parse("RestartBenchmark"));
+
+        assertEquals(170, MeasurementPlan
+                .of(List.of(), new MeasurementPlan.Side("run", cases, new JmhFork())).seconds());
+    }
 }

@@ -3,6 +3,7 @@ package io.quorate.benchmarks.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.results.host.Environment;
 import io.quorate.results.run.RecordedRun;
@@ -10,6 +11,8 @@ import io.quorate.results.run.RunFolder;
 import io.quorate.results.run.RunPlan;
 import io.quorate.server.BadInputException;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,6 +67,42 @@ class PublishCommandTest {
                 ResultsPage.summary(List.of(RecordedRun.open(run.path())), "").lines()
                         .filter(line -> line.startsWith("| ["))
                         .map(line -> line.replaceFirst("\\(results.*?\\)", "")).toList());
+    }
+
+    @Test
+    void nothingIsCopiedUnlessAllRunsCanBePublished(@TempDir final Path home) throws IOException {
+        final RunFolder good = newRun(home, "good");
+        good.finish();
+        final RunFolder published = newRun(home, "published");
+        published.finish();
+        final Path recorded = home.resolve(PublishCommand.RECORDED);
+        Files.createDirectories(recorded.resolve(published.path().getFileName()));
+
+        Map.of(newRun(home, "unfinished"), "is INCOMPLETE", published, "already exists",
+                good, "is named twice").forEach((second, reason) -> {
+                    final String said = refusal(home, good, second);
+                    assertTrue(said.contains(reason), said);
+                    assertFalse(Files.exists(recorded.resolve(good.path().getFileName())), reason);
+                });
+    }
+
+    private static RunFolder newRun(final Path home, final String name) {
+        return RunFolder.create(home.resolve("results"),
+                new RunPlan(name, List.of("run"), Map.of(), 42, List.of()),
+                Environment.capture(home));
+    }
+
+    private static String refusal(final Path home, final RunFolder first, final RunFolder second) {
+        final StringWriter said = new StringWriter();
+        final PrintWriter out = new PrintWriter(said, true);
+        System.setProperty("quorate.home", home.toString());
+        try {
+            assertEquals(2, new Quorate(out, out).run("publish", first.path().toString(),
+                    second.path().toString()), said::toString);
+        } finally {
+            System.clearProperty("quorate.home");
+        }
+        return said.toString();
     }
 
     @Test

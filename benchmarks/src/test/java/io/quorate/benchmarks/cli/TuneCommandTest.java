@@ -127,7 +127,20 @@ class TuneCommandTest {
         assertEquals(200, timeoutOf(answer));            // 20 + 74, and 90 for the repair
         assertTrue(answer.contains("round trip 70 ms") && answer.contains("of those by loss"),
                 answer);
-        assertTrue(answer.contains("--background --network=three-regions"), answer);
+        assertTrue(answer.contains(" --network=three-regions\n"), answer);
+    }
+
+    @Test
+    void theAnswerNamesTheLongestPauseAndACommandThatAsksTheSameQuestion() throws IOException {
+        sampled(1, 4);
+        Files.move(folder.resolve(TuneCommand.QUIET), folder.resolve("pauses-busy.hlog"));
+
+        final String answer =
+                tune(ExitCode.OK, "--busy", "--sample", "1s", "--nodes", "5", "--needless", "2");
+
+        assertTrue(answer.contains("\nThe longest sampled pause was 4.014 ms.\n"), answer);
+        assertTrue(answer.contains("./quorate tune --sample 1h --background --pauses=" + folder
+                + " --elections=30 --busy --nodes=5 --needless=2\n"), answer);
     }
 
     @Test
@@ -153,6 +166,8 @@ class TuneCommandTest {
     void aSampleInTheBackgroundLeavesItsAnswerInAFile() throws IOException {
         final String said = tune(ExitCode.OK, "--sample", "1s", "--background", "--measured", "10");
         assertTrue(said.contains("note: --measured has no effect with --background"), said);
+        assertTrue(said.contains("run: ./quorate tune --pauses=" + folder + " --elections=30\n"),
+                said);
         ProcessHandle.of(Long.parseLong(said.replaceFirst("(?s).*Process (\\d+) .*", "$1")))
                 .ifPresent(sampler -> sampler.onExit().join());
         assertTrue(Files.readString(folder.resolve("tune.txt")).contains("Heartbeat "));

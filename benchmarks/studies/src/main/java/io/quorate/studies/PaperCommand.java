@@ -1,5 +1,6 @@
 package io.quorate.studies;
 
+import io.quorate.benchmarks.cli.IgnoredOptions;
 import io.quorate.benchmarks.cli.ParameterPreset;
 import io.quorate.benchmarks.input.TypoSuggestion;
 import io.quorate.benchmarks.virtual.VirtualClusterSettings;
@@ -118,6 +119,8 @@ final class PaperCommand extends Verb {
 
     private void open(final ThesisQuestionsStudy open) {
         if (isReal) {
+            IgnoredOptions.note(spec, "with --real, which runs a fixed number of trials",
+                    "--elections");
             open.run(typed(), out());
         } else {
             open.answer(elections, out());

@@ -48,6 +48,14 @@ class StudiesTest {
         assertEquals("", warnings.toString(StandardCharsets.UTF_8));
     }
 
+    @Test
+    void realElectionsIgnoreTheNumberOfSimulatedOnes() {
+        assertEquals(2, run("paper thesis-open --question clock-drift --real --elections 200"));
+
+        assertTrue(err.toString().startsWith("note: --elections has no effect with --real"),
+                err.toString());
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "paper raft-16c                | there is no paper raft-16c; did you mean raft-16",

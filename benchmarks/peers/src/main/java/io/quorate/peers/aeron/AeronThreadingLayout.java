@@ -41,7 +41,8 @@ enum AeronThreadingLayout {
     /** The layout of that name. */
     static AeronThreadingLayout of(final String label) {
         return Arrays.stream(values()).filter(layout -> layout.label.equals(label)).findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("unknown layout '" + label + "'"));
+                .orElseThrow(() -> new IllegalArgumentException("unknown layout '" + label
+                        + "'; choose from " + String.join(", ", labels(values()))));
     }
 
     static List<String> labels(final AeronThreadingLayout... layouts) {

@@ -61,6 +61,16 @@ public final class EtcdPeer extends MultiProcessPeer<EtcdProcess> implements Key
         return timeouts;
     }
 
+    /** Throws an {@link IllegalArgumentException} if etcd refuses these timeouts at its start. */
+    public static void requireUsable(final Map<String, String> timeouts) {
+        final long timeoutMs = Long.parseLong(timeouts.get("election-timeout"));
+        if (timeoutMs < 5 * Long.parseLong(timeouts.get("heartbeat-interval"))
+                || timeoutMs > 50_000) {
+            throw new IllegalArgumentException("election-timeout must be at least five times"
+                    + " heartbeat-interval, and at most 50000");
+        }
+    }
+
     @Override
     public boolean send(final DirectBuffer command, final int offset, final int length) {
         final long number = command.getLong(offset);

@@ -1,5 +1,6 @@
 package io.quorate.peers.locks;
 
+import io.quorate.benchmarks.cli.IgnoredOptions;
 import io.quorate.benchmarks.cli.JmhLauncher;
 import io.quorate.benchmarks.deployed.RunningMembers;
 import io.quorate.benchmarks.process.Host;
@@ -66,9 +67,8 @@ public final class LocksCommand extends Verb {
     @Override
     public Integer call() throws Exception {
         if (spec.parent() != null) {
-            spec.parent().commandLine().getParseResult().matchedOptionsSet().forEach(option ->
-                    say("note: " + option.longestName() + " before \"locks\" has no effect: locks"
-                    + " are measured once, on loopback and without fsync"));
+            IgnoredOptions.noteAllBut(spec.parent(), "before \"locks\", because locks are measured"
+                    + " once, on loopback and without fsync");
         }
         if (seconds < 1 || kills < 1 || clients < 0) {
             throw new BadInputException("--seconds and --kills must be 1 or more, and --clients 0"
@@ -82,6 +82,9 @@ public final class LocksCommand extends Verb {
         final Columns table = new Columns("system", "owner's JDK", "commit ms", "unlock ms",
                 "in commits", "kill -9 ms", "idle, " + clients + " clients");
         final List<LockServiceKind> systems = only.stream().map(LocksCommand::systemOf).toList();
+        if (!systems.contains(LockServiceKind.QUORATE)) {
+            IgnoredOptions.note(spec, "unless --only includes quorate", "--owner-jdk");
+        }
         final Closeable lock = JmhLauncher.lockMachine();
         try (lock) {
             for (final LockServiceKind system : systems) {

@@ -8,6 +8,8 @@ import io.quorate.benchmarks.rig.SafetyViolation;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
+import io.quorate.node.NodeConfig;
+import io.quorate.node.NodeConfigBuilder;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
@@ -73,6 +75,17 @@ public final class QuorateMultiProcessPeer
         timeouts.put("detector", "election-timeout");
         timeouts.put("detector.link", "tcp");
         return timeouts;
+    }
+
+    /** Checks settings as a member does at its start, and throws what the member would throw. */
+    public static void requireUsable(final Map<String, String> timeouts) {
+        final NodeConfigBuilder member =
+                NodeConfig.builder().cluster(1).self(1).directory(Path.of("unused"));
+        for (int id = 1; id <= NODES; id++) {
+            member.member(id, "127.0.0.1:" + (9000 + id));
+        }
+        timeouts.forEach(member::set);
+        final var unused = member.build();
     }
 
     private static ProcessClusterPlan plan(final PeerConfig config, final QuorateVariant variant) {

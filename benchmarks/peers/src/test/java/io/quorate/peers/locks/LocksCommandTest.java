@@ -36,7 +36,8 @@ class LocksCommandTest {
         new CommandLine(new PeersCommand()).setErr(new PrintWriter(said, true))
                 .execute("--durability", "fsync", "locks", "--seconds", "0");
 
-        assertTrue(said.toString().startsWith("note: --durability before"), said.toString());
+        assertTrue(said.toString().startsWith("note: --durability has no effect before"),
+                said.toString());
     }
 
     @Test

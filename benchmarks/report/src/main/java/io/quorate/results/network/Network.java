@@ -179,12 +179,6 @@ public record Network(String name, List<String> members, String client, Link bet
                 : Map.of(KEY, toString());
     }
 
-    /** Returns the option that gives a command this network. */
-    public String asOption() {
-        return members.isEmpty() ? "--round-trip=" + Link.millis(between.roundTripNs())
-                : "--network=" + this;
-    }
-
     /** Describes this network in words, without a full stop. */
     public String describe() {
         if (members.isEmpty()) {

@@ -12,6 +12,7 @@ import io.quorate.results.compare.NoiseTable;
 import io.quorate.results.compare.RunNotes;
 import io.quorate.results.compare.SummaryTable;
 import io.quorate.results.run.RecordedRun;
+import io.quorate.results.run.RunInfo;
 import io.quorate.results.run.Series;
 import io.quorate.results.run.Trial;
 import io.quorate.results.stats.FigureFormat;
@@ -151,7 +152,8 @@ public final class HtmlReport {
         for (final RecordedRun other : runs.subList(1, runs.size())) {
             tables.add(table(other.info().name() + " compared with " + runs.get(0).info().name(),
                     comparison(runs.get(0), other),
-                    "./quorate compare " + runs.get(0).path() + " " + other.path()));
+                    RunInfo.shellCommand(List.of("compare", runs.get(0).path().toString(),
+                            other.path().toString()))));
         }
         return tables;
     }

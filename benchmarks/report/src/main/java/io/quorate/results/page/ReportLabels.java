@@ -1,6 +1,7 @@
 package io.quorate.results.page;
 
 import io.quorate.results.run.RecordedRun;
+import io.quorate.results.run.RunInfo;
 import io.quorate.results.run.Series;
 import java.util.List;
 import java.util.Map;
@@ -49,9 +50,8 @@ final class ReportLabels {
 
     /** The commands of these runs, quoted for a shell. */
     static String commands(final List<RecordedRun> runs) {
-        return runs.stream().map(run -> "./quorate " + run.info().commandLine().stream()
-                .map(word -> word.matches("[A-Za-z0-9_.,:/=@%+-]+") ? word : "'" + word + "'")
-                .collect(Collectors.joining(" "))).distinct().collect(Collectors.joining("\n"));
+        return runs.stream().map(run -> RunInfo.shellCommand(run.info().commandLine())).distinct()
+                .collect(Collectors.joining("\n"));
     }
 
     /** Rounds to four digits. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * {@code run.json}: what was run, from which commit, with which settings.
@@ -52,6 +53,14 @@ public record RunInfo(
         return new RunInfo(
                 schema, name, startedUtc, atUtc, host, commandLine, settings, seed, git, jvmFlags,
                 noiseMeanwhile);
+    }
+
+    /** Returns the command that runs the suite with these arguments, quoted for a shell. */
+    public static String shellCommand(final List<String> arguments) {
+        return "./quorate " + arguments.stream()
+                .map(word -> word.matches("[A-Za-z0-9_./=,:@%+-]+") ? word
+                        : "'" + word.replace("'", "'\\''") + "'")
+                .collect(Collectors.joining(" "));
     }
 
     void write(final Path directory) {
