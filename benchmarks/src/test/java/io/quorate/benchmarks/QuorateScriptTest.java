@@ -81,6 +81,11 @@ class QuorateScriptTest {
     }
 
     @Test
+    void helpWithAVerbShowsTheHelpOfThatVerb() throws Exception {
+        assertEquals(new Outcome(0, "server\nclient\n--help\n"), quorate("help", "client"));
+    }
+
+    @Test
     void otherSystemsHaveAJarOfTheirOwnWhichNobodyElseNeeds() throws Exception {
         final Outcome outcome = quorate("peers", "--forks", "1");
 
