@@ -73,7 +73,7 @@ class DeployedComparisonTest extends PeersCommandLine {
         "peers failover --set etcd:election-timeout=249 | --set: etcd cannot start",
         "peers failover --set etcd:pre-vote=true --set etcd:pre-vote=false"
                 + " | --set etcd:pre-vote=false: another --set",
-        "peers ycsb --forks 2147483647            | --forks must be 1 to 1000",
+        "peers ycsb --forks 2147483647            | --forks must be 1 to 100000",
         "peers failover --trials 0                | --trials must be 1 or more",
         "peers failover --set etcd=3              | --set etcd=3 must have the form",
         "peers failover --set etcd:tick=3         | --set etcd:tick=3: etcd has the settings",

@@ -26,7 +26,7 @@ public record MeasurementPlan(List<String> commandLine, List<Side> sides, long s
     /** The seed of a run for which none is given. */
     public static final long SEED = 42;
     /** The limit of {@code --forks}. A plan lists all its forks before it runs the first. */
-    public static final int FORKS_MAX = 1_000;
+    public static final int FORKS_MAX = 100_000;
 
     private static final Duration UNLIMITED = Duration.ofNanos(Long.MAX_VALUE);
 

@@ -219,7 +219,7 @@ class NodeConfigTest {
         for (int id = 1; id <= 32; id++) {
             many.append("member.").append(id).append("=host:").append(9000 + id).append('\n');
         }
-        assertRefused(many.toString(), "32 members", "31");
+        assertRefused(many.toString(), "32 voters", "31");
     }
 
     @Test
