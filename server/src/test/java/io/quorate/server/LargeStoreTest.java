@@ -59,7 +59,9 @@ class LargeStoreTest {
                 forEachKey(key -> client.submit(KeyValue.put(key(key), value(key))), (reply, key) ->
                         assertEquals(KeyValue.Status.OK, KeyValue.status(reply.bytes())));
             }
-            assertTrue(members.client("snapshot 3").startsWith("0 member 3: snapshot of entry"));
+            final String taken = members.client("snapshot 3 --timeout 10m");
+            assertTrue(taken.matches("0 (waiting for .*\\R)*member 3: snapshot of entry \\d+"),
+                    taken);
             members.stop(3);
             members.start(3, Build.TODAY);
 

@@ -171,7 +171,9 @@ final class MixedBuilds implements AutoCloseable {
         final StringWriter printed = new StringWriter();
         final List<String> all = new ArrayList<>(List.of("client", file(1).toString()));
         all.addAll(List.of(words.split(" ")));
-        all.addAll(List.of("--timeout", TIMEOUT_S + "s"));
+        if (!all.contains("--timeout")) {
+            all.addAll(List.of("--timeout", TIMEOUT_S + "s"));
+        }
         final PrintWriter out = new PrintWriter(printed, true);
         return Main.run(out, out, all.toArray(String[]::new)) + " " + printed.toString().strip();
     }

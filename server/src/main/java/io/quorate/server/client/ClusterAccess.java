@@ -5,7 +5,6 @@ import io.quorate.client.ClientException;
 import io.quorate.client.LeaderSearch;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.ConfigException;
-import io.quorate.node.MemberStatus;
 import io.quorate.node.MembershipView;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.server.BadInputException;
@@ -21,16 +20,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * Calls of an operator or client to the cluster that a file names: to its leader, or to one member.
  * In a cluster with shards they go to one shard, the first unless {@link #shard} chose another.
  */
 public final class ClusterAccess {
-    private static final long PAUSE_NS = 20_000_000;
     /** A JVM that has just started loads the ciphers for its first handshake. */
     private static final Duration HANDSHAKES = Duration.ofSeconds(3);
     /** A client that falls back to Aeron waits for TCP first, and then starts a media driver. */
@@ -274,22 +270,5 @@ public final class ClusterAccess {
     public QuorateClient connect(final List<Peer> members) {
         return RemoteCluster.connect(cluster.client(shard).callTimeout(timeout).onlyListedMembers(),
                 members);
-    }
-
-    /** Polls a member's status until {@code isSo} holds; throws after the timeout. */
-    public MemberStatus awaitMember(final Peer member, final Predicate<MemberStatus> isSo) {
-        final long deadlineNs = System.nanoTime() + timeout.toNanos();
-        return askMember(member, client -> {
-            MemberStatus status = client.status().join();
-            while (!isSo.test(status)) {
-                if (System.nanoTime() - deadlineNs > 0) {
-                    throw new IllegalStateException("member " + member.id() + " did not finish in"
-                            + " time: " + status + "; try again with a longer --timeout");
-                }
-                LockSupport.parkNanos(PAUSE_NS);
-                status = client.status().join();
-            }
-            return CompletableFuture.completedFuture(status);
-        });
     }
 }

@@ -10,6 +10,7 @@ import io.quorate.sockets.TcpSettings;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.Message;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
@@ -152,7 +153,8 @@ final class EchoNetwork implements AutoCloseable {
     /** Opens a plain socket to a member's TCP port, and writes those bytes. */
     SocketChannel stranger(final int id, final byte[] bytes) throws IOException {
         final String address = tcpAddressOf(id);
-        final SocketChannel socket = SocketChannel.open(new InetSocketAddress("127.0.0.1",
+        final SocketChannel socket = SocketChannel.open(new InetSocketAddress(
+                InetAddress.getLoopbackAddress(),
                 Integer.parseInt(address.substring(address.indexOf(':') + 1))));
         others.add(socket);
         socket.write(ByteBuffer.wrap(bytes));
