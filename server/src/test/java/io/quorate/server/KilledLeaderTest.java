@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.kv.KeyValueMachine;
 import io.quorate.node.FreePorts;
 import io.quorate.node.NodeConfig;
+import io.quorate.node.NodeCounter;
 import io.quorate.node.RaftNode;
 import io.quorate.raft.Role;
 import java.io.IOException;
@@ -14,15 +15,16 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A leader that is a process of its own, killed as by {@code kill -9}. Its successors would bear
- * with silence for long, so that only its host's word of its end can make them stand; and only
- * one of them may, as two that are slow to hear of each other would split the vote.
+ * A leader in its own process is killed as by {@code kill -9}. The other members have long
+ * timeouts, so only the end of their links to it can start an election in time. Member 3 has
+ * priority 0, because two candidates could split the vote.
  */
 @Timeout(300)
 @Tag("long")
@@ -51,10 +53,12 @@ class KilledLeaderTest {
         return Files.writeString(directory.resolve(self + ".properties"), text);
     }
 
-    private static void await(final long seconds, final BooleanSupplier condition) {
+    private static void await(final long seconds, final BooleanSupplier condition,
+            final RaftNode... nodes) {
         final long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - deadlineNs < 0, "not within " + seconds + " s");
+            assertTrue(System.nanoTime() - deadlineNs < 0, () -> "not within " + seconds + " s: "
+                    + Stream.of(nodes).map(RaftNode::explain).toList());
             LockSupport.parkNanos(1_000_000);
         }
     }
@@ -63,13 +67,14 @@ class KilledLeaderTest {
     void itIsMissedAndSucceededBeforeAnyTimeoutHasRunOut() throws IOException {
         final Process first = new ProcessBuilder(Run.command(List.of(), "node", file(1).toString()))
                 .redirectOutput(directory.resolve("out").toFile()).start();
-        try (RaftNode second = RaftNode.launch(NodeConfig.load(file(2)), new KeyValueMachine());
-                RaftNode third = RaftNode.launch(NodeConfig.load(file(3)),
+        try (RaftNode third = RaftNode.launch(NodeConfig.load(file(3)), new KeyValueMachine());
+                RaftNode second = RaftNode.launch(NodeConfig.load(file(2)),
                         new KeyValueMachine())) {
-            await(120, () -> second.leaderId() == 1 && third.leaderId() == 1);
+            // Member 3 would refuse its vote if only it had the leader's first entry.
+            await(120, () -> Stream.of(second, third).allMatch(node -> node.leaderId() == 1
+                    && node.counters().get(NodeCounter.COMMIT_INDEX) > 0), second, third);
             first.destroyForcibly();
-            await(PATIENT_S - 5,
-                    () -> second.role() == Role.LEADER || third.role() == Role.LEADER);
+            await(PATIENT_S - 5, () -> second.role() == Role.LEADER, second, third);
         } finally {
             first.destroyForcibly();
         }

@@ -47,6 +47,9 @@ class PrometheusTest {
             }
             Eventually.until("no alert about members or leaders",
                     () -> !hasResult("ALERTS{alertname=~'.*(Down|Leader|Missing|Hangs)'}"));
+            Eventually.until("member 1 to watch member 3",
+                    () -> MixedBuilds.read(home.resolve("1.log"))
+                            .contains("is connected to member 3"));
 
             cluster.kill(3);
             awaitAlert("'QuorateMemberDown',instance='127.0.0.1:" + ports.get(3) + "'");
