@@ -91,7 +91,8 @@ class RollingUpgradeTest {
             final String transfer = client("transfer 1");    // member 2 may have chosen it
             assertTrue(transfer.matches("(?s)0 (handed over|member 1 is already the leader).*"),
                     transfer);
-            assertContains("{\"member\":3,\"shard\":0,\"values\":{}}", client("counters --json"));
+            assertContains("{\"member\":3,\"shard\":0,\"values\":{},\"byName\":{}}",
+                    client("counters --json"));
             assertContains("3 of 3 members", client("report " + directory.resolve("report.zip")));
             assertContains("1 quorate: REFUSED: the cluster was not upgraded: member 3 at "
                     + builds.address(3) + " runs an old build", client("upgrade"));

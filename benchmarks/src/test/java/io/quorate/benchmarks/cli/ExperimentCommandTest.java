@@ -62,8 +62,8 @@ class ExperimentCommandTest {
     @ParameterizedTest
     @CsvSource({"--heartbeats 0, must be 1 to 1000", "--trials 2, so that each fork has a median",
         "-p heartbeatMs=5, the grid is set by", "-p nodes=2, no majority",
-        "-p nods=3, has a parameter nods", "-f 0, must be 1 to 1000",
-        "-f 1001, must be 1 to 1000",
+        "-p nods=3, has a parameter nods", "-f 0, must be 1 to 100000",
+        "-f 100001, must be 1 to 100000",
         "--round-trip 5 -p roundTripMs=6, set the same thing"})
     void whatCannotBeRunIsRefusedBeforeAnyFork(final String words, final String reason) {
         final String message =

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.benchmarks.deployed.DeployedCrowdBenchmark;
 import io.quorate.benchmarks.micro.HandOffBenchmark;
 import io.quorate.port.LogStorage;
 import io.quorate.port.Storage;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.platform.commons.support.ReflectionSupport;
 import org.openjdk.jmh.annotations.Level;
@@ -30,7 +32,7 @@ final class PreparedBenchmark implements AutoCloseable {
     /** These build a part of what they time in each iteration, or in the timed method. */
     private static final String BUILT_LATE = "CatchUp.catchUp|Opening.*|StartUp.*";
     /** Their timed methods reach the members over the network, or are a group: all fields count. */
-    private static final String INDIRECT = "(DeployedCommits|HandOff|Shards).*";
+    private static final String INDIRECT = "(DeployedCommits|DeployedCrowd|HandOff|Shards).*";
 
     private final Object state;
     private final BenchmarkParams params;
@@ -54,6 +56,9 @@ final class PreparedBenchmark implements AutoCloseable {
         if (isBuiltLate) {
             setUp(Level.Iteration);
             call(timed);
+        }
+        if (state instanceof DeployedCrowdBenchmark) {
+            setUp(Level.Invocation);
         }
         final Predicate<String> isUsed =
                 timed == null ? any -> true : FieldsInUse.by(timed)::contains;
@@ -128,6 +133,10 @@ final class PreparedBenchmark implements AutoCloseable {
     public void close() {
         if (isBuiltLate) {
             tearDown(Level.Iteration);
+        }
+        if (state instanceof DeployedCrowdBenchmark) {   // its own teardown judges a timed trial
+            CloseHelper.closeAll((AutoCloseable) used.get("gaps"),
+                    (AutoCloseable) used.get("crowd"));
         }
         tearDown(Level.Trial);
     }

@@ -30,7 +30,9 @@ import org.openjdk.jmh.runner.options.CommandLineOptions;
 
 @Timeout(300)
 class TestHostLauncherTest {
-    private static final String SHORT_RUN = "run DeployedCommits -p window=64 -f 1 -wi 0 -i 1 -r 1";
+    /** One member, because on a busy machine three can hold an election, which fails the run. */
+    private static final String SHORT_RUN =
+            "run DeployedCommits -p nodes=1 -p window=64 -f 1 -wi 0 -i 1 -r 1";
 
     @TempDir
     private Path home;

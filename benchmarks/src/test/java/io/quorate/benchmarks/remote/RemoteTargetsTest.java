@@ -153,7 +153,7 @@ class RemoteTargetsTest {
     void unknownMembersAndAMissingFileNameAreRefused() {
         assertTrue(assertThrows(IllegalArgumentException.class,
                 () -> new GetLoadTarget(members.known(), ReadLevel.LOCAL, 9, 1)).getMessage()
-                .startsWith("member 9 is not one of those that "));
+                .startsWith("member 9 is not listed in "));
         assertThrows(BadInputException.class, () -> ClientBenchmarkBase.cluster(""));
         assertThrows(IllegalArgumentException.class,
                 () -> new PutLoadTarget(members.known(), 1025, PAYLOAD));

@@ -61,7 +61,7 @@ class ChangingNetworkTest {
             members.ids().forEach(host ->
                     network.names(host, "10.0.1.2 h1\n10.0.2.2 h2\n10.0.3.3 h3\n"));
 
-            members.awaitLog(3, "means 10.0.3.3:" + Network.PORT + " now", 1);
+            members.awaitLog(3, "now resolves to 10.0.3.3:" + Network.PORT, 1);
             awaitGreen(router, members);
         }
     }
