@@ -6,7 +6,6 @@ import io.aeron.DriverProxy;
 import io.aeron.exceptions.AeronException;
 import io.aeron.status.HeartbeatTimestamp;
 import io.quorate.port.TransportException;
-import io.quorate.transport.aeron.sockets.DriverSocketWaiter;
 import io.quorate.transport.aeron.streams.AeronErrors;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,7 +22,6 @@ import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.EpochClock;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;
-import org.agrona.concurrent.ringbuffer.RingBuffer;
 import org.agrona.concurrent.status.CountersReader;
 
 /** An Aeron client on a media driver, and the error that ended it. For one thread. */
@@ -36,7 +34,6 @@ public final class DriverConnection implements AutoCloseable {
     private final AtomicReference<Throwable> end = new AtomicReference<>();
     private final Aeron aeron;
     private final StaleAeronClientRemover staleClients;        // null unless the driver is external
-    private final ForeignAeronClientDetector applicationClients;  // null if it is external
     private DriverFileWatch fileWatch;                    // null unless it is external
     private boolean isClosed;
 
@@ -63,8 +60,6 @@ public final class DriverConnection implements AutoCloseable {
                 ? new StaleAeronClientRemover(aeron, name, aeron.context().epochClock(),
                         System.nanoTime())
                 : null;
-        applicationClients = driver.isExternal() ? null
-                : new ForeignAeronClientDetector(aeron, driver.selector());
     }
 
     private Aeron.Context context(final String name) {
@@ -99,8 +94,8 @@ public final class DriverConnection implements AutoCloseable {
 
     /** Notices an application's own clients. Call it every 10 ms. */
     public void countClients(final long nowNs) {
-        if (applicationClients != null) {
-            applicationClients.tend(nowNs);
+        if (!lease.driver().isExternal()) {
+            lease.driver().applicationClients().tend(aeron, nowNs);
         }
     }
 
@@ -270,57 +265,6 @@ public final class DriverConnection implements AutoCloseable {
         public void close() {
             isClosed = true;
             LockSupport.unpark(thread);
-        }
-    }
-
-    /**
-     * Notices Aeron clients that an application has connected to an embedded media driver. They
-     * offer messages through shared memory, which ends no wait for the driver's sockets. So a
-     * transport's thread must not wait for those while one is connected.
-     */
-    private static final class ForeignAeronClientDetector {
-        private static final long RECOUNT_NS = TimeUnit.MILLISECONDS.toNanos(100);
-
-        private final CountersReader counters;
-        private final RingBuffer commands;
-        private final DriverSocketWaiter selector;
-        private long countedAtPosition;
-        private long countedAtNs;
-
-        /** Looks at the driver through that client. */
-        ForeignAeronClientDetector(final Aeron aeron, final DriverSocketWaiter selector) {
-            counters = aeron.countersReader();
-            commands = aeron.context().toDriverBuffer();
-            this.selector = selector;
-        }
-
-        /**
-         * Recounts the driver's clients if a command may have added one, or one may have timed out.
-         */
-        void tend(final long nowNs) {
-            final long position = commands.consumerPosition();
-            if (position != countedAtPosition
-                    || selector.hasApplicationClients() && nowNs - countedAtNs >= RECOUNT_NS) {
-                countedAtPosition = position;
-                countedAtNs = nowNs;
-                selector.onAllClients(count());
-            }
-        }
-
-        /** Counts the driver's clients by the heartbeat counter that it keeps for each. */
-        private int count() {
-            int clients = 0;
-            for (int id = 0; id <= counters.maxCounterId(); id++) {
-                final int state = counters.getCounterState(id);
-                if (state == CountersReader.RECORD_UNUSED) {
-                    break;
-                }
-                if (state == CountersReader.RECORD_ALLOCATED
-                        && counters.getCounterTypeId(id) == HeartbeatTimestamp.HEARTBEAT_TYPE_ID) {
-                    clients++;
-                }
-            }
-            return clients;
         }
     }
 

@@ -46,6 +46,7 @@ public final class DriverHandle implements AutoCloseable {
     private final Closeable lock;                        // locks an embedded driver's directory
     private final ClientFlowControl clientFlowControl;   // null if external
     private final LogBufferAllocator streamMemory;       // null if external
+    private final ApplicationClientDetector applicationClients;    // null if external
     private final SendSocketChooser sendSockets = new SendSocketChooser();
     private final Set<String> members = ConcurrentHashMap.newKeySet();
     private NanoClock pollClock = System::nanoTime;
@@ -72,6 +73,7 @@ public final class DriverHandle implements AutoCloseable {
         lock = () -> {};
         clientFlowControl = null;
         streamMemory = null;
+        applicationClients = null;
     }
 
     /**
@@ -91,6 +93,7 @@ public final class DriverHandle implements AutoCloseable {
         incoming.attachTo(context, clientFlowControl);
         selector = new DriverSocketWaiter(incoming, outgoing, usesOffload);
         selector.attachTo(context);
+        applicationClients = new ApplicationClientDetector(selector);
         mediaDriver = launch(context);
         runner = new DriverRunner(mediaDriver.sharedAgentInvoker(),
                 threading != Threading.OWN_THREAD, selector, outgoing);
@@ -277,6 +280,10 @@ public final class DriverHandle implements AutoCloseable {
      */
     public DriverSocketWaiter selector() {
         return selector;
+    }
+
+    ApplicationClientDetector applicationClients() {
+        return applicationClients;
     }
 
     /** Returns the allocator of the streams' memory; null for an external driver. */
