@@ -13,19 +13,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.Parameter;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Runs locks, watches, typed commands, stored keys, security and shards at once on real processes,
  * and checks them after each event. {@code -Dtogether.seed=N} chooses the order of the events and
  * their targets; it cannot repeat the timing of processes.
+ *
+ * <p>Each wiring has a subclass, so that the test JVMs can run them side by side.
  */
 @Tag("long")
-@ParameterizedClass
-@EnumSource(Wiring.class)
-class FeaturesTogetherTest {
+abstract class FeaturesTogetherContract {
     private static final long SEED = Long.getLong("together.seed", 1);
 
     private enum Event {
@@ -36,9 +33,8 @@ class FeaturesTogetherTest {
     private final Random random = new Random(SEED);
     private final GrantChecker grants = new GrantChecker();
     private final List<String> events = new ArrayList<>();
+    private final Wiring wiring;
 
-    @Parameter
-    private Wiring wiring;
     @TempDir
     private Path home;
     private JournalCluster cluster;
@@ -46,6 +42,10 @@ class FeaturesTogetherTest {
     private FeatureLoad load;
     private List<ShardLoad.Mark> beforeBackup;
     private int restores;
+
+    FeaturesTogetherContract(final Wiring wiring) {
+        this.wiring = wiring;
+    }
 
     @Test
     @Timeout(600)
