@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.server.Main;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,9 +31,13 @@ class ChangingNetworkTest {
     }
 
     private static void awaitGreen(final Sandbox router, final Members members) {
-        members.await("three healthy members", () -> router.attempt(Network.on(1) + " "
-                + Sandbox.java(Main.class) + " client 1.properties status").text().lines()
-                .filter(line -> line.matches(".*healthy +green.*")).count() == 3);
+        final AtomicReference<String> status = new AtomicReference<>();
+        Sandbox.await(() -> "three healthy members\n" + status + "\n" + members.logs(), () -> {
+            status.set(router.attempt(Network.on(1) + " " + Sandbox.java(Main.class)
+                    + " client 1.properties status --timeout 10s").text());
+            return status.get().lines().filter(line -> line.matches(".*healthy +green.*"))
+                    .count() == 3;
+        });
     }
 
     @Test
