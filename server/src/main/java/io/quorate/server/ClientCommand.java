@@ -71,8 +71,8 @@ public final class ClientCommand extends Verb {
 
     @Option(names = "--timeout", paramLabel = "TIME", scope = ScopeType.INHERIT,
             description = "How long to keep trying. Default: 1s for status; 3s for explain,"
-            + " counters and report; 1m for members, found, upgrade, snapshot and backup;"
-            + " otherwise 10s.")
+            + " counters and report; 1m for members, found, upgrade and backup, and for a"
+            + " snapshot to be written; otherwise 10s.")
     private String timeout;
 
     @Option(names = "--json", scope = ScopeType.INHERIT,

@@ -55,6 +55,9 @@ public final class Main {
             out.println(Version.line());
             return ExitCode.OK;
         }
+        if (arguments.length == 2 && arguments[0].equals("help")) {
+            return run(out, err, arguments[1], "--help");
+        }
         final CommandLine commands = commands();
         if (arguments.length == 0 || HELP.contains(arguments[0])) {
             commands.usage(out);

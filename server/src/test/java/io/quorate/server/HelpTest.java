@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,5 +26,14 @@ class HelpTest {
                 .run(Main.commands(), ("client f " + action + " --help").split(" ")));
         assertTrue(help.toString().lines().toList().contains("Usage: quorate client FILE " + usage),
                 help::toString);
+    }
+
+    @Test
+    void helpWithAVerbShowsTheHelpOfThatVerb() {
+        final StringWriter help = new StringWriter();
+        final PrintWriter out = new PrintWriter(help, true);
+
+        assertEquals(ExitCode.OK, Main.run(out, out, "help", "client"));
+        assertTrue(help.toString().contains("Usage: quorate client FILE ACTION"), help::toString);
     }
 }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 /** {@code quorate client FILE snapshot}: has members take snapshots, and waits for them. */
 @Command(name = "snapshot", header = "Takes a snapshot on one member or on all.")
 public final class SnapshotCommand extends ClientVerb {
-    private static final Duration TIMEOUT = Duration.ofMinutes(1);
+    private static final Duration WRITE_TIMEOUT = Duration.ofMinutes(1);
     private static final long PAUSE_NS = 20_000_000;
     private static final long PROGRESS_SECONDS = 5;
 
@@ -27,22 +27,18 @@ public final class SnapshotCommand extends ClientVerb {
     private int id;
 
     @Override
-    protected Duration usualTimeout() {
-        return TIMEOUT;
-    }
-
-    @Override
     protected void run(final ClusterAccess cluster, final CommandOutput out) {
         cluster.eachShard(out, shard -> snapshots(shard, out));
     }
 
     private String snapshots(final ClusterAccess shard, final CommandOutput out) {
+        final Duration timeout = client().cluster(WRITE_TIMEOUT).timeout();
         final StringJoiner done = new StringJoiner(System.lineSeparator());
         for (final Peer member : shard.members(id)) {
             final long asked = shard.askMember(member, QuorateClient::snapshot).index();
             final long entry = shard.askMember(member, client -> CompletableFuture.completedFuture(
                     await(member.id(), asked, () -> client.status().join().positions().snapshot(),
-                            shard.timeout(), System::nanoTime, out::note)));
+                            timeout, System::nanoTime, out::note)));
             done.add("member " + member.id() + ": snapshot of entry " + entry);
             out.add("snapshots", new Json().with("member", member.id())
                     .with("shard", shard.shardNumber()).with("entry", entry));

@@ -34,6 +34,7 @@ public final class LocalSubmitters {
     private static final int SUBMITTERS_MAX = 1 << 16;
     private static final int PART_OF_HEAP = 4;
     private static final int BATCH_BYTES = 4 << 10;      // small enough for a cache
+    /** Must fit into the smallest slot of a {@link ReplyRing}, which has 128 bytes. */
     private static final DirectBuffer NO_ROOM = new UnsafeBuffer(("there was no room for the reply"
             + " because too many long replies are unread: poll sooner, submit fewer at a time, or"
             + " raise -Xmx").getBytes(StandardCharsets.UTF_8));
