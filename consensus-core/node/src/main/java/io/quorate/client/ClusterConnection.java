@@ -55,7 +55,7 @@ final class ClusterConnection {
     ClusterConnection(final Channel channel, final ClientSettings settings,
             final LastAnswerByMember asked, final long nowNs) {
         this.channel = channel;
-        isConnected = channel::connect;
+        isConnected = this::connect;
         this.asked = asked;
         this.settings = settings;
         this.nowNs = nowNs;
@@ -491,8 +491,14 @@ final class ClusterConnection {
         return false;
     }
 
+    private boolean connect(final int member) {
+        final boolean isOpen = channel.connect(member);
+        asked.onConnection(member, isOpen);
+        return isOpen;
+    }
+
     private void avoidUnconnected() {
-        final int next = channel.connect(target) ? target
+        final int next = connect(target) ? target
                 : members.otherThat(isConnected, target, nowNs);
         if (next != target) {
             switchTo(next);

@@ -12,6 +12,8 @@ import org.agrona.concurrent.NanoClock;
  * of a moment ago.
  */
 final class LastAnswerByMember {
+    private static final String UNCONNECTED = "cannot be reached";
+
     private final ClientSettings settings;
     private final Channel channel;
     private final NanoClock clock;
@@ -44,6 +46,15 @@ final class LastAnswerByMember {
     /** Records that a member has not answered in time, or that its process has ended. */
     void silent(final int member) {
         said.put(member, "does not answer");
+    }
+
+    /** Records whether a member is connected; one that is not is skipped, and so never asked. */
+    void onConnection(final int member, final boolean isOpen) {
+        if (isOpen) {
+            said.remove(member, UNCONNECTED);
+        } else {
+            said.putIfAbsent(member, UNCONNECTED);
+        }
     }
 
     /** Whether any member has answered within the time that a call may take. */

@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.Outcome;
 import io.quorate.wire.ClientReply;
@@ -126,6 +127,7 @@ class FindingTheLeaderTest extends ScriptedClient {
         pass(1);
 
         assertEquals(List.of("1: kind 1", "3: kind 1"), said());
+        assertTrue(asked.toString().contains("member 2, which cannot be reached"), asked::toString);
     }
 
     @Test

@@ -20,13 +20,14 @@ abstract class ScriptedClient {
     final List<String> outcomes = new ArrayList<>();
     long nowNs;
     long sessionTimeoutMs = 60_000;
+    LastAnswerByMember asked;
     ClusterConnection client = connect(true);
     private int submitted;
 
     ClusterConnection connect(final boolean retriesOverload) {
         final ClientSettings settings = settings(retriesOverload);
-        return new ClusterConnection(script, settings,
-                new LastAnswerByMember(settings, script, () -> nowNs), nowNs);
+        asked = new LastAnswerByMember(settings, script, () -> nowNs);
+        return new ClusterConnection(script, settings, asked, nowNs);
     }
 
     static ClientSettings settings(final boolean retriesOverload) {
