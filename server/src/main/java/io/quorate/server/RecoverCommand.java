@@ -106,7 +106,7 @@ public final class RecoverCommand extends Verb {
                     : members.isEmpty() ? "if the voters above are up to date, start the member"
                             + " now; otherwise replace its disk"
                     : "start this member now, then the other survivors; never start the members"
-                            + " that you left out");
+                            + " that you left out with their old data");
             if (!isDryRun && chosen.size() < config.shards()) {
                 out().println("the other shards were not changed; if one of them refuses its"
                         + " directory, recover it before you start the member");

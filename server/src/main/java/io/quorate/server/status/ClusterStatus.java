@@ -3,6 +3,7 @@ package io.quorate.server.status;
 import io.quorate.node.ClusterHealth;
 import io.quorate.node.Explanation;
 import io.quorate.node.MemberStatus;
+import io.quorate.raft.MemberRole;
 import io.quorate.raft.Role;
 import io.quorate.server.cli.CommandFailedException;
 import io.quorate.server.cli.CommandFailureCode;
@@ -39,6 +40,7 @@ public record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
         IntStream.range(0, shards).forEach(shard -> choice(shard).flatMap(SurvivorChoice::advice)
                 .ifPresent(advice -> out.note("\n" + advice)));
         answers.forEach(answer -> noteLoading(answer, out));
+        answers.forEach(answer -> noteLearner(answer, out));
         SecurityStatusText.of(answers).forEach(out::note);
         upgradeAdvice(shards, answers).ifPresent(out::note);
         answers.stream().map(MemberShardStatuses::problem).filter(Objects::nonNull)
@@ -77,6 +79,16 @@ public record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
         SnapshotProgressText.words(answer.shards().stream().filter(Objects::nonNull)
                 .map(MemberStatus::loading).toList())
                 .ifPresent(words -> out.note("member " + answer.member().id() + " is " + words));
+    }
+
+    /** An addition that was aborted leaves a learner, and the cluster looks healthy without it. */
+    private static void noteLearner(final MemberShardStatuses answer, final CommandOutput out) {
+        final int id = answer.member().id();
+        if (answer.shards().stream()
+                .anyMatch(status -> status != null && status.memberRole() == MemberRole.LEARNER)) {
+            out.note("member " + id + " is a learner and has no vote yet; unless \"members add\" is"
+                    + " still running, run \"members promote " + id + "\"");
+        }
     }
 
     /** The ids of the members that did not answer. */

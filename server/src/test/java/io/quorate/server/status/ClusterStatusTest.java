@@ -28,8 +28,13 @@ class ClusterStatusTest {
 
     private static MemberShardStatuses member(final int id, final int leader,
             final Loading loading) {
+        return member(id, leader, MemberRole.VOTER, loading);
+    }
+
+    private static MemberShardStatuses member(final int id, final int leader,
+            final MemberRole role, final Loading loading) {
         return new MemberShardStatuses(new Peer(id, "host:" + id), List.of(new MemberStatus(id,
-                id == leader ? Role.LEADER : Role.FOLLOWER, MemberRole.VOTER, leader,
+                id == leader ? Role.LEADER : Role.FOLLOWER, role, leader,
                 Health.HEALTHY, leader == 0 ? ClusterHealth.RED : ClusterHealth.YELLOW, 1,
                 new MemberStatus.Positions(1, 1, 1, 1, 1, 0, 1), UpgradeState.UPGRADED,
                 MemberStatus.StateSize.UNKNOWN, loading, "1.2.3", new MemberStatus.Formats(6, 6),
@@ -58,6 +63,19 @@ class ClusterStatusTest {
         assertEquals(CommandFailureCode.MEMBER_DOWN,
                 failureOf(member(1, 1, Loading.NONE), down(2)));
         assertEquals(CommandFailureCode.NO_LEADER, failureOf(member(1, 0, Loading.NONE), down(2)));
+    }
+
+    @Test
+    void aLearnerIsNamedWithTheCommandThatGivesItAVote() {
+        final StringWriter err = new StringWriter();
+
+        new ClusterStatus(1, List.of(member(1, 1, Loading.NONE),
+                member(2, 1, MemberRole.LEARNER, Loading.NONE)))
+                .print(new CommandOutput(new PrintWriter(new StringWriter()), new PrintWriter(err),
+                        false));
+
+        assertEquals("member 2 is a learner and has no vote yet; unless \"members add\" is still"
+                + " running, run \"members promote 2\"", err.toString().strip());
     }
 
     @Test

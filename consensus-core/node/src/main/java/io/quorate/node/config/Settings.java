@@ -145,7 +145,8 @@ public final class Settings {
                     + " with an empty directory to create a new cluster. Set it only for the"
                     + " cluster's first start, and never for a member that has lost its disk.");
     public static final Setting<Long> SEGMENT = Setting.size("segment", "64KiB", "1GiB", "64MiB",
-            "The size of each file of the log.").powerOfTwo();
+            "The size of each file of the log. It must be at least four times `max-command`.")
+            .powerOfTwo();
     public static final Setting<String> TRANSPORT = Setting.text("transport",
             "loopback or aeron-ipc or aeron-udp or tcp", "aeron-udp", "How the members talk to each"
                     + " other. Choose `tcp` if your network does not carry UDP. `aeron-ipc` works"

@@ -140,8 +140,8 @@ abstract class AdminTask<T> {
                             + " are running, and try again"
                     : learners
                             + " did not answer or did not catch up, and stays listed as a learner,"
-                            + " without a vote; start it with join = true and an empty directory,"
-                            + " and try again, or remove it";
+                            + " without a vote; once it runs with join = true, try again, or remove"
+                            + " it";
         }
     }
 

@@ -213,9 +213,12 @@ final class ExplanationBuilder {
 
     private String behind(final Standing.Peer peer) {
         final boolean isDiskBehind = peer.agreedIndex() > peer.matchIndex();
-        return "is durable up to " + peer.matchIndex()
-                + (isDiskBehind ? " of " + peer.agreedIndex() + " received, " : ", ")
-                + (standing.log().lastIndex() - peer.matchIndex()) + " behind, "
+        final String position = peer.matchIndex() == 0 && !isDiskBehind
+                ? "has not confirmed any entry to this leader, "     // whatever its log holds
+                : "is durable up to " + peer.matchIndex()
+                        + (isDiskBehind ? " of " + peer.agreedIndex() + " received, " : ", ")
+                        + (standing.log().lastIndex() - peer.matchIndex()) + " behind, ";
+        return position
                 + switch (peer.pace()) {
                     case PROBED -> "is being probed to find where the logs match";
                     case STREAMED ->

@@ -101,8 +101,8 @@ class ExplainWordsTest {
         assertEquals(List.of(new Explanation.Detail(1, "leads; its own disk is durable up to 8"),
                 new Explanation.Detail(2, "is durable up to 3 of 9 received, 7 behind, its window"
                         + " is full, last message 12 s ago"),
-                new Explanation.Detail(3, "is durable up to 0, 10 behind, is receiving a snapshot,"
-                        + " no message in this term")),
+                new Explanation.Detail(3, "has not confirmed any entry to this leader, is"
+                        + " receiving a snapshot, no message in this term")),
                 finding(standing(Role.LEADER, 1, SOUND, List.of(), peers, 0), 0).details());
     }
 
