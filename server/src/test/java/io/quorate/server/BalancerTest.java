@@ -117,7 +117,10 @@ class BalancerTest {
     /** Repeats a command until it succeeds, as {@code status} does only for a healthy cluster. */
     private Run client(final String words) {
         final Run[] run = {null};
-        Eventually.until(words, () -> (run[0] = Run.client(file, words)).code() == ExitCode.OK);
+        Eventually.until(words, () -> {
+            run[0] = Run.client(file, words);
+            return run[0].code() == ExitCode.OK;
+        });
         return run[0];
     }
 

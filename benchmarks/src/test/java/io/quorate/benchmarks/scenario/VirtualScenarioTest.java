@@ -282,7 +282,8 @@ class VirtualScenarioTest {
                 step = [{at = "100ms", fault = "crash", target = "leader"}]
                 """);
         try (ClusterUnderTest target = ScenarioClusterFactory.virtual(scenario, 1)) {
-            assertEquals(1e9, new ScenarioRun(scenario, crashingLate(target)).run().failoverNs(),
+            assertEquals(1e9,
+                    (double) new ScenarioRun(scenario, crashingLate(target)).run().failoverNs(),
                     5e8);
         }
     }
