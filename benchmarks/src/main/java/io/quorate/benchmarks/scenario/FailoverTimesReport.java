@@ -29,7 +29,8 @@ public final class FailoverTimesReport {
                     times -> times.get(Measure.STREAM_END_NS)),
             new Line("  of which: from then to suspicion",
                     times -> times.containsKey(Measure.STREAM_END_NS)
-                            ? times.get(Measure.DETECT_NS) - times.get(Measure.STREAM_END_NS) : null),
+                            ? times.get(Measure.DETECT_NS) - times.get(Measure.STREAM_END_NS)
+                            : null),
             new Line(Measure.STAND_NS), new Line(Measure.VOTE_NS), new Line(Measure.ANNOUNCE_NS),
             new Line(Measure.ESTABLISH_NS), new Line(Measure.CLIENT_NS));
 

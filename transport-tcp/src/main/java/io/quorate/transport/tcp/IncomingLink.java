@@ -131,8 +131,8 @@ final class IncomingLink implements Connection.Owner {
             sealing.reject();
             sealing.warn(endpoint.sockets.nowNs, () -> "cannot establish an encrypted connection"
                     + " with " + (of.from() == 0 ? "a client" : "a peer that claims to be member "
-                            + of.from()) + " at " + connection.remoteAddress() + ": it has no keys, but"
-                    + " security is required");
+                            + of.from()) + " at " + connection.remoteAddress()
+                    + ": it has no keys, but security is required");
         }
         answer(of, answer);
         connection.finish();
