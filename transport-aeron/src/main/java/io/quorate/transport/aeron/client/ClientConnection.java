@@ -56,6 +56,7 @@ final class ClientConnection {
     private final UnsafeBuffer endpoint = new UnsafeBuffer(0, 0);
     private final ConnectRetryTimer retry = new ConnectRetryTimer();
     private ReplySubscriptions.Replies port;
+    private ReplySubscriptions.Request nextPort;        // null unless the port is being replaced
     private Subscription replies;
     private ExclusivePublication publication;
     private ExclusivePublication former;   // replaced by a longer one, open for late replies
@@ -94,11 +95,11 @@ final class ClientConnection {
         reader = sealing == null ? new FragmentAssembler(new ChunkedMessage.Assembler(onFrame))
                 : sealing;
         connect.speaker(clusterId, 0, 0);
-        listen();
+        listen(ports.open(target.member()));
     }
 
-    private void listen() {
-        port = ports.open(target.member());
+    private void listen(final ReplySubscriptions.Replies opened) {
+        port = opened;
         replies = port.subscription();
         endpoint.wrap(port.endpoint().getBytes(StandardCharsets.US_ASCII));
         connect.kind(ClientRequest.CONNECT, 0).correlation(replies.streamId())
@@ -138,6 +139,9 @@ final class ClientConnection {
         closeFormer();
         if (publication != null) {
             publication.close();
+        }
+        if (nextPort != null) {
+            nextPort.cancel();
         }
         replies.close();
     }
@@ -245,6 +249,9 @@ final class ClientConnection {
             awaitDriver();
             retry.start(nowNs);
         }
+        if (nextPort != null && registrationId == NO_REQUEST) {
+            awaitPort(nowNs);
+        }
         if (sealing != null && !sealing.isReady()) {
             tendKeys(nowNs);
         }
@@ -257,13 +264,15 @@ final class ClientConnection {
             connect(nowNs);
         } else if (registrationId == NO_REQUEST && retry.expire(nowNs)) {
             final boolean hasMoved = ports.hasMoved(target.member(), port);
-            if (hasMoved) {
-                listenAnew();
-            }
             if (hasMoved || !hasConnected) {
                 sockets.abandon(target.channel(), socket);
             }
-            connect(nowNs);
+            if (hasMoved) {
+                retry.start(nowNs);
+                listenAnew(nowNs);
+            } else {
+                connect(nowNs);
+            }
         }
         return false;
     }
@@ -308,8 +317,7 @@ final class ClientConnection {
         silences++;
         if (silences == 1 || ports.hasMoved(target.member(), port)) {
             ports.abandon(port);
-            listenAnew();
-            connect(nowNs);
+            listenAnew(nowNs);
         } else if (silences == 2 && sealing != null && sealing.whySilent() != null) {
             AeronErrors.warn("this client cannot establish an encrypted connection with member "
                     + target.member().id() + " at " + target.endpoint() + ": "
@@ -323,15 +331,38 @@ final class ClientConnection {
         }
     }
 
-    /** Replaces the subscription; keeps the old one if that fails. */
-    private void listenAnew() {
-        final Subscription old = replies;
+    /**
+     * Begins to replace the subscription, and then the publication. It does not wait, because a
+     * busy driver can take seconds, and this thread may run many other clients.
+     */
+    private void listenAnew(final long nowNs) {
         try {
-            listen();
-            old.close();
+            nextPort = nextPort == null ? ports.request(target.member()) : nextPort;
+        } catch (final TransportException | AeronException refused) {
+            errors.onError(refused);
+            connect(nowNs);
+        }
+    }
+
+    /** Keeps the old subscription if the member has answered there, or the new one has failed. */
+    private void awaitPort(final long nowNs) {
+        if (isReady()) {
+            nextPort.cancel();
+            nextPort = null;
+            return;
+        }
+        try {
+            final ReplySubscriptions.Replies opened = nextPort.poll(nowNs);
+            if (opened == null) {
+                return;
+            }
+            replies.close();
+            listen(opened);
         } catch (final TransportException | AeronException refused) {
             errors.onError(refused);
         }
+        nextPort = null;
+        connect(nowNs);
     }
 
     private void connect(final long nowNs) {

@@ -25,8 +25,6 @@ import org.agrona.collections.Int2ObjectHashMap;
  */
 public final class ClientConnections implements AeronResources {
     private static final long TEND_NS = TimeUnit.MILLISECONDS.toNanos(10);
-    // A client that did not run for so long may have been given up by members.
-    private static final long PAUSE_NS = DriverSettings.SILENCE_NS / 4 * 3;
     private static final long LOOK_UP_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long FIRST_LOOK_UP_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
@@ -147,10 +145,11 @@ public final class ClientConnections implements AeronResources {
 
     /**
      * Reconnects to all members if this client was paused for long, as its connections may have
-     * timed out unnoticed.
+     * timed out unnoticed. They have not if the driver ran meanwhile. Reconnecting then would keep
+     * a thread with many clients so busy that each of them saw another pause.
      */
     private void noticePause(final long nowNs) {
-        if (nowNs - ranNs > PAUSE_NS) {
+        if (nowNs - ranNs > DriverSettings.PAUSE_NS && !driver.hasRunSince(ranNs, nowNs)) {
             for (final ClientConnection link : links) {
                 link.renew(nowNs);
             }

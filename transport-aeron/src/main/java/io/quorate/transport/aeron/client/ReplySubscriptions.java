@@ -34,6 +34,48 @@ final class ReplySubscriptions {
     record Replies(Subscription subscription, String localAddress, String endpoint) {
     }
 
+    /** A subscription that the driver has been asked for. */
+    final class Request {
+        private final long registrationId;
+        private final String local;
+        private Subscription subscription;               // null until the driver has added it
+        private long addedNs;
+
+        private Request(final long registrationId, final String local) {
+            this.registrationId = registrationId;
+            this.local = local;
+        }
+
+        /**
+         * Returns the subscription once it has its port, and null until then. Never waits.
+         *
+         * @throws TransportException if it gets no port
+         * @throws AeronException     if the driver refuses
+         */
+        Replies poll(final long nowNs) {
+            if (subscription == null) {
+                subscription = connection.aeron().getSubscription(registrationId);
+                addedNs = nowNs;
+            }
+            if (subscription == null) {
+                return null;
+            }
+            final String endpoint = addresses.isUdp() ? subscription.resolvedEndpoint() : local;
+            if (endpoint == null && nowNs - addedNs > TIMEOUT_NS) {
+                throw giveUp(subscription);
+            }
+            return endpoint == null ? null : new Replies(subscription, local, endpoint);
+        }
+
+        void cancel() {
+            if (subscription == null) {
+                connection.aeron().asyncRemoveSubscription(registrationId);
+            } else {
+                subscription.close();
+            }
+        }
+    }
+
     ReplySubscriptions(final DriverConnection connection, final MemberAddresses addresses) {
         this.connection = connection;
         this.addresses = addresses;
@@ -46,15 +88,26 @@ final class ReplySubscriptions {
      * @throws AeronException     if the driver refuses
      */
     Replies open(final Peer member) {
-        final Aeron aeron = connection.aeron();
         final String local = addresses.freeEndpoint(member);
+        final Subscription subscription =
+                connection.aeron().addSubscription(channel(local), nextStream++);
+        return new Replies(subscription, local, addresses.isUdp() ? resolved(subscription) : local);
+    }
+
+    /** As {@link #open}, but does not wait for the driver. */
+    Request request(final Peer member) {
+        final String local = addresses.freeEndpoint(member);
+        return new Request(connection.aeron().asyncAddSubscription(channel(local), nextStream++),
+                local);
+    }
+
+    private String channel(final String local) {
         final ChannelUriStringBuilder channel = addresses.channelToClient(local);
         if (addresses.isUdp()) {
             channel.tags(tagByLocalAddress.computeIfAbsent(local,
-                    first -> Long.toString(aeron.nextCorrelationId())));
+                    first -> Long.toString(connection.aeron().nextCorrelationId())));
         }
-        final Subscription subscription = aeron.addSubscription(channel.build(), nextStream++);
-        return new Replies(subscription, local, addresses.isUdp() ? resolved(subscription) : local);
+        return channel.build();
     }
 
     /** Makes later subscriptions stop sharing the port of {@code replies}. */
@@ -77,10 +130,7 @@ final class ReplySubscriptions {
         String endpoint = subscription.resolvedEndpoint();
         while (endpoint == null) {
             if (System.nanoTime() - startNs > TIMEOUT_NS) {
-                subscription.close();
-                throw new TransportException("the Aeron media driver in "
-                        + connection.driver().directory() + " did not assign a port to this"
-                        + " client");
+                throw giveUp(subscription);
             }
             connection.driver().runner().run();
             connection.aeron().conductorAgentInvoker().invoke();
@@ -88,5 +138,11 @@ final class ReplySubscriptions {
             endpoint = subscription.resolvedEndpoint();
         }
         return endpoint;
+    }
+
+    private TransportException giveUp(final Subscription subscription) {
+        subscription.close();
+        return new TransportException("the Aeron media driver in " + connection.driver().directory()
+                + " did not assign a port to this client");
     }
 }

@@ -282,6 +282,14 @@ public final class DriverHandle implements AutoCloseable {
         return selector;
     }
 
+    /**
+     * Whether the driver's own thread has certainly kept its streams open from {@code sinceNs}
+     * until now. False for a driver that is external, or that its transports run.
+     */
+    public boolean hasRunSince(final long sinceNs, final long nowNs) {
+        return thread != null && thread.hasRunSince(sinceNs, nowNs);
+    }
+
     ApplicationClientDetector applicationClients() {
         return applicationClients;
     }

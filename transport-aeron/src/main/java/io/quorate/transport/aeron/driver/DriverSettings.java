@@ -23,6 +23,8 @@ public final class DriverSettings {
     private static final long STATUS_NS = TimeUnit.MILLISECONDS.toNanos(100);
     // After this silence the other end is taken for gone. Heartbeats come every 100 ms.
     public static final long SILENCE_NS = TimeUnit.MILLISECONDS.toNanos(1_000);
+    /** A driver that did not run for so long may have been given up by its peers. */
+    public static final long PAUSE_NS = SILENCE_NS / 4 * 3;
     // How long a thread may be busy with something else before its driver takes it for dead. Time
     // in which the whole process is suspended does not count: see MonotonicEpochClock.
     static final long EMBEDDED_TIMEOUT_NS = TimeUnit.SECONDS.toNanos(60);

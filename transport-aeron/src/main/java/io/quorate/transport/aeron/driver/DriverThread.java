@@ -33,12 +33,15 @@ final class DriverThread implements AutoCloseable {
     private final DriverRunner runner;
     private final DriverSocketWaiter sockets;
     private final Thread thread;
+    private final DriverPauses pauses;                   // null for a stand-in
     private volatile boolean isClosed;
 
     private DriverThread(final String name, final DriverRunner runner,
-            final DriverSocketWaiter sockets, final Consumer<DriverThread> loop) {
+            final DriverSocketWaiter sockets, final DriverPauses pauses,
+            final Consumer<DriverThread> loop) {
         this.runner = runner;
         this.sockets = sockets;
+        this.pauses = pauses;
         thread = new Thread(() -> loop.accept(this), name);
         thread.setDaemon(true);
     }
@@ -51,7 +54,8 @@ final class DriverThread implements AutoCloseable {
      */
     static DriverThread running(final String name, final DriverRunner runner,
             final DriverSocketWaiter sockets, final IdleStrategy idle, final Runnable onInput) {
-        return new DriverThread(name, runner, sockets, self -> self.run(idle, onInput)).start();
+        return new DriverThread(name, runner, sockets, new DriverPauses(System.nanoTime()),
+                self -> self.run(idle, onInput)).start();
     }
 
     /**
@@ -61,7 +65,7 @@ final class DriverThread implements AutoCloseable {
      */
     static DriverThread standingIn(final String name, final DriverRunner runner,
             final DriverSocketWaiter sockets, final long silenceNs) {
-        return new DriverThread(name, runner, sockets,
+        return new DriverThread(name, runner, sockets, null,
                 self -> self.standIn(silenceNs / LOOKS_PER_SILENCE)).start();
     }
 
@@ -73,6 +77,7 @@ final class DriverThread implements AutoCloseable {
     private void run(final IdleStrategy idle, final Runnable onInput) {
         final IdleStrategy otherwise = idle == null ? Idle.BACKOFF.strategy() : idle;
         while (isRunning()) {
+            pauses.onCycle(System.nanoTime());
             final int work = runner.runOnDriverThread(onInput);
             if (work > 0 || idle != null || !sockets.awaitSockets(WAIT_NS)) {
                 otherwise.idle(work);
@@ -102,6 +107,11 @@ final class DriverThread implements AutoCloseable {
     private boolean isRunning() {
         Thread.interrupted();                            // only close() ends this thread
         return !isClosed && !runner.hasTerminated();
+    }
+
+    /** Whether this thread has run the driver without a pause from {@code sinceNs} until now. */
+    boolean hasRunSince(final long sinceNs, final long nowNs) {
+        return pauses != null && !pauses.hasPaused(sinceNs, nowNs);
     }
 
     boolean isAlive() {
