@@ -25,6 +25,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 
@@ -58,6 +59,7 @@ import picocli.CommandLine.ScopeType;
               quorate client member.properties list greet
               quorate client member.properties status
               quorate client member.properties members add 4 127.0.0.1:9004
+              quorate client get --help
 
             Answers go to standard output. Errors, warnings and progress go to standard error.
             Exit codes: 0 success; 1 failure; 2 invalid arguments or FILE.
@@ -66,7 +68,9 @@ import picocli.CommandLine.ScopeType;
             9 a lock was lost or was not free; 10 the client's key lacks the required right;
             11 a member refuses its list of keys.""")
 public final class ClientCommand extends Verb {
-    @Parameters(index = "0", paramLabel = "FILE", description = "The cluster's configuration.")
+    // Optional for picocli, which would else refuse "quorate client put --help".
+    @Parameters(index = "0", arity = "0..1", paramLabel = "FILE", hideParamSyntax = true,
+            description = "The cluster's configuration.")
     private Path file;
 
     @Option(names = "--timeout", paramLabel = "TIME", scope = ScopeType.INHERIT,
@@ -85,9 +89,18 @@ public final class ClientCommand extends Verb {
 
     @Override
     public Integer call() {
+        requireFile();
         throw new BadInputException("missing action: use one of "
                 + String.join(", ", spec.subcommands().keySet())
                 + "; see \"quorate client --help\"");
+    }
+
+    /** Refuses a command line without FILE, as picocli does for other parameters. */
+    @Internal
+    public void requireFile() {
+        if (file == null) {
+            throw new ParameterException(spec.commandLine(), "Missing required parameter: 'FILE'");
+        }
     }
 
     /**

@@ -29,6 +29,17 @@ class HelpTest {
     }
 
     @Test
+    void theHelpOfAClientActionNeedsNoFileButTheActionDoes() {
+        final StringWriter text = new StringWriter();
+        final PrintWriter out = new PrintWriter(text, true);
+
+        assertEquals(ExitCode.OK, Main.run(out, out, "client", "get", "--help"));
+        assertTrue(text.toString().contains("Usage: quorate client FILE get"), text::toString);
+        assertEquals(ExitCode.BAD_INPUT, Main.run(out, out, "client", "get", "key"));
+        assertTrue(text.toString().contains("Missing required parameter: 'FILE'"), text::toString);
+    }
+
+    @Test
     void helpWithAVerbShowsTheHelpOfThatVerb() {
         final StringWriter help = new StringWriter();
         final PrintWriter out = new PrintWriter(help, true);

@@ -57,6 +57,7 @@ public abstract class ClientVerb implements Callable<Integer> {
     @Override
     public final Integer call() {
         final ClientCommand client = client();
+        client.requireFile();
         final CommandLine line = spec.commandLine();
         final CommandOutput out = new CommandOutput(line.getOut(), line.getErr(), client.isJson());
         try {
