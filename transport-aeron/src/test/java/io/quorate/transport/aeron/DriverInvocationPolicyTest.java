@@ -29,7 +29,11 @@ class DriverInvocationPolicyTest {
 
     // It stands still, so that a busy machine does not make the loop a slow one.
     private final CachedNanoClock clock = new CachedNanoClock();
-    private final AeronDriver driver = TestDrivers.invoked(clock);
+    private long readingNs;                              // how far each reading moves it
+    private final AeronDriver driver = TestDrivers.invoked(() -> {
+        clock.advance(readingNs);
+        return clock.nanoTime();
+    });
     private final List<Peer> members = FreePorts.members(2);
     private final Transport one = open(1);
     private final Transport two = open(2);
@@ -99,6 +103,25 @@ class DriverInvocationPolicyTest {
         }
         final long runs = driver.handle().runner().runs() - before;
         assertTrue(runs >= 2 * rounds - LIMIT, runs + " runs for " + rounds + " rounds");
+    }
+
+    /** As with a thousand clients. Repeated runs would delay the member's heartbeats. */
+    @Test
+    void aPollDoesNotRepeatALongRunOfTheDriver() {
+        readingNs = TimeUnit.MILLISECONDS.toNanos(50);
+        for (int round = 0; round < 20; round++) {
+            one.send(2, word);
+            one.send(2, letter, body, 0, body.capacity());
+            one.send(2, word);
+            final long before = driver.handle().runner().runs();
+            two.poll((buffer, offset, length) -> heard++, LIMIT);
+            final long runs = driver.handle().runner().runs() - before;
+            assertTrue(runs <= 2, runs + " runs, instead of one before reading and one after it");
+        }
+        Await.until("all messages to arrive", () -> {
+            two.poll((buffer, offset, length) -> heard++, LIMIT);
+            return heard == 3 * 20;
+        });
     }
 
     @Test

@@ -49,7 +49,6 @@ public final class DriverHandle implements AutoCloseable {
     private final ApplicationClientDetector applicationClients;    // null if external
     private final SendSocketChooser sendSockets = new SendSocketChooser();
     private final Set<String> members = ConcurrentHashMap.newKeySet();
-    private NanoClock pollClock = System::nanoTime;
     private volatile boolean isClosed;
 
     /** Which threads run an embedded driver. */
@@ -130,7 +129,7 @@ public final class DriverHandle implements AutoCloseable {
     /** Starts an invoked driver whose transports tell by that clock how often they are polled. */
     public static DriverHandle invoked(final NanoClock pollClock) {
         final DriverHandle driver = invoked(DriverSettings.SILENCE_NS);
-        driver.pollClock = pollClock;
+        driver.runner.useClock(pollClock);
         return driver;
     }
 
@@ -264,10 +263,6 @@ public final class DriverHandle implements AutoCloseable {
                 .driverAgentInvoker(
                         runner.guardedInvoker(mediaDriver.context().errorHandler(), directory))
                 .driverTimeoutMs(TimeUnit.NANOSECONDS.toMillis(DriverSettings.EMBEDDED_TIMEOUT_NS));
-    }
-
-    NanoClock pollClock() {
-        return pollClock;
     }
 
     /** Returns what runs an embedded driver. For an external one it does nothing. */

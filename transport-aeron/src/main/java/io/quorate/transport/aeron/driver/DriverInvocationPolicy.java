@@ -51,8 +51,9 @@ public final class DriverInvocationPolicy {
         isCheckDue = polls == 0;
         final boolean isDue = runner.runs() == seenRuns && !isFresh || runner.isBusy()
                 || runner.pending(receiver) > 1;
-        final int work = isDue ? runDriver() : skip();
-        return work + (isCheckDue ? catchUpIfSlow() + runClient() : 0);
+        final long nowNs = runner.nanoTime();
+        final int work = isDue ? runDriver(nowNs) : skip();
+        return work + (isCheckDue ? catchUpIfSlow(nowNs) + runClient() : 0);
     }
 
     /**
@@ -60,17 +61,17 @@ public final class DriverInvocationPolicy {
      * the driver takes one command, so they would queue up for longer than an attempt to connect
      * lasts, and each new attempt would add more.
      */
-    private int catchUpIfSlow() {
-        final long nowNs = driver.pollClock().nanoTime();
+    private int catchUpIfSlow(final long nowNs) {
         final boolean isSlow = !hasAwaited && nowNs - checkedNs > SLOW_NS;
         checkedNs = nowNs;
         hasAwaited = false;
         int runs = 0;
         if (isSlow) {
             polls = POLLS_PER_CHECK - 1;
-            while (runs < SLOW_RUNS_MAX && runDriver() > 0) {
+            while (runs < SLOW_RUNS_MAX && runner.hasTimeLeft(nowNs) && runDriver(nowNs) > 0) {
                 runs++;
             }
+            checkedNs = runner.nanoTime();       // else this would make the next poll a slow one
         }
         return runs;
     }
@@ -86,7 +87,7 @@ public final class DriverInvocationPolicy {
      */
     public int afterEmptyPoll() {
         if (runner.hasToSend() && runner.isInvoked() && !driver.selector().hasOneClient()) {
-            return runDriver();
+            return runDriver(runner.nanoTime());
         }
         flush();
         return 0;
@@ -136,14 +137,14 @@ public final class DriverInvocationPolicy {
         return hasWaited;
     }
 
-    private int runDriver() {
+    private int runDriver(final long startNs) {
         int work = 0;
         int moved;
         do {
             moved = runner.run();                          // 0 while another thread runs it
             work += moved;
             // Else datagrams would queue up in a socket.
-        } while (moved > 0 && runner.pending(receiver) > 1);
+        } while (moved > 0 && runner.pending(receiver) > 1 && runner.hasTimeLeft(startNs));
         seenRuns = runner.runs();
         isFresh = true;
         return work;

@@ -2,11 +2,13 @@ package io.quorate.transport.aeron.driver;
 
 import io.quorate.transport.aeron.sockets.DriverSocketWaiter;
 import io.quorate.transport.aeron.sockets.OutgoingStreams;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentInvoker;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * Runs an embedded media driver, for one thread at a time, and counts what waits for the next run.
@@ -18,6 +20,7 @@ public final class DriverRunner {
     private static final int RUNS_MAX = 4;
     private static final int BUSY_BYTES = 4 << 10;
     private static final int RECEIVERS = 16;
+    private static final long TURN_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final AgentInvoker invoker;                 // null if the driver is external
     private final boolean isInvoked;
@@ -28,6 +31,7 @@ public final class DriverRunner {
     // hints: a lost update only delays a run, as each poll runs a driver that nobody else has run.
     private final AtomicBoolean runLock = new AtomicBoolean();
     private final AtomicLong runs = new AtomicLong();   // by threads that poll
+    private NanoClock clock = System::nanoTime;
     private boolean hasToSend;
     private boolean isSettled;
     private boolean isBusy;
@@ -38,6 +42,23 @@ public final class DriverRunner {
         this.isInvoked = isInvoked;
         this.selector = selector;
         this.outgoing = outgoing;
+    }
+
+    void useClock(final NanoClock other) {
+        clock = other;
+    }
+
+    long nanoTime() {
+        return clock.nanoTime();
+    }
+
+    /**
+     * Whether a thread that began to run the driver at {@code startNs} may run it once more. With
+     * a thousand streams each cycle is long and finds work, so a limit on the number of cycles
+     * would keep a leader from its heartbeats for longer than an election timeout.
+     */
+    boolean hasTimeLeft(final long startNs) {
+        return clock.nanoTime() - startNs < TURN_NS;
     }
 
     boolean isInvoked() {
@@ -134,15 +155,17 @@ public final class DriverRunner {
     private int runAlone(final boolean onlySends) {
         runs.setRelease(runs.getPlain() + 1);
         hasToSend = false;
+        final long startNs = clock.nanoTime();
         int all = 0;
-        isBusy = true;
-        for (int i = 0; i < RUNS_MAX && isBusy; i++) {
+        int cycles = 0;
+        do {
             final int work = cycle(onlySends);
             all += work;
             isSettled = work == 0;
             isBusy = onlySends ? !isSettled : work >= BUSY_BYTES;
             countReceived(work);
-        }
+            cycles++;
+        } while (isBusy && cycles < RUNS_MAX && hasTimeLeft(startNs));
         return all;
     }
 
