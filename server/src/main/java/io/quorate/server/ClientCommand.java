@@ -109,10 +109,14 @@ public final class ClientCommand extends Verb {
      */
     @Internal
     public ClusterAccess cluster(final Duration unlessGiven) {
-        if (timeout != null) {
-            return new ClusterAccess(file, Durations.parse(timeout));
-        }
-        return new ClusterAccess(file, unlessGiven).withTimeForHandshakes();
+        final ClusterAccess cluster = new ClusterAccess(file, timeout(unlessGiven));
+        return timeout == null ? cluster.withTimeForHandshakes() : cluster;
+    }
+
+    /** Returns the value of {@code --timeout}, or {@code unlessGiven} without that option. */
+    @Internal
+    public Duration timeout(final Duration unlessGiven) {
+        return timeout == null ? unlessGiven : Durations.parse(timeout);
     }
 
     @Internal

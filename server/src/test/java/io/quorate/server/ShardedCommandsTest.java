@@ -2,14 +2,19 @@ package io.quorate.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.kv.KeyValueMachine;
 import io.quorate.node.FreePorts;
 import io.quorate.node.NodeConfig;
+import io.quorate.server.cli.CommandOutput;
+import io.quorate.server.client.ClusterAccess;
 import io.quorate.server.client.MemberShardStatuses;
 import io.quorate.shard.ShardedNode;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.Writer;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,6 +76,21 @@ class ShardedCommandsTest {
         assertEquals(1, answers.get(0).shards().size(), answers.get(0).problem());
         assertTrue(answers.get(1).problem().startsWith("member.2 = unknown:1 names a host"));
         assertTrue(answers.get(2).problem().startsWith("member.3 = mute:1 names a host"));
+    }
+
+    @Test
+    void aRefusalAfterTheFirstShardIsNotReportedAsBadInput() throws IOException {
+        final ClusterAccess access = new ClusterAccess(file(2), Duration.ofSeconds(1));
+        final PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+
+        assertEquals("shard 1 of 2: no member 4; the earlier shards are done",
+                assertThrows(IllegalStateException.class, () -> access
+                        .eachShard(new CommandOutput(nowhere, nowhere, false), shard -> {
+                            if (shard.shardNumber() == 1) {
+                                throw new BadInputException("no member 4");
+                            }
+                            return "done";
+                        })).getMessage());
     }
 
     @Test

@@ -31,14 +31,19 @@ public final class SnapshotCommand extends ClientVerb {
         cluster.eachShard(out, shard -> snapshots(shard, out));
     }
 
+    /**
+     * A member answers nothing while it copies its state. So it is first asked for its status, to
+     * report one that is down after the usual timeout. The later calls outlast the wait.
+     */
     private String snapshots(final ClusterAccess shard, final CommandOutput out) {
-        final Duration timeout = client().cluster(WRITE_TIMEOUT).timeout();
+        final Duration timeout = client().timeout(WRITE_TIMEOUT);
+        final ClusterAccess patient = shard.withTimeout(timeout.plus(shard.timeout()));
         final StringJoiner done = new StringJoiner(System.lineSeparator());
         for (final Peer member : shard.members(id)) {
-            final long asked = shard.askMember(member, QuorateClient::snapshot).index();
-            final long entry = shard.askMember(member, client -> CompletableFuture.completedFuture(
-                    await(member.id(), asked, () -> client.status().join().positions().snapshot(),
-                            timeout, System::nanoTime, out::note)));
+            shard.askMember(member, QuorateClient::status);
+            final Wait wait = new Wait(member.id(), timeout, System::nanoTime, out::note);
+            final long entry = patient.askMember(member,
+                    client -> CompletableFuture.completedFuture(take(client, wait)));
             done.add("member " + member.id() + ": snapshot of entry " + entry);
             out.add("snapshots", new Json().with("member", member.id())
                     .with("shard", shard.shardNumber()).with("entry", entry));
@@ -46,24 +51,48 @@ public final class SnapshotCommand extends ClientVerb {
         return done.toString();
     }
 
-    /**
-     * Waits until a member's {@code newest} snapshot covers the entry {@code asked}, and returns
-     * the last entry of that snapshot.
-     */
-    static long await(final int member, final long asked, final LongSupplier newest,
-            final Duration timeout, final LongSupplier clockNs, final Consumer<String> progress) {
-        final long startNs = clockNs.getAsLong();
-        long noteSeconds = PROGRESS_SECONDS;
-        for (long entry = newest.getAsLong();; entry = newest.getAsLong()) {
-            if (entry >= asked) {
-                return entry;
-            }
+    /** Asks for a snapshot, and returns its last entry once it is written. */
+    private static long take(final QuorateClient client, final Wait wait) {
+        final long asked = wait.forReply(client.snapshot()).index();
+        long entry;
+        do {
+            entry = wait.forReply(client.status()).positions().snapshot();
+        } while (entry < asked);
+        return entry;
+    }
+
+    /** The wait for one member's snapshot. It shows progress, and ends at the timeout. */
+    static final class Wait {
+        private final int member;
+        private final Duration timeout;
+        private final LongSupplier clockNs;
+        private final Consumer<String> progress;
+        private final long startNs;
+        private long noteSeconds = PROGRESS_SECONDS;
+
+        Wait(final int member, final Duration timeout, final LongSupplier clockNs,
+                final Consumer<String> progress) {
+            this.member = member;
+            this.timeout = timeout;
+            this.clockNs = clockNs;
+            this.progress = progress;
+            startNs = clockNs.getAsLong();
+        }
+
+        <T> T forReply(final CompletableFuture<T> call) {
+            do {
+                pause();
+            } while (!call.isDone());
+            return call.join();
+        }
+
+        private void pause() {
             final Duration waited = Duration.ofNanos(clockNs.getAsLong() - startNs);
             if (waited.compareTo(timeout) > 0) {
-                throw new IllegalStateException("member " + member + " has not finished its"
-                        + " snapshot of entry " + asked + " within the timeout, but the request"
-                        + " is not cancelled; watch \"status\" and the member's log, or run the"
-                        + " command again with a longer --timeout");
+                throw new IllegalStateException("member " + member + " has not reported its"
+                        + " snapshot within the timeout, but the request is not cancelled; watch"
+                        + " \"status\" and the member's log, or run the command again with a longer"
+                        + " --timeout");
             }
             if (waited.toSeconds() >= noteSeconds) {
                 progress.accept("waiting for the snapshot of member " + member + ": "

@@ -65,8 +65,12 @@ public final class ClusterAccess {
      * Returns this access, with extra time for handshakes if the cluster file turns security on.
      */
     public ClusterAccess withTimeForHandshakes() {
-        return hasKeys() ? new ClusterAccess(cluster, timeout.plus(HANDSHAKES), shard, searched)
-                : this;
+        return hasKeys() ? withTimeout(timeout.plus(HANDSHAKES)) : this;
+    }
+
+    /** Returns this access with another timeout for its calls. */
+    public ClusterAccess withTimeout(final Duration other) {
+        return new ClusterAccess(cluster, other, shard, searched);
     }
 
     /** Whether the file turns security on. */
@@ -123,6 +127,10 @@ public final class ClusterAccess {
                                 + " of " + shards() + ": " + e.getMessage()
                                 + "; the earlier shards are done, so run the command again for the"
                                 + " rest");
+            } catch (final BadInputException e) {
+                // The exit code of bad input promises that nothing has run.
+                throw next == 0 ? e : new IllegalStateException("shard " + next + " of " + shards()
+                        + ": " + e.getMessage() + "; the earlier shards are done");
             }
         }
     }

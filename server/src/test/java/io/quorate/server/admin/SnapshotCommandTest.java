@@ -7,10 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Waiting for a snapshot that takes 12 seconds, with a clock that ticks at each poll. */
+/** Waiting for a member that is silent for 12 seconds, with a clock that ticks at each poll. */
 class SnapshotCommandTest {
     private final List<String> notes = new ArrayList<>();
     private long seconds;
@@ -30,11 +31,16 @@ class SnapshotCommandTest {
                         .getMessage();
 
         assertTrue(message.contains("the request is not cancelled"), message);
-        assertEquals(8, seconds);
+        assertEquals(8, seconds - 1, "the second in which it gave up");
     }
 
     private long await(final Duration timeout) {
-        return SnapshotCommand.await(3, 7, () -> ++seconds < 12 ? 2 : 9, timeout,
-                () -> TimeUnit.SECONDS.toNanos(seconds), notes::add);
+        final CompletableFuture<Long> reply = new CompletableFuture<>();
+        return new SnapshotCommand.Wait(3, timeout, () -> {
+            if (seconds == 12) {
+                reply.complete(9L);
+            }
+            return TimeUnit.SECONDS.toNanos(seconds++);
+        }, notes::add).forReply(reply);
     }
 }
