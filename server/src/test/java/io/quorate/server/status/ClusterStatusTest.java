@@ -75,7 +75,7 @@ class ClusterStatusTest {
                         false));
 
         assertEquals("member 2 is a learner and has no vote yet; unless \"members add\" is still"
-                + " running, run \"members promote 2\"", err.toString().strip());
+                + " running, run \"members add 2 host:2\" again", err.toString().strip());
     }
 
     @Test
