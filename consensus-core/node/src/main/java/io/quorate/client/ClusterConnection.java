@@ -217,7 +217,7 @@ final class ClusterConnection {
     private void followLeader(final int leader) {
         members.onLeader(leader, nowNs);
         if (isOtherMember(leader) && !members.isDead(leader, nowNs)
-                && sessionless.areAllQueries() && channel.connect(leader)) {
+                && sessionless.areAllQueries() && connect(leader)) {
             switchTo(leader);
         }
     }
@@ -476,7 +476,7 @@ final class ClusterConnection {
      * other member that does.
      */
     private boolean awaitConnection() {
-        if (!sessionless.hasDue() && !session.hasDue(waiting) || channel.connect(target)) {
+        if (!sessionless.hasDue() && !session.hasDue(waiting) || connect(target)) {
             isConnecting = false;
             return true;
         }

@@ -12,7 +12,7 @@ import org.agrona.concurrent.NanoClock;
  * of a moment ago.
  */
 final class LastAnswerByMember {
-    private static final String UNCONNECTED = "cannot be reached";
+    private static final String UNCONNECTED = "was not connected at the last attempt";
 
     private final ClientSettings settings;
     private final Channel channel;
@@ -50,10 +50,10 @@ final class LastAnswerByMember {
 
     /** Records whether a member is connected; one that is not is skipped, and so never asked. */
     void onConnection(final int member, final boolean isOpen) {
-        if (isOpen) {
-            said.remove(member, UNCONNECTED);
-        } else {
+        if (!isOpen) {
             said.putIfAbsent(member, UNCONNECTED);
+        } else if (!said.isEmpty()) {
+            said.remove(member, UNCONNECTED);
         }
     }
 

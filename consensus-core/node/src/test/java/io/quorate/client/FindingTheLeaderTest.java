@@ -127,7 +127,7 @@ class FindingTheLeaderTest extends ScriptedClient {
         pass(1);
 
         assertEquals(List.of("1: kind 1", "3: kind 1"), said());
-        assertTrue(asked.toString().contains("member 2, which cannot be reached"), asked::toString);
+        assertTrue(asked.toString().contains("member 2, which was not connected"), asked::toString);
     }
 
     @Test
