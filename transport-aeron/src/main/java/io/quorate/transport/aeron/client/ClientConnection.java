@@ -156,13 +156,14 @@ final class ClientConnection {
     }
 
     /**
-     * Closes an expired former publication, and continues handshakes. Call it several times a
-     * second.
+     * Closes an expired former publication, and continues handshakes and the replacement of a port.
+     * Call it several times a second.
      */
     void tend(final long nowNs) {
         if (former != null && nowNs - requestedNs > LATE_ANSWERS_NS) {
             closeFormer();
         }
+        tendPort(nowNs);
         if (sealing != null) {
             tendKeys(nowNs);
         }
@@ -249,9 +250,7 @@ final class ClientConnection {
             awaitDriver();
             retry.start(nowNs);
         }
-        if (nextPort != null && registrationId == NO_REQUEST) {
-            awaitPort(nowNs);
-        }
+        tendPort(nowNs);
         if (sealing != null && !sealing.isReady()) {
             tendKeys(nowNs);
         }
@@ -345,7 +344,10 @@ final class ClientConnection {
     }
 
     /** Keeps the old subscription if the member has answered there, or the new one has failed. */
-    private void awaitPort(final long nowNs) {
+    private void tendPort(final long nowNs) {
+        if (nextPort == null || registrationId != NO_REQUEST) {
+            return;
+        }
         if (isReady()) {
             nextPort.cancel();
             nextPort = null;
