@@ -701,7 +701,7 @@
                 </goals>
                 <configuration>
                   <skip>${maven.deploy.skip}</skip>
-                  <excludePackageNames>io.quorate.checkpoint:io.quorate.linux:io.quorate.locks.*:io.quorate.node.*:io.quorate.sealing:io.quorate.sim.*:io.quorate.sockets:io.quorate.storage:io.quorate.transport.aeron.*:io.quorate.waits:io.quorate.warmup</excludePackageNames>
+                  <excludePackageNames>io.quorate.checkpoint:io.quorate.linux:io.quorate.locks.*:io.quorate.node.*:io.quorate.sealing:io.quorate.server.admin:io.quorate.server.cli:io.quorate.server.client:io.quorate.server.locks:io.quorate.server.status:io.quorate.server.store:io.quorate.sim.*:io.quorate.sockets:io.quorate.storage:io.quorate.transport.aeron.*:io.quorate.waits:io.quorate.warmup</excludePackageNames>
                   <doclint>none</doclint>
                   <detectJavaApiLink>false</detectJavaApiLink>
                   <notimestamp>true</notimestamp>
