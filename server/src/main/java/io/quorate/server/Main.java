@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine;
 
@@ -55,10 +56,12 @@ public final class Main {
             out.println(Version.line());
             return ExitCode.OK;
         }
-        if (arguments.length == 2 && arguments[0].equals("help")) {
-            return run(out, err, arguments[1], "--help");
-        }
         final CommandLine commands = commands();
+        if (arguments.length > 1 && arguments[0].equals("help") && (SHORT_FORMS
+                .contains(arguments[1]) || commands.getSubcommands().containsKey(arguments[1]))) {
+            return run(out, err, Stream.concat(Stream.of(arguments).skip(1), Stream.of("--help"))
+                    .toArray(String[]::new));
+        }
         if (arguments.length == 0 || HELP.contains(arguments[0])) {
             commands.usage(out);
             return ExitCode.OK;

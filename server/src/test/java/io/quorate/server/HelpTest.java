@@ -46,5 +46,8 @@ class HelpTest {
 
         assertEquals(ExitCode.OK, Main.run(out, out, "help", "client"));
         assertTrue(help.toString().contains("Usage: quorate client FILE ACTION"), help::toString);
+        assertEquals(ExitCode.OK, Main.run(out, out, "help", "client", "get"));
+        assertTrue(help.toString().contains("Usage: quorate client FILE get"), help::toString);
+        assertEquals(ExitCode.OK, Main.run(out, out, "help", "nothing"));
     }
 }
