@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -145,6 +146,12 @@ class TimersSimulationTest {
         assertTrue(Simulation.of(seed).minutes(1)
                 .with(Fault.MOVED_MEMBER, Fault.DIFFERING_FILES, Fault.CLONE, Fault.LONG_OUTAGE)
                 .run().coverage().of(Fault.LONG_OUTAGE) > 0);
+    }
+
+    /** The leader's clock is set a day ahead less than a heartbeat before the last command. */
+    @Test
+    void aDriftThatTheNextHeartbeatEndsDoesNotLastThroughQuietHours() {
+        assertTrue(Simulation.of(718).minutes(5).run().coverage().of(Fault.QUIET_HOURS) > 0);
     }
 
     @ParameterizedTest

@@ -37,9 +37,13 @@ public final class LongOutages extends OptionalFaultInjector {
         sim.nodes.forEach(SimulatedNode::startIfDown);
     }
 
-    /** Lets hours pass in which the processes run and no command arrives. */
+    /**
+     * Lets hours pass in which the processes run and no command arrives. Their first moments are
+     * simulated, because a leader learns of a changed clock only by its next heartbeat.
+     */
     public void passQuietHours() {
         sim.struck(Fault.QUIET_HOURS, sim.nodes);
+        sim.time.runFor(sim.cluster.electionNsMax());
         skipHours("no commands arrive; duration in seconds:");
     }
 
