@@ -121,6 +121,9 @@ public final class DutyCycle {
         peerAddresses.refresh(nowNs);                            // where are the members?
         peerAddresses.logNewWarnings(warn);
         work += raft.emit(transport);                            // messages to members
+        if (apply.snapshots.isAsked()) {
+            pipeline.router.flush();         // or the client would ask again during a long copy
+        }
         transport.flush();                                       // peers need not wait for the rest
         work += apply.doWork(nowNs);                             // snapshots, state machine
         work += pipeline.expireRequests(nowNs);                  // requests of unknown outcome
