@@ -2,6 +2,8 @@ package io.quorate.server.admin;
 
 import io.quorate.client.QuorateClient;
 import io.quorate.port.TransportFactory.Peer;
+import io.quorate.server.cli.CommandFailedException;
+import io.quorate.server.cli.CommandFailureCode;
 import io.quorate.server.cli.CommandOutput;
 import io.quorate.server.cli.Json;
 import io.quorate.server.client.ClientVerb;
@@ -21,6 +23,7 @@ public final class SnapshotCommand extends ClientVerb {
     private static final Duration WRITE_TIMEOUT = Duration.ofMinutes(1);
     private static final long PAUSE_NS = 20_000_000;
     private static final long PROGRESS_SECONDS = 5;
+    private static final long SILENT_SECONDS = 2;        // a member that runs answers sooner
 
     @Parameters(paramLabel = "ID", arity = "0..1",
             description = "The member's id. Default: all members.")
@@ -68,6 +71,7 @@ public final class SnapshotCommand extends ClientVerb {
         private final LongSupplier clockNs;
         private final Consumer<String> progress;
         private final long startNs;
+        private Duration waited = Duration.ZERO;
         private long noteSeconds = PROGRESS_SECONDS;
 
         Wait(final int member, final Duration timeout, final LongSupplier clockNs,
@@ -80,20 +84,30 @@ public final class SnapshotCommand extends ClientVerb {
         }
 
         <T> T forReply(final CompletableFuture<T> call) {
+            final Duration askedAfter = waited;
             do {
+                waited = Duration.ofNanos(clockNs.getAsLong() - startNs);
+                if (waited.compareTo(timeout) > 0) {
+                    throw failure(waited.minus(askedAfter).toSeconds());
+                }
                 pause();
             } while (!call.isDone());
             return call.join();
         }
 
-        private void pause() {
-            final Duration waited = Duration.ofNanos(clockNs.getAsLong() - startNs);
-            if (waited.compareTo(timeout) > 0) {
-                throw new IllegalStateException("member " + member + " has not reported its"
-                        + " snapshot within the timeout, but the request is not cancelled; watch"
-                        + " \"status\" and the member's log, or run the command again with a longer"
-                        + " --timeout");
+        private IllegalStateException failure(final long silentSeconds) {
+            final String advice = "; the request is not cancelled, so watch \"status\" and the"
+                    + " member's log, and give a longer --timeout next time";
+            if (silentSeconds < SILENT_SECONDS) {
+                return new IllegalStateException("member " + member + " has not finished its"
+                        + " snapshot within the timeout" + advice);
             }
+            return new CommandFailedException(CommandFailureCode.MEMBER_DOWN, "member " + member
+                    + " has not answered for " + silentSeconds + " s, because it is down or still"
+                    + " copying its state" + advice);
+        }
+
+        private void pause() {
             if (waited.toSeconds() >= noteSeconds) {
                 progress.accept("waiting for the snapshot of member " + member + ": "
                         + waited.toSeconds() + " s so far");

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.server.cli.CommandFailedException;
+import io.quorate.server.cli.CommandFailureCode;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -25,13 +27,26 @@ class SnapshotCommandTest {
     }
 
     @Test
-    void aTimeoutSaysThatTheSnapshotMayStillCome() {
-        final String message =
-                assertThrows(IllegalStateException.class, () -> await(Duration.ofSeconds(7)))
-                        .getMessage();
+    void aMemberThatIsSilentAtTheTimeoutCountsAsDown() {
+        final CommandFailedException failure =
+                assertThrows(CommandFailedException.class, () -> await(Duration.ofSeconds(7)));
 
-        assertTrue(message.contains("the request is not cancelled"), message);
-        assertEquals(8, seconds - 1, "the second in which it gave up");
+        assertEquals(CommandFailureCode.MEMBER_DOWN, failure.failure());
+        assertTrue(failure.getMessage().contains("has not answered for 8 s"), failure::getMessage);
+    }
+
+    @Test
+    void aMemberThatAnswersAtTheTimeoutIsStillWriting() {
+        final SnapshotCommand.Wait wait = new SnapshotCommand.Wait(3, Duration.ofSeconds(1),
+                () -> TimeUnit.SECONDS.toNanos(seconds++), notes::add);
+        final CompletableFuture<String> status = CompletableFuture.completedFuture("no snapshot");
+        assertEquals("no snapshot", wait.forReply(status));
+
+        final IllegalStateException failure =
+                assertThrows(IllegalStateException.class, () -> wait.forReply(status));
+
+        assertEquals(CommandFailureCode.FAILED, CommandFailureCode.of(failure));
+        assertTrue(failure.getMessage().contains("is not cancelled"), failure::getMessage);
     }
 
     private long await(final Duration timeout) {
