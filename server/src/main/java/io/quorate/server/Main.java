@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import io.quorate.server.cli.Printable;
 import io.quorate.server.cli.StandardOutput;
 import io.quorate.server.cli.Version;
 import java.io.PrintWriter;
@@ -8,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine;
 
@@ -57,10 +57,8 @@ public final class Main {
             return ExitCode.OK;
         }
         final CommandLine commands = commands();
-        if (arguments.length > 1 && arguments[0].equals("help") && (SHORT_FORMS
-                .contains(arguments[1]) || commands.getSubcommands().containsKey(arguments[1]))) {
-            return run(out, err, Stream.concat(Stream.of(arguments).skip(1), Stream.of("--help"))
-                    .toArray(String[]::new));
+        if (arguments.length > 1 && arguments[0].equals("help")) {
+            return run(out, err, askingForHelp(commands, err, arguments));
         }
         if (arguments.length == 0 || HELP.contains(arguments[0])) {
             commands.usage(out);
@@ -68,6 +66,31 @@ public final class Main {
         }
         return new CommandRunner(out, err, UnaryOperator.identity())
                 .run(commands, inFull(arguments));
+    }
+
+    /**
+     * Turns {@code help VERB ACTION} into {@code VERB ACTION --help}. It drops all other words,
+     * because after some of them {@code --help} would count as data, and the action would run.
+     */
+    private static String[] askingForHelp(final CommandLine commands, final PrintWriter err,
+            final String... arguments) {
+        final List<String> words = new ArrayList<>(List.of(arguments).subList(1, arguments.length));
+        if (SHORT_FORMS.contains(words.get(0))) {
+            words.add(0, "client");
+        }
+        final List<String> names = new ArrayList<>();
+        CommandLine level = commands;
+        for (final String word : words) {
+            if (level.getSubcommands().containsKey(word)) {
+                level = level.getSubcommands().get(word);
+                names.add(word);
+            } else {
+                err.println(Printable.message("quorate: help ignores \"" + word + "\", which is no"
+                        + " part of \"" + level.getCommandSpec().qualifiedName() + "\""));
+            }
+        }
+        names.add("--help");
+        return names.toArray(String[]::new);
     }
 
     /** All verbs, ready to parse one command. */

@@ -48,6 +48,18 @@ class HelpTest {
         assertTrue(help.toString().contains("Usage: quorate client FILE ACTION"), help::toString);
         assertEquals(ExitCode.OK, Main.run(out, out, "help", "client", "get"));
         assertTrue(help.toString().contains("Usage: quorate client FILE get"), help::toString);
-        assertEquals(ExitCode.OK, Main.run(out, out, "help", "nothing"));
+        assertEquals(ExitCode.OK, Main.run(out, out, "help", "members", "add"));
+        assertTrue(help.toString().contains("client FILE members add"), help::toString);
+    }
+
+    @Test
+    void helpNeverRunsTheActionAndNamesTheWordsThatItIgnores() {
+        final StringWriter help = new StringWriter();
+        final PrintWriter out = new PrintWriter(help, true);
+
+        assertEquals(ExitCode.OK, Main.run(out, out, "help", "client", "f", "put", "--", "k"));
+
+        assertTrue(help.toString().contains("Usage: quorate client FILE put"), help::toString);
+        assertTrue(help.toString().contains("help ignores \"k\""), help::toString);
     }
 }
