@@ -83,7 +83,8 @@ class ShardedCommandsTest {
         final ClusterAccess access = new ClusterAccess(file(2), Duration.ofSeconds(1));
         final PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
 
-        assertEquals("shard 1 of 2: no member 4; the earlier shards are done",
+        assertEquals("shard 1 of 2: no member 4; the earlier shards are done, so they differ from"
+                + " this one; if \"members add\" was aborted, repeat it",
                 assertThrows(IllegalStateException.class, () -> access
                         .eachShard(new CommandOutput(nowhere, nowhere, false), shard -> {
                             if (shard.shardNumber() == 1) {

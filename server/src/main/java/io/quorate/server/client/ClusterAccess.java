@@ -123,16 +123,18 @@ public final class ClusterAccess {
                 out.print(shards() == 1 ? done : "shard " + next + ": " + done);
             } catch (final IllegalStateException e) {
                 throw shards() == 1 ? e : new CommandFailedException(CommandFailureCode.of(e),
-                        "shard " + next
-                                + " of " + shards() + ": " + e.getMessage()
-                                + "; the earlier shards are done, so run the command again for the"
-                                + " rest");
+                        inShard(next, e, "so run the command again for the rest"));
             } catch (final BadInputException e) {
                 // The exit code of bad input promises that nothing has run.
-                throw next == 0 ? e : new IllegalStateException("shard " + next + " of " + shards()
-                        + ": " + e.getMessage() + "; the earlier shards are done");
+                throw next == 0 ? e : new IllegalStateException(inShard(next, e,
+                        "so they differ from this one; if \"members add\" was aborted, repeat it"));
             }
         }
+    }
+
+    private String inShard(final int failed, final RuntimeException failure, final String advice) {
+        return "shard " + failed + " of " + shards() + ": " + failure.getMessage()
+                + (failed == 0 ? "" : "; the earlier shards are done, " + advice);
     }
 
     /** The same for actions of leaders. It finds out only once which addresses are of use. */

@@ -87,8 +87,7 @@ public record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
         if (answer.shards().stream()
                 .anyMatch(status -> status != null && status.memberRole() == MemberRole.LEARNER)) {
             out.note("member " + id + " is a learner and has no vote yet; unless \"members add\" is"
-                    + " still running, run \"members add " + id + " " + answer.member().address()
-                    + "\" again");
+                    + " still running, run it again, with the address that \"members\" shows");
         }
     }
 

@@ -75,7 +75,8 @@ class ClusterStatusTest {
                         false));
 
         assertEquals("member 2 is a learner and has no vote yet; unless \"members add\" is still"
-                + " running, run \"members add 2 host:2\" again", err.toString().strip());
+                + " running, run it again, with the address that \"members\" shows",
+                err.toString().strip());
     }
 
     @Test
