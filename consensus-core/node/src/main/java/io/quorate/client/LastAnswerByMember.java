@@ -66,10 +66,6 @@ final class LastAnswerByMember {
         return channel.foreignMember() != 0 && !hasAnyAnswered();
     }
 
-    long clusterId() {
-        return settings.clusterId();
-    }
-
     Map<Integer, String> members() {
         return channel.members().isEmpty() ? settings.members() : channel.members();
     }

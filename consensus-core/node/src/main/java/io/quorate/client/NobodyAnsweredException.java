@@ -13,7 +13,7 @@ public final class NobodyAnsweredException extends ClientException {
     NobodyAnsweredException(final CallKind kind, final LastAnswerByMember asked) {
         super(Outcome.NOT_LEADER, "nobody answered the " + kind + ", and nothing was executed; "
                 + asked + ". Check that the members are running, and that they have these ids and"
-                + " addresses and cluster.id = " + asked.clusterId() + "; with security, check that"
-                + " they and this client list each other's keys");
+                + " addresses, and this client's cluster.id and number of shards; with security,"
+                + " check that they and this client list each other's keys");
     }
 }

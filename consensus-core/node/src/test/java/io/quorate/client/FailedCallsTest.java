@@ -120,7 +120,7 @@ class FailedCallsTest {
             }
             final String message = failure(NobodyAnsweredException.class, call).getMessage();
             assertTrue(message.contains("member 2 at beta:9001"), message);
-            assertTrue(message.contains("cluster.id = 7"), message);
+            assertTrue(message.contains("cluster.id and number of shards"), message);
         }
     }
 
