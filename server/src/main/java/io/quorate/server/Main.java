@@ -85,8 +85,8 @@ public final class Main {
                 level = level.getSubcommands().get(word);
                 names.add(word);
             } else {
-                err.println(Printable.message("quorate: help ignores \"" + word + "\", which is no"
-                        + " part of \"" + level.getCommandSpec().qualifiedName() + "\""));
+                err.println(Printable.message("quorate: help ignores \"" + word + "\", which is"
+                        + " not an action of \"" + level.getCommandSpec().qualifiedName() + "\""));
             }
         }
         names.add("--help");
