@@ -96,8 +96,9 @@ public final class SnapshotCommand extends ClientVerb {
         }
 
         private IllegalStateException failure(final long silentSeconds) {
-            final String advice = "; the request is not cancelled, so watch \"status\" and the"
-                    + " member's log, and give a longer --timeout next time";
+            final String advice = "; the request is not cancelled, unless the member has"
+                    + " restarted; see the member's log, or run the command again with a longer"
+                    + " --timeout";
             if (silentSeconds < SILENT_SECONDS) {
                 return new IllegalStateException("member " + member + " has not finished its"
                         + " snapshot within the timeout" + advice);
