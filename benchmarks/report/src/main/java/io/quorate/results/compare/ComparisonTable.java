@@ -32,7 +32,7 @@ public final class ComparisonTable {
         return render(comparison, TextTable::toString);
     }
 
-    /** Formats for a terminal the runs, only the headline rows, and how the runs differ. */
+    /** Formats for a terminal the runs, only the headline rows, the noise, and how they differ. */
     public static String headlines(final Comparison comparison) {
         final StringBuilder out = new StringBuilder(sides(comparison) + "\n");
         final List<ComparisonRow> rows =
@@ -40,6 +40,7 @@ public final class ComparisonTable {
         if (!rows.isEmpty()) {
             out.append(table(comparison, rows)).append('\n');
         }
+        NoiseTable.sentence(comparison).ifPresent(noise -> out.append(noise).append('\n'));
         comparison.caveats().forEach(note -> out.append("note: ").append(note).append('\n'));
         return out.toString();
     }
@@ -153,7 +154,8 @@ public final class ComparisonTable {
         }
         return row.moreForks() >= ComparisonRow.MANY
                 ? ": " + ComparisonRow.MANY + " more forks would not settle it"
-                : ": try " + row.moreForks() + " more forks each";
+                : ": try " + row.moreForks() + " more fork" + (row.moreForks() == 1 ? "" : "s")
+                        + " each";
     }
 
     private static String legend(final Comparison comparison) {

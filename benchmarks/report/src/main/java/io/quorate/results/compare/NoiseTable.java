@@ -35,14 +35,22 @@ public final class NoiseTable {
                         : "Without them:\n\n" + SummaryTable.of(left, run.series()));
     }
 
+    /** Says how many samples of two compared runs were disturbed; empty if that is not known. */
+    static Optional<String> sentence(final Comparison comparison) {
+        final String a = comparison.a().noiseSentence();
+        final String b = comparison.b().noiseSentence();
+        return a.isEmpty() || b.isEmpty() ? Optional.empty()
+                : Optional.of("noise: A " + a + ", B " + b);
+    }
+
     /** Formats the noise of two compared runs, and their comparison without disturbed samples. */
     static String render(final Comparison comparison) {
+        return sentence(comparison).map(sentence -> render(comparison, sentence)).orElse("");
+    }
+
+    private static String render(final Comparison comparison, final String sentence) {
         final RecordedRun a = comparison.a();
         final RecordedRun b = comparison.b();
-        if (a.noiseSentence().isEmpty() || b.noiseSentence().isEmpty()) {
-            return "";
-        }
-        final String sentence = "noise: A " + a.noiseSentence() + ", B " + b.noiseSentence();
         final Optional<RecordedRun> quietA = a.withoutDisturbed();
         final Optional<RecordedRun> quietB = b.withoutDisturbed();
         if (quietA.isEmpty() && quietB.isEmpty()) {

@@ -78,8 +78,10 @@ class DisturbedSamplesTest {
         assertEquals("1 of 15 samples flagged (steal 1)", run.noiseSentence());
         assertTrue(NoiseTable.render(run).contains("the figures above include them. Without"
                 + " them:"));
-        assertTrue(ComparisonTable.render(Comparison.of(run, run, Comparison.Options.DEFAULT))
-                .contains("noise: A 1 of 15 samples flagged (steal 1), B 1 of 15"));
+        final Comparison both = Comparison.of(run, run, Comparison.Options.DEFAULT);
+        final String noise = "noise: A 1 of 15 samples flagged (steal 1), B 1 of 15";
+        assertTrue(ComparisonTable.render(both).contains(noise));
+        assertTrue(ComparisonTable.headlines(both).contains(noise));
     }
 
     @Test
