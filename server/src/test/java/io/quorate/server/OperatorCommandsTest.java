@@ -11,12 +11,15 @@ import io.quorate.node.NodeConfigBuilder;
 import io.quorate.node.RaftNode;
 import io.quorate.port.Durability;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -159,6 +162,22 @@ class OperatorCommandsTest {
 
         assertSays("0 ", address(3 - leader), said);
         assertFalse(said.contains(address(leader)), said);
+    }
+
+    @Test
+    @Tag("long")
+    void aMemberThatStartsAfterTheLeaderHasGivenUpIsAddedWithinTheTimeout() throws IOException {
+        launch(1, 1);
+        final String[] words = {"client", file(1).toString(), "members", "add", "2", address(2)};
+        final StringWriter said = new StringWriter();
+        final PrintWriter out = new PrintWriter(said, true);
+
+        final CompletableFuture<Integer> exitCode =
+                CompletableFuture.supplyAsync(() -> Main.run(out, out, words));
+        Eventually.until("an aborted attempt", () -> said.toString().contains("ABORTED"));
+        launch(2, 3);
+
+        assertSays("0 ", "2       voter", exitCode.join() + " " + said);
     }
 
     @Test

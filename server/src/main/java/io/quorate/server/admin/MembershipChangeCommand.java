@@ -2,9 +2,11 @@ package io.quorate.server.admin;
 
 import io.quorate.client.AdminClient;
 import io.quorate.client.ClientException;
+import io.quorate.client.NotAllowedException;
 import io.quorate.node.MembershipView;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
+import io.quorate.raft.RefusalReason;
 import io.quorate.server.BadInputException;
 import io.quorate.server.cli.CommandOutput;
 import io.quorate.server.client.ClientVerb;
@@ -47,9 +49,9 @@ abstract class MembershipChangeCommand extends ClientVerb {
     @Override
     protected final void run(final ClusterAccess cluster, final CommandOutput out) {
         if (cluster.shards() > 1) {
-            cluster.eachLeader(out, shard -> order(shard) ? "done" : "no change needed");
+            cluster.eachLeader(out, shard -> order(shard, out) ? "done" : "no change needed");
         } else {
-            order(cluster);
+            order(cluster, out);
         }
         out.set("changed", isChanged);
         if (after == null) {
@@ -69,9 +71,9 @@ abstract class MembershipChangeCommand extends ClientVerb {
     /**
      * Makes the membership change in one group, with retries; returns whether a change was sent.
      */
-    private boolean order(final ClusterAccess group) {
+    private boolean order(final ClusterAccess group, final CommandOutput out) {
         final boolean isSent = group.administer(admin -> {
-            final boolean isNeeded = admin.change(this::wantedOrRefused);
+            final boolean isNeeded = change(admin, group.timeout(), out);
             if (group.shardNumber() == 0) {
                 after = membersAfterChange(admin);
             }
@@ -79,6 +81,27 @@ abstract class MembershipChangeCommand extends ClientVerb {
         });
         isChanged |= isSent;
         return isSent;
+    }
+
+    /**
+     * Repeats an aborted change until the timeout. A leader gives up on a new member that stalls
+     * for one election timeout, as one does that is starting or loading another shard.
+     */
+    private boolean change(final AdminClient admin, final Duration timeout,
+            final CommandOutput out) {
+        final long startNs = System.nanoTime();
+        while (true) {
+            try {
+                return admin.change(this::wantedOrRefused);
+            } catch (final NotAllowedException e) {
+                final Duration left = timeout.minusNanos(System.nanoTime() - startNs);
+                if (e.reason() != RefusalReason.ABORTED || left.isNegative()) {
+                    throw e;
+                }
+                out.note("trying again for " + (left.toSeconds() + 1) + " s, after "
+                        + e.getMessage());
+            }
+        }
     }
 
     private MembershipChange wantedOrRefused(final MembershipChange members) {
