@@ -82,7 +82,10 @@ class QuorateScriptTest {
 
     @Test
     void helpWithAVerbShowsTheHelpOfThatVerb() throws Exception {
-        assertEquals(new Outcome(0, "server\nclient\n--help\n"), quorate("help", "client"));
+        assertEquals(new Outcome(0, "server\nhelp\nclient\nget\n"),
+                quorate("help", "client", "get"));
+        assertTrue(quorate("help", "compare", "--").text().endsWith("\ncompare\n--help\n"));
+        assertTrue(quorate("help", "peers", "ycsb").text().endsWith("\npeers\nycsb\n--help\n"));
     }
 
     @Test
