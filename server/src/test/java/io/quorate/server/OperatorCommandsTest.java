@@ -174,7 +174,7 @@ class OperatorCommandsTest {
 
         final CompletableFuture<Integer> exitCode =
                 CompletableFuture.supplyAsync(() -> Main.run(out, out, words));
-        Eventually.until("an aborted attempt", () -> said.toString().contains("ABORTED"));
+        Eventually.until("an aborted attempt", () -> said.toString().contains("has aborted"));
         launch(2, 3);
 
         assertSays("0 ", "2       voter", exitCode.join() + " " + said);

@@ -8,6 +8,7 @@ import io.quorate.raft.Configuration;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.RefusalReason;
 import io.quorate.raft.Role;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -149,21 +150,36 @@ public final class AdminClient {
         }
     }
 
+    /** As {@link #change(UnaryOperator, Runnable)}, for a caller that shows no progress. */
+    public boolean change(final UnaryOperator<MembershipChange> difference) {
+        return change(difference, () -> {});
+    }
+
     /**
      * Changes the members, also if an election comes between. The next leader may have finished the
      * change, be finishing it, or know nothing of it; its log shows which.
      *
+     * <p>It repeats an aborted change until the call's timeout, because a leader gives up on a new
+     * member that stalls for one election timeout, as one does that is loading another shard.
+     *
      * @param difference makes the wanted members from the present ones
+     * @param onRepeat   runs before an aborted change is repeated
      * @return false if no change was needed; either way the wanted members are committed
      * @throws IllegalStateException if the change has not ended in time
      */
-    public boolean change(final UnaryOperator<MembershipChange> difference) {
+    public boolean change(final UnaryOperator<MembershipChange> difference,
+            final Runnable onRepeat) {
         final long beganNs = agent.clock.nanoTime();
         MembershipChange sent = null;
         boolean isInDoubt = false;               // whether what was sent may have taken effect
+        boolean isAborted = false;               // then the new members are listed, as learners
         while (true) {
             final Leader leader = survey(CallKind.CHANGE, isInDoubt);
             final MembershipChange present = leader.view.change();
+            if (isAborted && !idsOf(present).containsAll(idsOf(sent))) {
+                throw new IllegalStateException("the change of members was aborted, and is not"
+                        + " repeated, because a member has been removed since; see \"members\"");
+            }
             final MembershipChange wanted = isInDoubt && haveSameMembers(present, sent) ? present
                     : difference.apply(present);
             if (!wanted.equals(present)) {
@@ -173,8 +189,15 @@ public final class AdminClient {
                             members -> haveSameMembers(members, wanted));
                     return true;
                 } catch (final ClientException e) {
-                    isInDoubt |= isInterruptedChange(e);
+                    final boolean isAbort = e instanceof NotAllowedException refusal
+                            && refusal.reason() == RefusalReason.ABORTED;
+                    isInDoubt |= isAbort || isInterruptedChange(e);
                     pauseOrThrow(beganNs, e);
+                    if (isAbort) {
+                        isAborted = true;
+                        onRepeat.run();
+                        waitFor(() -> false, agent.responseNs);  // another change gets its turn
+                    }
                 }
             } else if (leader.view.index() > leader.status.positions().commit()) {
                 pauseOrThrow(beganNs, new InDoubtException(CallKind.CHANGE, agent.asked));
@@ -185,6 +208,10 @@ public final class AdminClient {
                 return sent != null;
             }
         }
+    }
+
+    private static List<Integer> idsOf(final MembershipChange change) {
+        return change.members().stream().map(MembershipChange.Wanted::id).toList();
     }
 
     private static boolean haveSameMembers(final MembershipChange one,

@@ -50,6 +50,7 @@ class AdminClientTest {
     private long commitIndex = 20;
     private int silent;                          // a member that answers nothing; 0 if none
     private Runnable onOrder = () -> {};
+    private int repeats;
     private long nowNs;
     private final QuorateClient client = QuorateClient.builder(7).member(1, "a:1").member(2, "b:1")
             .member(3, "c:1").callTimeout(Duration.ofSeconds(10)).connect(channel, () -> nowNs);
@@ -115,7 +116,7 @@ class AdminClientTest {
     }
 
     private boolean removeMemberTwo() {
-        return admin.change(members -> members.remove(2));
+        return admin.change(members -> members.remove(2), () -> repeats++);
     }
 
     @Test
@@ -171,12 +172,44 @@ class AdminClientTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"ABORTED", "NO_SUCCESSOR", "QUORUM_LOST", "OTHER"})
+    @EnumSource(names = {"NO_SUCCESSOR", "QUORUM_LOST", "OTHER"})
     void aLastingRefusalEndsTheRequestAtOnce(final RefusalReason reason) {
         answers.add(refusal(reason, 3));
         assertEquals(reason, reasonOf(() -> admin.transfer(2)));
         assertEquals(reason, reasonOf(this::removeMemberTwo));
         assertEquals(List.of(3, 3), ordered);
+    }
+
+    @Test
+    void anAbortedTransferIsNotRepeated() {
+        answers.add(refusal(RefusalReason.ABORTED, 3));
+        assertEquals(RefusalReason.ABORTED, reasonOf(() -> admin.transfer(2)));
+        assertEquals(List.of(3), ordered);
+    }
+
+    @Test
+    void anAbortedChangeIsRepeatedUntilItIsDone() {
+        answers.addAll(List.of(refusal(RefusalReason.ABORTED, 3), DONE));
+        assertTrue(removeMemberTwo());
+        assertEquals(1, repeats);
+    }
+
+    @Test
+    void anAbortedChangeIsRepeatedOnlyUntilTheTimeout() {
+        answers.add(refusal(RefusalReason.ABORTED, 3));
+        assertEquals(RefusalReason.ABORTED, reasonOf(this::removeMemberTwo));
+        assertTrue(nowNs >= Duration.ofSeconds(10).toNanos());
+    }
+
+    @Test
+    void anAbortedAdditionDoesNotBringBackAMemberThatWasRemovedSince() {
+        answers.add(refusal(RefusalReason.ABORTED, 3));
+
+        final String said = assertThrows(IllegalStateException.class, () -> admin
+                .change(members -> members.add(4, MemberRole.VOTER, "d:1"))).getMessage();
+
+        assertTrue(said.contains("a member has been removed since"), said);
+        assertEquals(List.of(3), ordered);
     }
 
     @Test

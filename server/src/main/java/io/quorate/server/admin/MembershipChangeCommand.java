@@ -2,11 +2,9 @@ package io.quorate.server.admin;
 
 import io.quorate.client.AdminClient;
 import io.quorate.client.ClientException;
-import io.quorate.client.NotAllowedException;
 import io.quorate.node.MembershipView;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
-import io.quorate.raft.RefusalReason;
 import io.quorate.server.BadInputException;
 import io.quorate.server.cli.CommandOutput;
 import io.quorate.server.client.ClientVerb;
@@ -73,7 +71,9 @@ abstract class MembershipChangeCommand extends ClientVerb {
      */
     private boolean order(final ClusterAccess group, final CommandOutput out) {
         final boolean isSent = group.administer(admin -> {
-            final boolean isNeeded = change(admin, group.timeout(), out);
+            final boolean isNeeded = admin.change(this::wantedOrRefused,
+                    () -> out.note("the leader has aborted the change of member " + id + ", because"
+                            + " a member is silent or slow; repeating it until the timeout"));
             if (group.shardNumber() == 0) {
                 after = membersAfterChange(admin);
             }
@@ -81,27 +81,6 @@ abstract class MembershipChangeCommand extends ClientVerb {
         });
         isChanged |= isSent;
         return isSent;
-    }
-
-    /**
-     * Repeats an aborted change until the timeout. A leader gives up on a new member that stalls
-     * for one election timeout, as one does that is starting or loading another shard.
-     */
-    private boolean change(final AdminClient admin, final Duration timeout,
-            final CommandOutput out) {
-        final long startNs = System.nanoTime();
-        while (true) {
-            try {
-                return admin.change(this::wantedOrRefused);
-            } catch (final NotAllowedException e) {
-                final Duration left = timeout.minusNanos(System.nanoTime() - startNs);
-                if (e.reason() != RefusalReason.ABORTED || left.isNegative()) {
-                    throw e;
-                }
-                out.note("trying again for " + (left.toSeconds() + 1) + " s, after "
-                        + e.getMessage());
-            }
-        }
     }
 
     private MembershipChange wantedOrRefused(final MembershipChange members) {
