@@ -174,7 +174,7 @@ class OperatorCommandsTest {
 
         final CompletableFuture<Integer> exitCode =
                 CompletableFuture.supplyAsync(() -> Main.run(out, out, words));
-        Eventually.until("an aborted attempt", () -> said.toString().contains("has aborted"));
+        Eventually.until("an aborted attempt", () -> said.toString().contains("ABORTED"));
         launch(2, 3);
 
         assertSays("0 ", "2       voter", exitCode.join() + " " + said);

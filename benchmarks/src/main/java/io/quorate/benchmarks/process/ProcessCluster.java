@@ -288,7 +288,7 @@ public final class ProcessCluster implements ClusterUnderTest {
         try (QuorateClient client = connect(client().callTimeout(plan.timeout))) {
             while (true) {
                 try {
-                    new AdminClient(client).change(wanted, this::verify);
+                    new AdminClient(client).change(wanted);
                     return;
                 } catch (final ClientException e) {
                     verify();

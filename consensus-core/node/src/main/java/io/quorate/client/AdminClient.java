@@ -5,16 +5,20 @@ import io.quorate.node.MemberStatus;
 import io.quorate.node.MembershipView;
 import io.quorate.node.Reply;
 import io.quorate.raft.Configuration;
+import io.quorate.raft.MemberRole;
+import io.quorate.raft.MembershipChange.Wanted;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.RefusalReason;
 import io.quorate.raft.Role;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
@@ -150,36 +154,36 @@ public final class AdminClient {
         }
     }
 
-    /** As {@link #change(UnaryOperator, Runnable)}, for a caller that shows no progress. */
-    public boolean change(final UnaryOperator<MembershipChange> difference) {
-        return change(difference, () -> {});
-    }
-
     /**
      * Changes the members, also if an election comes between. The next leader may have finished the
      * change, be finishing it, or know nothing of it; its log shows which.
      *
-     * <p>It repeats an aborted change until the call's timeout, because a leader gives up on a new
-     * member that stalls for one election timeout, as one does that is loading another shard.
-     *
      * @param difference makes the wanted members from the present ones
-     * @param onRepeat   runs before an aborted change is repeated
      * @return false if no change was needed; either way the wanted members are committed
      * @throws IllegalStateException if the change has not ended in time
      */
+    public boolean change(final UnaryOperator<MembershipChange> difference) {
+        return change(difference, null);
+    }
+
+    /**
+     * As {@link #change(UnaryOperator)}, but repeats an aborted addition until the call's timeout.
+     * A leader gives up on a learner that stalls for one election timeout, as one does that is
+     * loading another shard.
+     *
+     * @param onRepeat is told of each abort that is repeated; null to repeat none
+     * @throws CancellationException if somebody else has changed the learner meanwhile
+     */
     public boolean change(final UnaryOperator<MembershipChange> difference,
-            final Runnable onRepeat) {
+            final Consumer<ClientException> onRepeat) {
         final long beganNs = agent.clock.nanoTime();
         MembershipChange sent = null;
         boolean isInDoubt = false;               // whether what was sent may have taken effect
-        boolean isAborted = false;               // then the new members are listed, as learners
+        List<Wanted> learners = List.of();       // that an aborted attempt has left
         while (true) {
             final Leader leader = survey(CallKind.CHANGE, isInDoubt);
             final MembershipChange present = leader.view.change();
-            if (isAborted && !idsOf(present).containsAll(idsOf(sent))) {
-                throw new IllegalStateException("the change of members was aborted, and is not"
-                        + " repeated, because a member has been removed since; see \"members\"");
-            }
+            learners.forEach(learner -> requireUnchanged(learner, present));
             final MembershipChange wanted = isInDoubt && haveSameMembers(present, sent) ? present
                     : difference.apply(present);
             if (!wanted.equals(present)) {
@@ -189,14 +193,16 @@ public final class AdminClient {
                             members -> haveSameMembers(members, wanted));
                     return true;
                 } catch (final ClientException e) {
-                    final boolean isAbort = e instanceof NotAllowedException refusal
-                            && refusal.reason() == RefusalReason.ABORTED;
-                    isInDoubt |= isAbort || isInterruptedChange(e);
-                    pauseOrThrow(beganNs, e);
-                    if (isAbort) {
-                        isAborted = true;
-                        onRepeat.run();
+                    final List<Wanted> left = onRepeat == null ? List.of()
+                            : learnersLeftBy(e, present, wanted);
+                    isInDoubt |= !left.isEmpty() || isInterruptedChange(e);
+                    if (left.isEmpty()) {
+                        pauseOrThrow(beganNs, e);
+                    } else {
+                        learners = left;
                         waitFor(() -> false, agent.responseNs);  // another change gets its turn
+                        pauseOrThrow(beganNs, e);
+                        onRepeat.accept(e);
                     }
                 }
             } else if (leader.view.index() > leader.status.positions().commit()) {
@@ -210,8 +216,28 @@ public final class AdminClient {
         }
     }
 
-    private static List<Integer> idsOf(final MembershipChange change) {
-        return change.members().stream().map(MembershipChange.Wanted::id).toList();
+    /** Returns the wanted voters that an abort has left as learners; none for other failures. */
+    private static List<Wanted> learnersLeftBy(final ClientException failure,
+            final MembershipChange before, final MembershipChange wanted) {
+        final boolean isAbort = failure instanceof NotAllowedException refusal
+                && refusal.reason() == RefusalReason.ABORTED;
+        return wanted.members().stream()
+                .filter(member -> isAbort && member.role() == MemberRole.VOTER)
+                .filter(voter -> before.members().stream()
+                        .filter(old -> old.id() == voter.id())
+                        .allMatch(old -> old.role() == MemberRole.LEARNER))
+                .toList();
+    }
+
+    /** A repetition must not undo what another operator has done since the abort. */
+    private static void requireUnchanged(final Wanted learner, final MembershipChange present) {
+        if (present.members().stream().noneMatch(member -> member.id() == learner.id()
+                && member.address().equals(learner.address())
+                && member.role() != MemberRole.OBSERVER)) {
+            throw new CancellationException("the addition of member " + learner.id() + " was"
+                    + " aborted, and is not repeated, because somebody has removed, moved or"
+                    + " demoted that member since; see \"members\"");
+        }
     }
 
     private static boolean haveSameMembers(final MembershipChange one,

@@ -23,7 +23,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -45,12 +47,12 @@ class AdminClientTest {
     private final Deque<Reply> answers = new ArrayDeque<>();             // the last one repeats
     private final Deque<Configuration> logs = new ArrayDeque<>(List.of(BEFORE));     // likewise
     private final List<Integer> ordered = new ArrayList<>();     // who got a change or transfer
+    private final List<ClientException> aborts = new ArrayList<>();      // that were repeated
     private int leader = 3;
     private long term = 1;
     private long commitIndex = 20;
     private int silent;                          // a member that answers nothing; 0 if none
     private Runnable onOrder = () -> {};
-    private int repeats;
     private long nowNs;
     private final QuorateClient client = QuorateClient.builder(7).member(1, "a:1").member(2, "b:1")
             .member(3, "c:1").callTimeout(Duration.ofSeconds(10)).connect(channel, () -> nowNs);
@@ -116,7 +118,7 @@ class AdminClientTest {
     }
 
     private boolean removeMemberTwo() {
-        return admin.change(members -> members.remove(2), () -> repeats++);
+        return admin.change(members -> members.remove(2));
     }
 
     @Test
@@ -172,7 +174,7 @@ class AdminClientTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"NO_SUCCESSOR", "QUORUM_LOST", "OTHER"})
+    @EnumSource(names = {"ABORTED", "NO_SUCCESSOR", "QUORUM_LOST", "OTHER"})
     void aLastingRefusalEndsTheRequestAtOnce(final RefusalReason reason) {
         answers.add(refusal(reason, 3));
         assertEquals(reason, reasonOf(() -> admin.transfer(2)));
@@ -180,35 +182,47 @@ class AdminClientTest {
         assertEquals(List.of(3, 3), ordered);
     }
 
-    @Test
-    void anAbortedTransferIsNotRepeated() {
-        answers.add(refusal(RefusalReason.ABORTED, 3));
-        assertEquals(RefusalReason.ABORTED, reasonOf(() -> admin.transfer(2)));
-        assertEquals(List.of(3), ordered);
+    /** Adds member 4; the leader aborts that, and its log then lists {@code others} too. */
+    private boolean addAfterAnAbort(final Configuration.Member... others) {
+        answers.addFirst(refusal(RefusalReason.ABORTED, 3));
+        onOrder = () -> {
+            logs.clear();
+            logs.add(Configuration.of(
+                    Stream.concat(BEFORE.members().stream(), Stream.of(others)).toList()));
+        };
+        return admin.change(members -> members.add(4, MemberRole.VOTER, "d:1"), aborts::add);
+    }
+
+    private static Configuration.Member memberFour(final MemberRole role, final String address) {
+        return new Configuration.Member(4, 0, role, role, 1, address);
     }
 
     @Test
-    void anAbortedChangeIsRepeatedUntilItIsDone() {
-        answers.addAll(List.of(refusal(RefusalReason.ABORTED, 3), DONE));
-        assertTrue(removeMemberTwo());
-        assertEquals(1, repeats);
+    void anAbortedAdditionIsRepeatedUntilItIsDone() {
+        answers.add(DONE);
+        assertTrue(addAfterAnAbort(memberFour(MemberRole.LEARNER, "d:1")));
+        assertEquals(1, aborts.size());
+        assertEquals(List.of(3, 3), ordered);
     }
 
     @Test
-    void anAbortedChangeIsRepeatedOnlyUntilTheTimeout() {
-        answers.add(refusal(RefusalReason.ABORTED, 3));
-        assertEquals(RefusalReason.ABORTED, reasonOf(this::removeMemberTwo));
+    void anAbortedAdditionIsRepeatedOnlyUntilTheTimeout() {
+        assertEquals(RefusalReason.ABORTED,
+                reasonOf(() -> addAfterAnAbort(memberFour(MemberRole.LEARNER, "d:1"))));
         assertTrue(nowNs >= Duration.ofSeconds(10).toNanos());
     }
 
     @Test
     void anAbortedAdditionDoesNotBringBackAMemberThatWasRemovedSince() {
-        answers.add(refusal(RefusalReason.ABORTED, 3));
+        assertThrows(CancellationException.class, this::addAfterAnAbort);
+        assertEquals(List.of(3), ordered);
+    }
 
-        final String said = assertThrows(IllegalStateException.class, () -> admin
-                .change(members -> members.add(4, MemberRole.VOTER, "d:1"))).getMessage();
-
-        assertTrue(said.contains("a member has been removed since"), said);
+    @ParameterizedTest
+    @CsvSource({"OBSERVER, d:1", "LEARNER, e:1"})
+    void anAbortedAdditionLeavesAMemberAloneThatWasDemotedOrMovedSince(final MemberRole role,
+            final String address) {
+        assertThrows(CancellationException.class, () -> addAfterAnAbort(memberFour(role, address)));
         assertEquals(List.of(3), ordered);
     }
 

@@ -27,7 +27,7 @@ import picocli.CommandLine.Command;
             it or to finish it.
 
             If a change fails, the message gives one of these reasons:
-              ABORTED                 the new member was silent or slow until the timeout: retry
+              ABORTED                 the new member stayed silent or slow, and has no vote: retry
               QUORUM_LOST             too few remaining voters are running: bring them back first
               CHANGE_IN_FLIGHT        another change has not finished in time: try again
               TRANSFER_IN_FLIGHT      leadership is being transferred: try again

@@ -72,8 +72,8 @@ abstract class MembershipChangeCommand extends ClientVerb {
     private boolean order(final ClusterAccess group, final CommandOutput out) {
         final boolean isSent = group.administer(admin -> {
             final boolean isNeeded = admin.change(this::wantedOrRefused,
-                    () -> out.note("the leader has aborted the change of member " + id + ", because"
-                            + " a member is silent or slow; repeating it until the timeout"));
+                    abort -> out.note("repeating the change until the timeout, after this answer: "
+                            + abort.getMessage()));
             if (group.shardNumber() == 0) {
                 after = membersAfterChange(admin);
             }

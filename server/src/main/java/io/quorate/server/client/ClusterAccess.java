@@ -18,6 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
@@ -121,6 +122,8 @@ public final class ClusterAccess {
             try {
                 final String done = action.apply(shard(next));
                 out.print(shards() == 1 ? done : "shard " + next + ": " + done);
+            } catch (final CancellationException e) {
+                throw e;                         // running the command again would undo that
             } catch (final IllegalStateException e) {
                 throw shards() == 1 ? e : new CommandFailedException(CommandFailureCode.of(e),
                         inShard(next, e, "so run the command again for the rest"));
