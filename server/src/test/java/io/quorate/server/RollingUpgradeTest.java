@@ -135,8 +135,7 @@ class RollingUpgradeTest {
 
         final String fourth = "member 4 at " + builds.address(4);
         await("member 4 to start", () -> builds.output(4).contains("a new member has begun"));
-        final String add = "members add 4 " + builds.address(4) + " --timeout 5s";
-        await("the refusal of member 4", () -> client(add)
+        await("the refusal of member 4", () -> client("members add 4 " + builds.address(4))
                 .contains(fourth + " runs an old build, and the cluster is upgraded"));
         await("the leader's warning", () ->
                 builds.output(status(1).leaderId()).contains("refuses " + fourth));
