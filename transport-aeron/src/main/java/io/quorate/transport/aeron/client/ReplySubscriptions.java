@@ -1,6 +1,5 @@
 package io.quorate.transport.aeron.client;
 
-import io.aeron.Aeron;
 import io.aeron.ChannelUriStringBuilder;
 import io.aeron.Subscription;
 import io.aeron.exceptions.AeronException;
