@@ -84,8 +84,17 @@ class QuorateScriptTest {
     void helpWithAVerbShowsTheHelpOfThatVerb() throws Exception {
         assertEquals(new Outcome(0, "server\nhelp\nclient\nget\n"),
                 quorate("help", "client", "get"));
-        assertTrue(quorate("help", "compare", "--").text().endsWith("\ncompare\n--help\n"));
         assertTrue(quorate("help", "peers", "ycsb").text().endsWith("\npeers\nycsb\n--help\n"));
+    }
+
+    @Test
+    void helpSaysWhichWordsItIgnores() throws Exception {
+        final String text = quorate("help", "compare", "--", "a").text();
+
+        assertTrue(text.startsWith("quorate: help ignores \"-- a\", which is not an action of"
+                + " \"quorate compare\"\n"), text);
+        assertTrue(text.endsWith("\ncompare\n--help\n"), text);
+        assertFalse(quorate("help", "peers", "ycsb").text().contains("ignores"));
     }
 
     @Test
