@@ -116,7 +116,15 @@ public final class ClientCommand extends Verb {
     /** Returns the value of {@code --timeout}, or {@code unlessGiven} without that option. */
     @Internal
     public Duration timeout(final Duration unlessGiven) {
-        return timeout == null ? unlessGiven : Durations.parse(timeout);
+        if (timeout == null) {
+            return unlessGiven;
+        }
+        final Duration given = Durations.parse(timeout);
+        if (given.isZero()) {
+            throw new BadInputException("--timeout " + timeout + " leaves no time for an answer;"
+                    + " use at least 1s");
+        }
+        return given;
     }
 
     @Internal
