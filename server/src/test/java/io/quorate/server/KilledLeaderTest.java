@@ -3,15 +3,21 @@ package io.quorate.server;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.kv.KeyValueMachine;
+import io.quorate.liveness.TcpLivenessFactory;
 import io.quorate.node.FreePorts;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounter;
+import io.quorate.node.NodeParts;
 import io.quorate.node.RaftNode;
+import io.quorate.port.Liveness;
+import io.quorate.port.LivenessFactory;
+import io.quorate.port.TransportFactory.Settings;
 import io.quorate.raft.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -32,9 +38,42 @@ class KilledLeaderTest {
     private static final long PATIENT_S = 25;
 
     private final List<Integer> ports = FreePorts.find(3);
+    private final RecordedLinks links = new RecordedLinks();
 
     @TempDir
     Path directory;
+
+    /** Opens links over TCP, and keeps them for the test to look at. */
+    private static final class RecordedLinks implements LivenessFactory {
+        private final LivenessFactory tcp = new TcpLivenessFactory();
+        private final List<Liveness> opened = new CopyOnWriteArrayList<>();
+
+        @Override
+        public String name() {
+            return tcp.name();
+        }
+
+        @Override
+        public Liveness open(final Settings settings, final int incarnation) {
+            final Liveness ofMember = tcp.open(settings, incarnation);
+            opened.add(ofMember);
+            return ofMember;
+        }
+
+        @Override
+        public Liveness watch(final Settings settings) {
+            return tcp.watch(settings);
+        }
+
+        long watchersOf(final int id) {
+            return opened.stream().filter(ofMember -> ofMember.isWatching(id)).count();
+        }
+    }
+
+    private RaftNode launch(final int id) throws IOException {
+        return RaftNode.launch(NodeConfig.load(file(id)), new KeyValueMachine(),
+                NodeParts.standard().liveness(links));
+    }
 
     private Path file(final int self) throws IOException {
         final StringBuilder text = new StringBuilder("cluster.id = 7\nmember.id = " + self + "\n");
@@ -67,9 +106,9 @@ class KilledLeaderTest {
     void itIsMissedAndSucceededBeforeAnyTimeoutHasRunOut() throws IOException {
         final Process first = new ProcessBuilder(Run.command(List.of(), "node", file(1).toString()))
                 .redirectOutput(directory.resolve("out").toFile()).start();
-        try (RaftNode third = RaftNode.launch(NodeConfig.load(file(3)), new KeyValueMachine());
-                RaftNode second = RaftNode.launch(NodeConfig.load(file(2)),
-                        new KeyValueMachine())) {
+        try (RaftNode third = launch(3); RaftNode second = launch(2)) {
+            // On a busy host, member 1 can lead before it answers its links.
+            await(120, () -> links.watchersOf(1) == 2, second, third);
             // Member 3 would refuse its vote if only it had the leader's first entry.
             await(120, () -> Stream.of(second, third).allMatch(node -> node.leaderId() == 1
                     && node.counters().get(NodeCounter.COMMIT_INDEX) > 0), second, third);
