@@ -264,6 +264,46 @@ class SkippedEntryTest {
     }
 
     @Test
+    void aLeaderThatHasJustBeenElectedHasTheClientAskAgain() {
+        try (InlineCluster all = open(SnapshotPolicy.OFF)) {
+            final long entry = poison(1);
+            List.of(1, 2, 3).forEach(id -> startAgain(id, List.of(entry)));
+            until(() -> all.leader() != null);
+            final NodeAgent leader = all.leader();
+            assertTrue(leader.raft().commitIndex() < entry, leader.raft()::toString);
+            final List<Outcome> heard = new ArrayList<>();
+            final CuttableTransport network = all.transportOf(leader);
+            network.onReply((client, reply) -> heard.add(Outcome.ofCode(reply.outcome())));
+            final UnsafeBuffer index = new UnsafeBuffer(new byte[Long.BYTES]);
+            index.putLong(0, entry, LITTLE_ENDIAN);
+            request.speaker(77, 0, 0);
+
+            network.cut(true);                           // no follower has answered yet
+            network.hearClient(5,
+                    request.kind(ClientRequest.SKIP, 0).body(index, 0, Long.BYTES), index);
+            leader.doWork();
+
+            assertEquals(List.of(Outcome.BACK_PRESSURED), heard);
+            network.cut(false);
+            until(() -> leader.raft().commitIndex() >= entry);
+            assertEquals(Outcome.ANSWERED, ask(ClientRequest.SKIP, 0, entry).outcome());
+            assertAllAreAlike();
+        }
+    }
+
+    @Test
+    void anEntryBeyondTheEndOfTheLogIsRefused() {
+        try (InlineCluster all = open(SnapshotPolicy.OFF)) {
+            all.lead();
+
+            final Reply refused = ask(ClientRequest.SKIP, 0, 1_000);
+
+            assertEquals(Outcome.REFUSED, refused.outcome());
+            assertTrue(refused.text().contains("entry 1000 does not exist"), refused.text());
+        }
+    }
+
+    @Test
     void aSkipThatIsAskedForAgainSucceeds() {
         try (InlineCluster all = open(SnapshotPolicy.OFF)) {
             final long entry = poison(1);

@@ -136,8 +136,8 @@ abstract class AdminTask<T> {
                             : " at " + wanted.address()))
                     .collect(Collectors.joining(", "));
             return learners.isEmpty()
-                    ? "one of the remaining voters did not catch up in time; check that all voters"
-                            + " are running, and try again"
+                    ? "a member that is to vote did not catch up in time; check that all voters and"
+                            + " any observer that you promote are running, and try again"
                     : learners
                             + " did not answer or did not catch up, and stays listed as a learner,"
                             + " without a vote; once it runs with join = true, try again, or remove"
@@ -336,6 +336,11 @@ abstract class AdminTask<T> {
                 complete(OutgoingReply.of(Outcome.NOT_LEADER));
                 return;
             }
+            if (index > raft.commitIndex() && index <= raft.lastIndex()) {
+                // A new leader knows what is committed only after its own first commit (§5.4.2).
+                complete(OutgoingReply.of(Outcome.BACK_PRESSURED));
+                return;
+            }
             final String refusal = refusal();
             if (refusal != null) {
                 fail(refusal);
@@ -357,8 +362,9 @@ abstract class AdminTask<T> {
                         + " has already been executed; to skip it, first start all members with"
                         + " hold-entries = " + index;
             }
-            if (index > raft.commitIndex()) {
-                return "entry " + index + " is not committed";
+            if (index > raft.lastIndex()) {
+                return "entry " + index + " does not exist, as the log ends at entry "
+                        + raft.lastIndex() + "; use the index in the members' error message";
             }
             final UnsafeBuffer entry = new UnsafeBuffer(0, 0);
             log.read(index, index, 1, entry);
