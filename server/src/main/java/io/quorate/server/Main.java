@@ -60,6 +60,9 @@ public final class Main {
         if (arguments.length > 1 && arguments[0].equals("help")) {
             return run(out, err, askingForHelp(commands, err, arguments));
         }
+        if (isHelpOnShortAction(commands, arguments)) {
+            return run(out, err, "help", arguments[0], arguments[1]);
+        }
         if (arguments.length == 0 || HELP.contains(arguments[0])) {
             commands.usage(out);
             return ExitCode.OK;
@@ -91,6 +94,15 @@ public final class Main {
         }
         names.add("--help");
         return names.toArray(String[]::new);
+    }
+
+    /** Whether these are words such as {@code members add --help}, in which none is a FILE. */
+    private static boolean isHelpOnShortAction(final CommandLine commands,
+            final String... arguments) {
+        return arguments.length == 3 && SHORT_FORMS.contains(arguments[0])
+                && arguments[2].startsWith("-") && HELP.contains(arguments[2])
+                && commands.getSubcommands().get("client").getSubcommands().get(arguments[0])
+                        .getSubcommands().containsKey(arguments[1]);
     }
 
     /** All verbs, ready to parse one command. */

@@ -53,6 +53,17 @@ class HelpTest {
     }
 
     @Test
+    void anActionOfAShortFormShowsItsHelpWithoutAFile() {
+        final StringWriter help = new StringWriter();
+        final PrintWriter out = new PrintWriter(help, true);
+
+        assertEquals(ExitCode.OK, Main.run(out, out, "members", "add", "--help"));
+
+        assertTrue(help.toString().contains("Usage: quorate client FILE members add"),
+                help::toString);
+    }
+
+    @Test
     void helpNeverRunsTheActionAndNamesTheWordsThatItIgnores() {
         final StringWriter help = new StringWriter();
         final PrintWriter out = new PrintWriter(help, true);
