@@ -21,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import org.agrona.CloseHelper;
@@ -79,12 +80,25 @@ class ShardedCommandsTest {
     }
 
     @Test
+    void aChangeThatSomebodyElseHasCancelledNamesItsShard() throws IOException {
+        final ClusterAccess access = new ClusterAccess(file(2), Duration.ofSeconds(1));
+        final PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+
+        assertEquals("shard 0 of 2: member 4 was removed",
+                assertThrows(CancellationException.class, () -> access
+                        .eachShard(new CommandOutput(nowhere, nowhere, false), shard -> {
+                            throw new CancellationException("member 4 was removed");
+                        })).getMessage());
+    }
+
+    @Test
     void aRefusalAfterTheFirstShardIsNotReportedAsBadInput() throws IOException {
         final ClusterAccess access = new ClusterAccess(file(2), Duration.ofSeconds(1));
         final PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
 
         assertEquals("shard 1 of 2: no member 4; the earlier shards are done, so they differ from"
-                + " this one; if \"members add\" was aborted, repeat it",
+                + " this one; if \"members add\" did not finish, remove the member and add it"
+                + " again",
                 assertThrows(IllegalStateException.class, () -> access
                         .eachShard(new CommandOutput(nowhere, nowhere, false), shard -> {
                             if (shard.shardNumber() == 1) {

@@ -123,14 +123,17 @@ public final class ClusterAccess {
                 final String done = action.apply(shard(next));
                 out.print(shards() == 1 ? done : "shard " + next + ": " + done);
             } catch (final CancellationException e) {
-                throw e;                         // running the command again would undo that
+                // No advice to run the command again, which would undo the other change.
+                throw shards() == 1 ? e : new CancellationException(inShard(next, e,
+                        "so they may differ from this one"));
             } catch (final IllegalStateException e) {
                 throw shards() == 1 ? e : new CommandFailedException(CommandFailureCode.of(e),
                         inShard(next, e, "so run the command again for the rest"));
             } catch (final BadInputException e) {
                 // The exit code of bad input promises that nothing has run.
                 throw next == 0 ? e : new IllegalStateException(inShard(next, e,
-                        "so they differ from this one; if \"members add\" was aborted, repeat it"));
+                        "so they differ from this one; if \"members add\" did not finish, remove"
+                                + " the member and add it again"));
             }
         }
     }
