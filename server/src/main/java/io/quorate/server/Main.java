@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine;
 
@@ -99,8 +100,8 @@ public final class Main {
     /** Whether these are words such as {@code members add --help}, in which none is a FILE. */
     private static boolean isHelpOnShortAction(final CommandLine commands,
             final String... arguments) {
-        return arguments.length == 3 && SHORT_FORMS.contains(arguments[0])
-                && arguments[2].startsWith("-") && HELP.contains(arguments[2])
+        return arguments.length > 2 && SHORT_FORMS.contains(arguments[0])
+                && Stream.of(arguments).anyMatch(Set.of("--help", "-h")::contains)
                 && commands.getSubcommands().get("client").getSubcommands().get(arguments[0])
                         .getSubcommands().containsKey(arguments[1]);
     }

@@ -57,7 +57,7 @@ class HelpTest {
         final StringWriter help = new StringWriter();
         final PrintWriter out = new PrintWriter(help, true);
 
-        assertEquals(ExitCode.OK, Main.run(out, out, "members", "add", "--help"));
+        assertEquals(ExitCode.OK, Main.run(out, out, "members", "add", "4", "--help"));
 
         assertTrue(help.toString().contains("Usage: quorate client FILE members add"),
                 help::toString);
