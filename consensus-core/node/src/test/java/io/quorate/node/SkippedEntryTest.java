@@ -19,6 +19,7 @@ import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An agreed command that no state machine can execute is skipped by all members, or by none. */
@@ -263,43 +264,68 @@ class SkippedEntryTest {
         }
     }
 
+    /** Restarts all members, and asks their leader before any follower has answered it. */
+    private List<Outcome> askNewLeaderToSkip(final long index, final long heldIndex) {
+        List.of(1, 2, 3).forEach(id -> startAgain(id, List.of(heldIndex)));
+        until(() -> cluster.leader() != null);
+        final NodeAgent leader = cluster.leader();
+        assertTrue(leader.raft().commitIndex() < index, leader.raft()::toString);
+        final List<Outcome> heard = new ArrayList<>();
+        final CuttableTransport network = cluster.transportOf(leader);
+        network.onReply((client, reply) -> heard.add(Outcome.ofCode(reply.outcome())));
+        final UnsafeBuffer asked = new UnsafeBuffer(new byte[Long.BYTES]);
+        asked.putLong(0, index, LITTLE_ENDIAN);
+        request.speaker(77, 0, 0);
+        network.cut(true);
+        network.hearClient(5, request.kind(ClientRequest.SKIP, 0).body(asked, 0, Long.BYTES),
+                asked);
+        leader.doWork();
+        network.cut(false);
+        until(() -> leader.raft().commitIndex() >= heldIndex);
+        return heard;
+    }
+
     @Test
     void aLeaderThatHasJustBeenElectedHasTheClientAskAgain() {
         try (InlineCluster all = open(SnapshotPolicy.OFF)) {
             final long entry = poison(1);
-            List.of(1, 2, 3).forEach(id -> startAgain(id, List.of(entry)));
-            until(() -> all.leader() != null);
-            final NodeAgent leader = all.leader();
-            assertTrue(leader.raft().commitIndex() < entry, leader.raft()::toString);
-            final List<Outcome> heard = new ArrayList<>();
-            final CuttableTransport network = all.transportOf(leader);
-            network.onReply((client, reply) -> heard.add(Outcome.ofCode(reply.outcome())));
-            final UnsafeBuffer index = new UnsafeBuffer(new byte[Long.BYTES]);
-            index.putLong(0, entry, LITTLE_ENDIAN);
-            request.speaker(77, 0, 0);
 
-            network.cut(true);                           // no follower has answered yet
-            network.hearClient(5,
-                    request.kind(ClientRequest.SKIP, 0).body(index, 0, Long.BYTES), index);
-            leader.doWork();
+            assertEquals(List.of(Outcome.BACK_PRESSURED), askNewLeaderToSkip(entry, entry));
 
-            assertEquals(List.of(Outcome.BACK_PRESSURED), heard);
-            network.cut(false);
-            until(() -> leader.raft().commitIndex() >= entry);
+            until(() -> all.leader().appliedIndex() == entry - 1);
             assertEquals(Outcome.ANSWERED, ask(ClientRequest.SKIP, 0, entry).outcome());
             assertAllAreAlike();
         }
     }
 
     @Test
-    void anEntryBeyondTheEndOfTheLogIsRefused() {
+    void aLeaderThatHasYetToReplayAnAcknowledgedCommandRefusesToSkipIt() {
         try (InlineCluster all = open(SnapshotPolicy.OFF)) {
-            all.lead();
+            final long entry = poison(1);
 
-            final Reply refused = ask(ClientRequest.SKIP, 0, 1_000);
+            assertEquals(List.of(Outcome.REFUSED), askNewLeaderToSkip(entry - 1, entry));
+
+            until(() -> all.nodes.stream().allMatch(node -> node.appliedIndex() == entry - 1));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {
+        "-1000 | does not exist",
+        "-1    | has already been executed",
+        "1     | is not in the leader",
+        "1000  | does not exist",
+    })
+    void anyEntryButTheHeldOneIsRefused(final long distance, final String reason) {
+        try (InlineCluster all = open(SnapshotPolicy.OFF)) {
+            final long entry = poison(1);
+            List.of(1, 2, 3).forEach(id -> startAgain(id, List.of(entry)));
+            until(() -> all.nodes.stream().allMatch(node -> node.appliedIndex() == entry - 1));
+
+            final Reply refused = ask(ClientRequest.SKIP, 0, entry + distance);
 
             assertEquals(Outcome.REFUSED, refused.outcome());
-            assertTrue(refused.text().contains("entry 1000 does not exist"), refused.text());
+            assertTrue(refused.text().contains(reason), refused.text());
         }
     }
 

@@ -16,7 +16,7 @@ import picocli.CommandLine.Parameters;
         hold-entries = ENTRY to every member's file, and start the members. They elect a leader and
         apply everything before that entry. They answer reads of level local; other requests wait or
         are refused. Then run this command. A client that retries the skipped command gets
-        UNSUPPORTED.
+        UNSUPPORTED. A skip cannot be undone.
 
         Keep the hold-entries line until status shows that every member has a snapshot of a later
         entry. Without the line, a member stops at the entry again. A member that has already

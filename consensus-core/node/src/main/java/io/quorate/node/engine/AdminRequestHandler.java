@@ -29,6 +29,7 @@ import io.quorate.raft.RefusalReason;
 import io.quorate.raft.Role;
 import io.quorate.raft.TransferOutcome;
 import io.quorate.wire.ClientRequest;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -50,6 +51,7 @@ final class AdminRequestHandler {
     private final int self;
     private final Raft raft;
     private final LogStorage log;
+    private final List<Long> held;
     private final RequestPipeline pipeline;
     private final SnapshotManager snapshots;
     private final NodeCounters counters;
@@ -64,6 +66,7 @@ final class AdminRequestHandler {
             final PeerAddresses addresses, final MemberReporter reporter, final long nowNs) {
         self = node.config().self();
         log = node.storage().log();
+        held = node.limits().held();
         counters = node.counters();
         snapshots = apply.snapshots;
         cycleNs = nowNs;
@@ -229,7 +232,7 @@ final class AdminRequestHandler {
         if (pipeline.sessions.hasSkipped(index)) {       // so a request may be given again
             return completedFuture(OutgoingReply.of(Outcome.ANSWERED, 0, "agreed before"));
         }
-        return mailbox.post(new SkipEntryTask(raft, log, pipeline.pending, index,
+        return mailbox.post(new SkipEntryTask(raft, log, pipeline.pending, held, index,
                 request.length > Long.BYTES));
     }
 

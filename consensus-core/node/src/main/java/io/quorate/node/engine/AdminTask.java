@@ -296,6 +296,7 @@ abstract class AdminTask<T> {
         private final Raft raft;
         private final LogStorage log;
         private final PendingCommands pending;
+        private final List<Long> held;
         private final long index;
         private final boolean withTimers;
         private long decisionIndex;                  // 0 until it is appended
@@ -305,10 +306,11 @@ abstract class AdminTask<T> {
          * Creates a task that skips that entry and, if asked to, the timers that expire with it.
          */
         SkipEntryTask(final Raft raft, final LogStorage log, final PendingCommands pending,
-                final long index, final boolean withTimers) {
+                final List<Long> held, final long index, final boolean withTimers) {
             this.raft = raft;
             this.log = log;
             this.pending = pending;
+            this.held = held;
             this.index = index;
             this.withTimers = withTimers;
         }
@@ -336,14 +338,14 @@ abstract class AdminTask<T> {
                 complete(OutgoingReply.of(Outcome.NOT_LEADER));
                 return;
             }
-            if (index > raft.commitIndex() && index <= raft.lastIndex()) {
-                // A new leader knows what is committed only after its own first commit (§5.4.2).
-                complete(OutgoingReply.of(Outcome.BACK_PRESSURED));
-                return;
-            }
             final String refusal = refusal();
             if (refusal != null) {
                 fail(refusal);
+                return;
+            }
+            if (index > raft.commitIndex()) {
+                // A new leader knows what is committed only after its own first commit (§5.4.2).
+                complete(OutgoingReply.of(Outcome.BACK_PRESSURED));
                 return;
             }
             final UnsafeBuffer payload =
@@ -357,14 +359,20 @@ abstract class AdminTask<T> {
         }
 
         private String refusal() {
-            if (index <= pending.answeredIndex()) {
-                return "entry " + index
-                        + " has already been executed; to skip it, first start all members with"
-                        + " hold-entries = " + index;
-            }
-            if (index > raft.lastIndex()) {
-                return "entry " + index + " does not exist, as the log ends at entry "
+            if (index < 1 || index > raft.lastIndex()) {
+                return "entry " + index + " does not exist, as entries count from 1 to "
                         + raft.lastIndex() + "; use the index in the members' error message";
+            }
+            if (index <= pending.answeredIndex() || index < log.firstIndex()) {
+                return "entry " + index + " has already been executed, so skipping it would undo"
+                        + " its command; if it is the entry in the members' error message, first"
+                        + " start all members with hold-entries = " + index;
+            }
+            // After a restart, an entry that is not executed yet may have been acknowledged before.
+            if (!held.contains(index)) {
+                return "entry " + index + " is not in the leader's hold-entries " + held
+                        + "; compare the index with the members' error message, and start all"
+                        + " members with that index in hold-entries first";
             }
             final UnsafeBuffer entry = new UnsafeBuffer(0, 0);
             log.read(index, index, 1, entry);
