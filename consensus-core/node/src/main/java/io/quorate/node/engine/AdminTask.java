@@ -293,6 +293,10 @@ abstract class AdminTask<T> {
      * replies, as the held entry may have filled them.
      */
     static final class SkipEntryTask extends AdminTask<OutgoingReply> {
+        private static final String HOLD_THE_RIGHT_ENTRY = "; compare the index, and the shard if"
+                + " there are shards, with the members' error message, and start all members with"
+                + " that entry in hold-entries first";
+
         private final Raft raft;
         private final LogStorage log;
         private final PendingCommands pending;
@@ -364,15 +368,12 @@ abstract class AdminTask<T> {
                         + raft.lastIndex() + "; use the index in the members' error message";
             }
             if (index <= pending.answeredIndex() || index < log.firstIndex()) {
-                return "entry " + index + " has already been executed, so skipping it would undo"
-                        + " its command; if it is the entry in the members' error message, first"
-                        + " start all members with hold-entries = " + index;
+                return "entry " + index + " has already been executed" + HOLD_THE_RIGHT_ENTRY;
             }
             // After a restart, an entry that is not executed yet may have been acknowledged before.
             if (!held.contains(index)) {
-                return "entry " + index + " is not in the leader's hold-entries " + held
-                        + "; compare the index with the members' error message, and start all"
-                        + " members with that index in hold-entries first";
+                return "entry " + index + " is not in the leader's hold-entries"
+                        + HOLD_THE_RIGHT_ENTRY;
             }
             final UnsafeBuffer entry = new UnsafeBuffer(0, 0);
             log.read(index, index, 1, entry);
@@ -380,7 +381,7 @@ abstract class AdminTask<T> {
             final boolean isCommand =
                     type == EntryType.COMMAND || type == EntryType.SESSION_COMMAND;
             return isCommand || withTimers && SessionEntry.hasStamp(type) ? null
-                    : "entry " + index + " is not a command";
+                    : "entry " + index + " is not a command; if a timer failed at it, add --timers";
         }
 
         @Override
