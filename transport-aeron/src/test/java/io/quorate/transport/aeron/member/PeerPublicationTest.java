@@ -7,88 +7,79 @@ import io.quorate.node.FreePorts;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
-import io.quorate.transport.aeron.AeronContract;
 import io.quorate.transport.aeron.AeronDriver;
 import io.quorate.transport.aeron.AeronTransportFactory;
 import io.quorate.transport.aeron.TestDrivers;
+import io.quorate.transport.aeron.sockets.UdpRelay;
 import io.quorate.wire.AppendEntries;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
+/** Member 1 sends to member 2 through a relay, and hears it directly. */
 @Timeout(240)
 class PeerPublicationTest {
-    private static final Transport.FrameHandler DEAF = (buffer, offset, length) -> {};
+    private static final int LANES = 2;
 
     private final List<Peer> members = FreePorts.members(2);
-    private final AeronDriver near = TestDrivers.invoked(AeronContract.SILENCE_NS);
-    private final AeronDriver far = TestDrivers.invoked(AeronContract.SILENCE_NS);
+    private final UdpRelay relay = new UdpRelay(members.get(1).address());
+    private final AeronDriver near = TestDrivers.invoked(Await.TIMEOUT.toNanos());
+    private final AeronDriver far = TestDrivers.invoked(Await.TIMEOUT.toNanos());
+    private final Transport one =
+            open(near, 1, List.of(members.get(0), new Peer(2, relay.address())));
     private final AppendEntries entries = AppendEntries.allocated();
     private final UnsafeBuffer body = new UnsafeBuffer(new byte[8]);
+    private Transport two = open(far, 2, members);
+    private int heardByOne;
+    private int heardByTwo;
 
     @AfterEach
-    void closeDrivers() {
-        far.close();
-        near.close();
+    void closeAll() {
+        CloseHelper.closeAll(two, one, far, near, relay);
     }
 
-    private Transport open(final AeronDriver driver, final int self) {
+    private static Transport open(final AeronDriver driver, final int self,
+            final List<Peer> peers) {
         return new AeronTransportFactory(driver)
-                .open(new Settings(AeronTransportFactory.UDP, 5, self, members, Map.of()));
+                .open(new Settings(AeronTransportFactory.UDP, 5, self, peers, Map.of()));
     }
 
-    /**
-     * After the second attempt to connect, which a busy host needs, entries were accepted and lost.
-     */
+    /** A busy host needs several attempts to connect. Entries accepted meanwhile would be lost. */
     @Test
     void entriesAreRefusedWhileReconnectingToALivePeer() {
-        try (Transport one = open(near, 1)) {
-            try (Transport before = open(far, 2)) {
-                awaitHeard(one, before);
-            }
-            try (Transport two = open(far, 2)) {
-                awaitCalls(one, 1, () -> two.poll(DEAF, 10));
-                awaitCalls(one, 3, () -> assertFalse(one.send(2, entries, body, 0, 8)));
+        runUntil("member 2 to be reached", () -> one.isReachable(2));
+        two.close();
+        relay.lose(any -> true);
+        two = open(far, 2, members);
+        runUntil("the new member 2 to be heard", () -> sendsEntries(two, 1) && heardByOne > 0);
+        runUntil("entries to be refused", () -> !sendsEntries(one, 2));
 
-                Await.until("it to be taken", () -> {
-                    two.poll(DEAF, 10);
-                    one.poll(DEAF, 10);
-                    return one.send(2, entries, body, 0, 8);
-                });
-                awaitFrame(one, two);
-            }
-        }
-    }
-
-    private void awaitHeard(final Transport speaker, final Transport listener) {
-        Await.until("a body to be taken", () -> {
-            listener.poll(DEAF, 10);
-            speaker.poll(DEAF, 10);
-            final long lost = speaker.counters().lost();
-            return speaker.send(2, entries, body, 0, 8) && speaker.counters().lost() == lost;
+        final long before = one.counters().reconnects();
+        runUntil("three more attempts to connect", () -> {
+            assertFalse(sendsEntries(one, 2));
+            return one.counters().reconnects() - before >= 3 * LANES;
         });
-        awaitFrame(speaker, listener);
+
+        relay.lose(any -> false);
+        runUntil("entries to be taken", () -> sendsEntries(one, 2));
+        runUntil("them to be heard", () -> heardByTwo > 0);
     }
 
-    private static void awaitFrame(final Transport speaker, final Transport listener) {
-        final int[] heard = new int[1];
-        Await.until("it to be heard", () -> {
-            speaker.poll(DEAF, 10);
-            listener.poll((buffer, offset, length) -> heard[0]++, 10);
-            return heard[0] > 0;
-        });
+    private boolean sendsEntries(final Transport from, final int to) {
+        return from.send(to, entries, body, 0, body.capacity());
     }
 
-    /** Each attempt is one publication on each lane. */
-    private static void awaitCalls(final Transport caller, final int calls, final Runnable turn) {
-        final long before = caller.counters().reconnects();
-        Await.until("calls to a new incarnation", () -> {
-            turn.run();
-            caller.poll(DEAF, 10);
-            return caller.counters().reconnects() - before >= 2L * calls;
+    private void runUntil(final String what, final BooleanSupplier condition) {
+        Await.until(what, () -> {
+            one.poll((buffer, offset, length) -> heardByOne++, 10);
+            relay.pass();
+            two.poll((buffer, offset, length) -> heardByTwo++, 10);
+            return condition.getAsBoolean();
         });
     }
 }
