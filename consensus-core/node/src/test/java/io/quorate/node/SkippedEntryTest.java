@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.config.Settings;
 import io.quorate.port.TimerStateMachine;
 import io.quorate.port.Timers;
 import io.quorate.session.SessionLimits;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SkippedEntryTest {
     private static final long POISON = 666;
     private static final long SCHEDULE = 555;        // a timer with the number POISON
+    private static final long TIMER_MS = 20;
     private static final SnapshotPolicy OFTEN = new SnapshotPolicy(5, 0, 0, 0);
 
     private final Picky[] machines = new Picky[3];
@@ -34,10 +36,13 @@ class SkippedEntryTest {
     private final List<List<Long>> held = new ArrayList<>(List.of(List.of(), List.of(), List.of()));
     private int immune;                          // this member can execute everything
     private boolean hasTimers;
+    private boolean isTimerHarmless;
+    private boolean isSkippingTimers;
     private long session;
     private InlineCluster cluster;
 
     private static class Picky extends CellMachine {
+        int timersExpired;
         private final boolean isImmune;
 
         Picky(final boolean isImmune) {
@@ -56,7 +61,7 @@ class SkippedEntryTest {
     }
 
     /** It has timers, and most cannot execute one of them. */
-    private static final class PickyWithTimers extends Picky implements TimerStateMachine {
+    private final class PickyWithTimers extends Picky implements TimerStateMachine {
         private Timers timers;
 
         PickyWithTimers(final boolean isImmune) {
@@ -72,7 +77,7 @@ class SkippedEntryTest {
         public int apply(final long index, final DirectBuffer command, final int offset,
                 final int length, final MutableDirectBuffer reply) {
             if (command.getLong(offset, LITTLE_ENDIAN) == SCHEDULE) {
-                timers.schedule(POISON, 0);
+                timers.scheduleAfter(POISON, TIMER_MS);
                 timers.schedule(1, Long.MAX_VALUE - 1);
             }
             return super.apply(index, command, offset, length, reply);
@@ -81,7 +86,10 @@ class SkippedEntryTest {
         @Override
         public void onTimer(final long id) {
             cells[0] += id;
-            throw new ArithmeticException("/ by zero");
+            timersExpired++;
+            if (!isTimerHarmless) {
+                throw new ArithmeticException("/ by zero");
+            }
         }
     }
 
@@ -123,7 +131,7 @@ class SkippedEntryTest {
             final long value) {
         body.putLong(0, value, LITTLE_ENDIAN);
         request.kind(kind, 0).session(session).seq(seq, 1);
-        final int length = Long.BYTES + (kind == ClientRequest.SKIP && hasTimers ? 1 : 0);
+        final int length = Long.BYTES + (kind == ClientRequest.SKIP && isSkippingTimers ? 1 : 0);
         assertEquals(Outcome.ACCEPTED, submitter.submit(request, body, 0, length));
     }
 
@@ -192,28 +200,143 @@ class SkippedEntryTest {
         }
     }
 
-    @Test
-    void aTimerThatStopsEveryMemberIsSkippedByAllOfThem() {
+    /** Has a timer scheduled, which then stops the members at an entry that is no command. */
+    private long poisonTimer() {
+        cluster.runUntil(() -> cluster.leader() != null);
+        session = ask(ClientRequest.OPEN_SESSION, 0, 0).index();
+        say(cluster.leader().submitter(1), ClientRequest.COMMAND, 1, SCHEDULE);
+        return poisonedEntry(2);
+    }
+
+    /** Has a timer scheduled that expires with the next entry, which is a command. */
+    private long timerAtCommand() {
+        cluster.runUntil(() -> cluster.leader() != null);
+        session = ask(ClientRequest.OPEN_SESSION, 0, 0).index();
+        assertEquals(Outcome.COMMITTED, ask(ClientRequest.COMMAND, 1, SCHEDULE).outcome());
+        cluster.pass(TIMER_MS * InlineCluster.MS);
+        say(cluster.leader().submitter(1), ClientRequest.COMMAND, 2, isTimerHarmless ? POISON : 7);
+        return poisonedEntry(2);
+    }
+
+    private static List<Long> holdEntries(final String text) {
+        return Settings.HOLD.parse(text);
+    }
+
+    private void pauseAllAt(final long entry, final String setting) {
+        List.of(1, 2, 3).forEach(id -> startAgain(id, holdEntries(setting)));
+        until(() -> cluster.nodes.stream().allMatch(node -> node.appliedIndex() == entry - 1));
+    }
+
+    private Reply skip(final long entry, final boolean withTimers) {
+        isSkippingTimers = withTimers;
+        return ask(ClientRequest.SKIP, 0, entry);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "+timers"})
+    void aTimerThatStopsEveryMemberIsSkippedByAllOfThem(final String suffix) {
         hasTimers = true;
         try (InlineCluster all = open(SnapshotPolicy.OFF)) {
-            cluster.runUntil(() -> cluster.leader() != null);
-            session = ask(ClientRequest.OPEN_SESSION, 0, 0).index();
-            say(cluster.leader().submitter(1), ClientRequest.COMMAND, 1, SCHEDULE);
-            final long entry = poisonedEntry(2);
-            assertTrue(cluster.nodes.stream().filter(this::isPoisoned)
+            final long entry = poisonTimer();
+            assertTrue(all.nodes.stream().filter(this::isPoisoned)
                     .allMatch(node -> node.failure().getMessage()
                             .contains("timer 666 expired at entry " + entry)));
-            for (int id = 1; id <= 3; id++) {
-                startAgain(id, List.of(entry));
-            }
-            until(() -> all.nodes.stream().allMatch(node -> node.appliedIndex() == entry - 1));
-            final Reply agreed = ask(ClientRequest.SKIP, 0, entry);
+            pauseAllAt(entry, entry + suffix);
+            final Reply agreed = skip(entry, true);
             assertEquals(Outcome.ANSWERED, agreed.outcome(), agreed::toString);
             assertAllAreAlike();
             assertEquals(Outcome.COMMITTED, ask(ClientRequest.COMMAND, 2, 7).outcome());
             assertAllAreAlike();
-            startAgain(2, List.of(entry));
+            startAgain(2, holdEntries(entry + suffix));
             assertAllAreAlike();
+        }
+    }
+
+    @Test
+    void anEntryThatIsHeldWithItsTimersIsNotSkippedWithoutThem() {
+        hasTimers = true;
+        try (InlineCluster all = open(SnapshotPolicy.OFF)) {
+            final long entry = timerAtCommand();
+            pauseAllAt(entry, entry + "+timers");
+
+            final Reply refused = skip(entry, false);
+
+            assertEquals(Outcome.REFUSED, refused.outcome());
+            assertTrue(refused.text().endsWith("+timers; add --timers"), refused.text());
+            assertEquals(entry - 1, all.leader().appliedIndex());
+        }
+    }
+
+    /** Asks for a skip without timers, and lets the members run until the timer stops them. */
+    private void forgetTheTimers(final long entry) {
+        pauseAllAt(entry, Long.toString(entry));
+        until(() -> cluster.leader() != null);
+        say(cluster.leader().submitter(1), ClientRequest.SKIP, 0, entry);
+        assertEquals(entry, poisonedEntry(2));
+    }
+
+    @Test
+    void timersThatAFirstSkipHasLeftOutAreSkippedByASecondOne() {
+        hasTimers = true;
+        try (InlineCluster all = open(SnapshotPolicy.OFF)) {
+            final long entry = timerAtCommand();
+            forgetTheTimers(entry);
+
+            pauseAllAt(entry, entry + "+timers");
+            assertEquals(Outcome.ANSWERED, skip(entry, true).outcome());
+
+            assertEquals(Outcome.COMMITTED, ask(ClientRequest.COMMAND, 3, 8).outcome());
+            assertAllAreAlike();
+            startAgain(all.id(all.leader()), holdEntries(entry + "+timers"));
+            assertAllAreAlike();
+        }
+    }
+
+    @Test
+    void aSecondSkipDoesNotTakeTimersThatOtherMembersMayHaveExecuted() {
+        hasTimers = true;
+        isTimerHarmless = true;
+        try (InlineCluster all = open(SnapshotPolicy.OFF)) {
+            final long entry = timerAtCommand();
+            pauseAllAt(entry, Long.toString(entry));
+            assertEquals(Outcome.ANSWERED, skip(entry, false).outcome());
+            assertAllAreAlike();
+            assertEquals(1, machines[0].timersExpired);
+            pauseAllAt(entry - 1, entry - 1 + "," + entry);      // like a leader that replays
+
+            final Reply refused = skip(entry, true);
+
+            assertEquals(Outcome.REFUSED, refused.outcome());
+            assertTrue(refused.text().contains("without its timers"), refused.text());
+            assertEquals(entry - 2, all.leader().appliedIndex());
+        }
+    }
+
+    @Test
+    void aMemberThatExecutedTheTimersStopsAtASecondSkipAndCanSkipThemThen() {
+        hasTimers = true;
+        isTimerHarmless = true;
+        try (InlineCluster all = open(SnapshotPolicy.OFF)) {
+            final long entry = timerAtCommand();
+            pauseAllAt(entry, Long.toString(entry));
+            assertEquals(Outcome.ANSWERED, skip(entry, false).outcome());
+            assertAllAreAlike();
+            final int leader = all.id(all.leader());
+            final int other = leader % 3 + 1;
+            startAgain(other, holdEntries(entry + "+timers"));
+            until(() -> all.node(other).appliedIndex() == entry - 1);
+            all.node(leader).transfer(other);
+            until(() -> all.leader() == all.node(other));
+
+            assertEquals(Outcome.ANSWERED, skip(entry, true).outcome());
+
+            until(() -> all.nodes.stream().filter(NodeAgent::isStopped).count() == 2);
+            assertTrue(all.node(leader).failure().getMessage()
+                    .contains("has executed the timers of entry " + entry));
+            startAgain(leader, holdEntries(entry + "+timers"));
+            startAgain(other % 3 + 1, holdEntries(entry + "+timers"));
+            assertAllAreAlike();
+            assertEquals(0, machines[leader - 1].timersExpired);
         }
     }
 

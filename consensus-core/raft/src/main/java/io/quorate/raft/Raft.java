@@ -315,6 +315,11 @@ public final class Raft {
         return state.commitIndex();
     }
 
+    /** Whether an entry of this term is committed, and so all that earlier terms have left. */
+    public boolean hasCommittedInTerm() {
+        return state.hasCommittedInTerm();
+    }
+
     /**
      * Sets the commit index at startup to {@code index}, which the state machine's own store has
      * already applied. Call it before the first duty cycle.

@@ -7,8 +7,8 @@ import io.quorate.node.AdmissionLimits;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.Roles;
 import io.quorate.node.Threading;
+import io.quorate.node.config.HeldEntry;
 import io.quorate.node.config.MemberDirectory;
-import io.quorate.node.config.Settings;
 import io.quorate.port.StorageFactory;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
@@ -124,7 +124,7 @@ public final class ShardConfig {
                 new AdmissionLimits(share(all.inFlightBytes(), shards),
                         share(all.uncommittedBytes(), shards), share(all.backlogBytes(), shards),
                         share(all.totalBytes(), shards), all.heapPercent()),
-                Settings.heldOfShard(limits.held(), shard), limits.oldMaxReply(),
+                HeldEntry.ofShard(limits.held(), shard), limits.oldMaxReply(),
                 Math.max(1, limits.maxStateBytes() / shards));
     }
 

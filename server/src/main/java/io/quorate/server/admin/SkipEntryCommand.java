@@ -18,6 +18,9 @@ import picocli.CommandLine.Parameters;
         are refused. Then run this command. A client that retries the skipped command gets
         UNSUPPORTED. A skip cannot be undone.
 
+        If the members' message says that a timer failed, write hold-entries = ENTRY+timers, and
+        add --timers to this command.
+
         Keep the hold-entries line until status shows that every member has a snapshot of a later
         entry. Without the line, a member stops at the entry again. A member that has already
         executed the entry stops when it learns of the skip, and logs what to do.

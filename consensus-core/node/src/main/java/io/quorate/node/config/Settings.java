@@ -13,7 +13,6 @@ import io.quorate.port.Durability;
 import io.quorate.security.Keyring;
 import io.quorate.sockets.ListenAddress;
 import io.quorate.sockets.TcpSettings;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -222,8 +221,9 @@ public final class Settings {
     public static final Setting<List<Long>> HOLD = new Setting<>("hold-entries",
             "indexes such as 1204 or 1204,1311", null, "Entries on which the state machine fails."
                     + " The member pauses before such an entry until you skip it with `quorate"
-                    + " client FILE skip`. With shards, `3/1204` means entry 1204 of shard 3.",
-            Settings::entries);
+                    + " client FILE skip`. Write `1204+timers` if a timer failed at the entry. With"
+                    + " shards, `3/1204` means entry 1204 of shard 3.",
+            HeldEntry::parseAll);
     /** Prefix of the circuit breakers' keys. */
     public static final String BREAKER = "breaker.";
     public static final Setting<Long> IN_FLIGHT = Setting.size("breaker.in-flight", "0B", "1024GiB",
@@ -303,9 +303,6 @@ public final class Settings {
             HEALTH_PROBE, HEALTH_APPLY, HEALTH_LOOP, HEALTH_QUIET, HEALTH_STAND_AFTER,
             METRICS_ADDRESS, SEED);
 
-    private static final int HELD_INDEX_BITS = 48;
-    private static final long HELD_INDEX_MASK = (1L << HELD_INDEX_BITS) - 1;
-
     private Settings() {
     }
 
@@ -358,54 +355,6 @@ public final class Settings {
                     + " as 127.0.0.1:8001");
         }
         return text;
-    }
-
-    private static List<Long> entries(final String text) {
-        final List<Long> entries = new ArrayList<>();
-        for (final String entry : text.split(",", -1)) {
-            if (!entry.strip().matches("(\\d{1,4}/)?[1-9]\\d{0,13}")) {
-                throw new IllegalArgumentException("must be entry indexes separated by commas, such"
-                        + " as 1204 or 1204,1311; with shards, 3/1204 means entry 1204 of shard 3");
-            }
-            entries.add(heldEntry(entry.strip()));
-        }
-        return entries;
-    }
-
-    /** Packs an entry: its index, and above that its shard plus one, or 0 if it names none. */
-    private static long heldEntry(final String text) {
-        final int slash = text.indexOf('/');
-        final long index = Long.parseLong(text.substring(slash + 1));
-        return slash < 0 ? index
-                : Long.parseLong(text.substring(0, slash)) + 1 << HELD_INDEX_BITS | index;
-    }
-
-    /**
-     * Returns the {@code hold-entries} indexes that belong to one shard.
-     *
-     * @throws ConfigException if an entry names no shard
-     */
-    public static List<Long> heldOfShard(final List<Long> held, final int shard) {
-        for (final long entry : held) {
-            if (entry >>> HELD_INDEX_BITS == 0) {
-                throw new ConfigException("hold-entries = " + entry + " does not name a shard;"
-                        + " write the shard and the entry, such as " + shard + "/" + entry);
-            }
-        }
-        return held.stream().filter(entry -> entry >>> HELD_INDEX_BITS == shard + 1)
-                .map(entry -> entry & HELD_INDEX_MASK).toList();
-    }
-
-    /** Throws if {@code hold-entries} names a shard. For a member without shards. */
-    public static void requireHeldWithoutShard(final List<Long> held) {
-        for (final long entry : held) {
-            if (entry >>> HELD_INDEX_BITS != 0) {
-                throw new ConfigException("hold-entries = " + ((entry >>> HELD_INDEX_BITS) - 1)
-                        + "/" + (entry & HELD_INDEX_MASK)
-                        + " names a shard, but this member has no shards; write only "
-                        + (entry & HELD_INDEX_MASK));
-            }
-        }
     }
 
     /** A range of durations, in nanoseconds. */

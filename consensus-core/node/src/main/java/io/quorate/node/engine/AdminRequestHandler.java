@@ -29,7 +29,6 @@ import io.quorate.raft.RefusalReason;
 import io.quorate.raft.Role;
 import io.quorate.raft.TransferOutcome;
 import io.quorate.wire.ClientRequest;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -51,7 +50,7 @@ final class AdminRequestHandler {
     private final int self;
     private final Raft raft;
     private final LogStorage log;
-    private final List<Long> held;
+    private final Applier applier;
     private final RequestPipeline pipeline;
     private final SnapshotManager snapshots;
     private final NodeCounters counters;
@@ -66,7 +65,7 @@ final class AdminRequestHandler {
             final PeerAddresses addresses, final MemberReporter reporter, final long nowNs) {
         self = node.config().self();
         log = node.storage().log();
-        held = node.limits().held();
+        applier = apply.applier;
         counters = node.counters();
         snapshots = apply.snapshots;
         cycleNs = nowNs;
@@ -232,7 +231,7 @@ final class AdminRequestHandler {
         if (pipeline.sessions.hasSkipped(index)) {       // so a request may be given again
             return completedFuture(OutgoingReply.of(Outcome.ANSWERED, 0, "agreed before"));
         }
-        return mailbox.post(new SkipEntryTask(raft, log, pipeline.pending, held, index,
+        return mailbox.post(new SkipEntryTask(raft, log, pipeline.pending, applier, index,
                 request.length > Long.BYTES));
     }
 

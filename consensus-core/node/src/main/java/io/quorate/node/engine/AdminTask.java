@@ -300,7 +300,7 @@ abstract class AdminTask<T> {
         private final Raft raft;
         private final LogStorage log;
         private final PendingCommands pending;
-        private final List<Long> held;
+        private final Applier applier;
         private final long index;
         private final boolean withTimers;
         private long decisionIndex;                  // 0 until it is appended
@@ -310,11 +310,11 @@ abstract class AdminTask<T> {
          * Creates a task that skips that entry and, if asked to, the timers that expire with it.
          */
         SkipEntryTask(final Raft raft, final LogStorage log, final PendingCommands pending,
-                final List<Long> held, final long index, final boolean withTimers) {
+                final Applier applier, final long index, final boolean withTimers) {
             this.raft = raft;
             this.log = log;
             this.pending = pending;
-            this.held = held;
+            this.applier = applier;
             this.index = index;
             this.withTimers = withTimers;
         }
@@ -347,8 +347,9 @@ abstract class AdminTask<T> {
                 fail(refusal);
                 return;
             }
-            if (index > raft.commitIndex()) {
-                // A new leader knows what is committed only after its own first commit (§5.4.2).
+            if (index > raft.commitIndex() || !raft.hasCommittedInTerm()) {
+                // A new leader knows what is committed, and so the earlier decisions, only after
+                // its own first commit (§5.4.2).
                 complete(OutgoingReply.of(Outcome.BACK_PRESSURED));
                 return;
             }
@@ -370,10 +371,20 @@ abstract class AdminTask<T> {
             if (index <= pending.answeredIndex() || index < log.firstIndex()) {
                 return "entry " + index + " has already been executed" + HOLD_THE_RIGHT_ENTRY;
             }
+            final EntriesAwaitingSkip held = applier.heldEntries(raft.commitIndex());
             // After a restart, an entry that is not executed yet may have been acknowledged before.
-            if (!held.contains(index)) {
+            if (!held.isHeld(index)) {
                 return "entry " + index + " is not in the leader's hold-entries"
                         + HOLD_THE_RIGHT_ENTRY;
+            }
+            if (!withTimers && held.isHeldWithTimers(index)) {
+                return "the leader's hold-entries has " + index + "+timers; add --timers";
+            }
+            // Unless a timer fails, other members have already let the timers expire.
+            if (withTimers && !held.isHeldWithTimers(index) && held.isDecidedWithoutTimers(index)) {
+                return "the cluster has already agreed to skip entry " + index + " without its"
+                        + " timers; if a timer stops the members there, start all of them with "
+                        + index + "+timers in hold-entries first";
             }
             final UnsafeBuffer entry = new UnsafeBuffer(0, 0);
             log.read(index, index, 1, entry);

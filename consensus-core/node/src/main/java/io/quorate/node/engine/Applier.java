@@ -220,6 +220,12 @@ final class Applier {
                 && executor.held.limit(appliedIndex, commitIndex) > appliedIndex;
     }
 
+    /** Returns the held entries, with the decisions about them up to {@code commitIndex}. */
+    EntriesAwaitingSkip heldEntries(final long commitIndex) {
+        executor.held.limit(appliedIndex, commitIndex);
+        return executor.held;
+    }
+
     /** Bytes of all frames that were applied since the start. */
     long appliedBytes() {
         return appliedBytes;

@@ -15,8 +15,8 @@ import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.NodeParts;
 import io.quorate.node.Threading;
+import io.quorate.node.config.HeldEntry;
 import io.quorate.node.config.MemberDirectory;
-import io.quorate.node.config.Settings;
 import io.quorate.node.status.NodeEventLogger;
 import io.quorate.port.Durability;
 import io.quorate.port.Liveness;
@@ -110,7 +110,7 @@ final class NodeLauncher {
             throw new ConfigException("shards = " + config.shards() + " needs several Raft groups;"
                     + " launch them with ShardedNode, or remove the line");
         }
-        Settings.requireHeldWithoutShard(config.limits().held());
+        HeldEntry.requireNoShard(config.limits().held());
         MemberDirectory.requireShards(config.disk().directory(), 1);
     }
 
