@@ -16,7 +16,7 @@ import org.agrona.MutableDirectBuffer;
  *  +--------+--------+----------------+----------------+----------------+----------------+
  *  | HEAD   |  max   | window |maxReply|    nowMs      |   timeoutMs    |
  *  | KEPT   | bytes  |
- *  | SKIPPED|   0    |     index      |
+ *  | SKIPPED| timers |     index      |
  *  | SESSION|   0    |       id       |    heardMs     |     first      |     newest     |
  *  | OWNER  | length |  name ...
  *  | ANSWER | length |      seq       |     index      |  bytes ...
@@ -26,8 +26,10 @@ import org.agrona.MutableDirectBuffer;
  * outstanding number, {@code newest} the last executed. The {@code length} of a reply that was too
  * long to keep is -1, that of a skipped command -2, that of one without room -3. {@code KEPT} is
  * there once the log has limited the bytes of replies. {@code OWNER} follows a session that has
- * one. {@link HistoryState} has an item of its own. A record contains whole items. The copy of
- * 10,000 sessions with ten replies each has about 6 MB and takes about as many milliseconds.
+ * one. {@code timers} is 1 if the skipped entry's timers were left to expire; older builds write 0
+ * and ignore it. {@link HistoryState} has an item of its own. A record contains whole items. The
+ * copy of 10,000 sessions with ten replies each has about 6 MB and takes about as many
+ * milliseconds.
  */
 final class SessionSnapshot implements SnapshotView {
     private static final int HEAD = 1;
@@ -114,7 +116,9 @@ final class SessionSnapshot implements SnapshotView {
         }
         at = table.history().write(out, at);
         for (final long index : table.skipped) {
-            at = putLongs(out, at, SKIPPED, index);
+            at = putInts(out, at, SKIPPED, table.hasKeptTimers(index) ? 1 : 0);
+            out.putLong(at, index, LITTLE_ENDIAN);
+            at += Long.BYTES;
         }
         return at;
     }
@@ -176,7 +180,13 @@ final class SessionSnapshot implements SnapshotView {
             case OWNER -> table.own(in.getStringWithoutLengthAscii(at + OWNER_LENGTH, value));
             case HistoryState.KIND -> table.history().read(in, at);
             case KEPT_BYTES -> table.limitKeptBytes(value);
-            case SKIPPED -> table.skipped(in.getLong(at + 8, LITTLE_ENDIAN));
+            case SKIPPED -> {
+                final long index = in.getLong(at + 8, LITTLE_ENDIAN);
+                table.skipped(index);
+                if (value != 0) {
+                    table.keepTimers(index);
+                }
+            }
             default -> table.replies.append(table.slot, in.getLong(at + 8, LITTLE_ENDIAN), 0,
                     in.getLong(at + 16, LITTLE_ENDIAN), in, at + ANSWER_LENGTH, value);
         }

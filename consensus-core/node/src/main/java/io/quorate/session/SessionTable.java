@@ -11,6 +11,7 @@ import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.agrona.collections.LongHashSet;
 
 /**
  * Decides which commands of client sessions are new, which are repetitions, and which must not be
@@ -39,6 +40,7 @@ public final class SessionTable implements SnapshotPart {
 
     final SessionRegistry sessions;
     final CachedReplies replies;
+    final LongHashSet keptTimers = new LongHashSet();    // entries skipped without their timers
     long nowMs = Long.MIN_VALUE;
     int keptBytesMax;                    // 0 for no limit
     long[] skipped = {};                 // indexes, in rising order
@@ -145,6 +147,16 @@ public final class SessionTable implements SnapshotPart {
     public void skipped(final long index) {
         skipped = Arrays.copyOf(skipped, skipped.length + 1);
         skipped[skipped.length - 1] = index;
+    }
+
+    /** Records that the timers of a skipped entry were left to expire. */
+    public void keepTimers(final long index) {
+        keptTimers.add(index);
+    }
+
+    /** Whether the entry is known to have been skipped without its timers. */
+    public boolean hasKeptTimers(final long index) {
+        return keptTimers.contains(index);
     }
 
     /** Whether the entry was skipped by a decision of the cluster. */
@@ -368,6 +380,7 @@ public final class SessionTable implements SnapshotPart {
         maxReply = SessionEntry.NO_MAX_REPLY;
         keptBytesMax = 0;
         skipped = new long[0];
+        keptTimers.clear();
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.quorate.node;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.config.Settings;
@@ -292,24 +293,49 @@ class SkippedEntryTest {
         }
     }
 
-    @Test
-    void aSecondSkipDoesNotTakeTimersThatOtherMembersMayHaveExecuted() {
+    /** Skips a failing command, and lets a harmless timer expire at its entry. */
+    private long skipBesideHarmlessTimer() {
+        final long entry = timerAtCommand();
+        pauseAllAt(entry, Long.toString(entry));
+        assertEquals(Outcome.ANSWERED, skip(entry, false).outcome());
+        assertAllAreAlike();
+        assertEquals(1, machines[0].timersExpired);
+        return entry;
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aSecondSkipDoesNotTakeTimersThatMembersHaveExecuted(final boolean isLeaderReplaying) {
         hasTimers = true;
         isTimerHarmless = true;
         try (InlineCluster all = open(SnapshotPolicy.OFF)) {
-            final long entry = timerAtCommand();
-            pauseAllAt(entry, Long.toString(entry));
-            assertEquals(Outcome.ANSWERED, skip(entry, false).outcome());
-            assertAllAreAlike();
-            assertEquals(1, machines[0].timersExpired);
-            pauseAllAt(entry - 1, entry - 1 + "," + entry);      // like a leader that replays
+            final long entry = skipBesideHarmlessTimer();
+            if (isLeaderReplaying) {
+                pauseAllAt(entry - 1, entry - 1 + "," + entry);
+            }
+            final long last = all.node(1).raft().lastIndex();
 
             final Reply refused = skip(entry, true);
 
             assertEquals(Outcome.REFUSED, refused.outcome());
             assertTrue(refused.text().contains("without its timers"), refused.text());
-            assertEquals(entry - 2, all.leader().appliedIndex());
+            assertEquals(last, all.leader().raft().lastIndex());
         }
+    }
+
+    /** Has member 1 alone hold the entry with its timers, take the lead, and skip them. */
+    private void skipTimersAgainstTheOthers(final long entry) {
+        startAgain(1, holdEntries(entry + "+timers"));
+        until(() -> cluster.leader() != null && cluster.node(1).appliedIndex() == entry - 1);
+        cluster.leader().transfer(1);
+        until(() -> cluster.leader() == cluster.node(1));
+        assertEquals(Outcome.ANSWERED, skip(entry, true).outcome());
+    }
+
+    private void assertStopsForTheTimers(final int id, final long entry) {
+        until(() -> cluster.node(id).isStopped());
+        final String message = cluster.node(id).failure().getMessage();
+        assertTrue(message.contains("has executed the timers of entry " + entry), message);
     }
 
     @Test
@@ -317,26 +343,47 @@ class SkippedEntryTest {
         hasTimers = true;
         isTimerHarmless = true;
         try (InlineCluster all = open(SnapshotPolicy.OFF)) {
-            final long entry = timerAtCommand();
+            final long entry = skipBesideHarmlessTimer();
+
+            skipTimersAgainstTheOthers(entry);
+
+            List.of(2, 3).forEach(id -> assertStopsForTheTimers(id, entry));
+            List.of(2, 3).forEach(id -> startAgain(id, holdEntries(entry + "+timers")));
+            assertAllAreAlike();
+            assertEquals(0, machines[1].timersExpired);
+            assertFalse(all.node(2).sessions().hasKeptTimers(entry));
+        }
+    }
+
+    @Test
+    void aMemberWhoseSnapshotIncludesTheTimersStopsAtEveryStart() {
+        hasTimers = true;
+        isTimerHarmless = true;
+        try (InlineCluster all = open(SnapshotPolicy.OFF)) {
+            final long entry = skipBesideHarmlessTimer();
+            all.node(3).takeSnapshot();
+            until(() -> all.counters.get(2).get(NodeCounter.SNAPSHOT_INDEX) > entry);
+
+            skipTimersAgainstTheOthers(entry);
+
+            assertStopsForTheTimers(3, entry);
+            startAgain(2, holdEntries(entry + "+timers"));
+            startAgain(3, holdEntries(entry + "+timers"));
+            assertStopsForTheTimers(3, entry);
+        }
+    }
+
+    @Test
+    void aPausedMemberExplainsWhatItWaitsFor() {
+        try (InlineCluster all = open(SnapshotPolicy.OFF)) {
+            final long entry = poison(1);
             pauseAllAt(entry, Long.toString(entry));
-            assertEquals(Outcome.ANSWERED, skip(entry, false).outcome());
-            assertAllAreAlike();
-            final int leader = all.id(all.leader());
-            final int other = leader % 3 + 1;
-            startAgain(other, holdEntries(entry + "+timers"));
-            until(() -> all.node(other).appliedIndex() == entry - 1);
-            all.node(leader).transfer(other);
-            until(() -> all.leader() == all.node(other));
+            until(() -> all.node(1).raft().commitIndex() >= entry);
 
-            assertEquals(Outcome.ANSWERED, skip(entry, true).outcome());
+            final String explanation = all.node(1).explain().toString();
 
-            until(() -> all.nodes.stream().filter(NodeAgent::isStopped).count() == 2);
-            assertTrue(all.node(leader).failure().getMessage()
-                    .contains("has executed the timers of entry " + entry));
-            startAgain(leader, holdEntries(entry + "+timers"));
-            startAgain(other % 3 + 1, holdEntries(entry + "+timers"));
-            assertAllAreAlike();
-            assertEquals(0, machines[leader - 1].timersExpired);
+            assertTrue(explanation.contains("pauses before entry " + entry
+                    + ", which is in its hold-entries"), explanation);
         }
     }
 

@@ -228,11 +228,17 @@ final class AdminRequestHandler {
             return now(Outcome.UNSUPPORTED);
         }
         final long index = request.buffer.getLong(request.offset, LITTLE_ENDIAN);
+        final boolean withTimers = request.length > Long.BYTES;
+        if (withTimers && pipeline.sessions.hasKeptTimers(index)) {
+            return CompletableFuture.failedFuture(new IllegalStateException("entry " + index
+                    + " was skipped without its timers, and the leader has gone on; if a member"
+                    + " waits at it, remove +timers from its hold-entries and restart it"));
+        }
         if (pipeline.sessions.hasSkipped(index)) {       // so a request may be given again
             return completedFuture(OutgoingReply.of(Outcome.ANSWERED, 0, "agreed before"));
         }
         return mailbox.post(new SkipEntryTask(raft, log, pipeline.pending, applier, index,
-                request.length > Long.BYTES));
+                withTimers));
     }
 
     private CompletableFuture<OutgoingReply> onChange(final IncomingRequest request) {

@@ -220,6 +220,11 @@ final class Applier {
                 && executor.held.limit(appliedIndex, commitIndex) > appliedIndex;
     }
 
+    /** Whether the next entry is committed, and waits for the decision to skip it. */
+    boolean isPaused(final long commitIndex) {
+        return appliedIndex < commitIndex && !isBehind(commitIndex);
+    }
+
     /** Returns the held entries, with the decisions about them up to {@code commitIndex}. */
     EntriesAwaitingSkip heldEntries(final long commitIndex) {
         executor.held.limit(appliedIndex, commitIndex);

@@ -36,7 +36,6 @@ final class EntriesAwaitingSkip {
     private final LongHashSet heldWithTimers = new LongHashSet();
     private final LongHashSet decided = new LongHashSet();
     private final LongHashSet decidedWithTimers = new LongHashSet();
-    private final LongHashSet skippedWithoutTimers = new LongHashSet();   // since the start
     private final UnsafeBuffer run = new UnsafeBuffer(0, 0);
     private long seenIndex;                              // decisions up to this entry are known
     private long skippedIndex;                           // the entry that was skipped last
@@ -118,7 +117,7 @@ final class EntriesAwaitingSkip {
         if (decidedWithTimers.contains(index)) {
             time.skipTimers(index);
         } else {
-            skippedWithoutTimers.add(index);
+            table.keepTimers(index);
         }
         return true;
     }
@@ -127,7 +126,7 @@ final class EntriesAwaitingSkip {
     void onDecision(final long index, final DirectBuffer payload, final int at, final int length) {
         final long skipped = skipped(payload, at);
         final boolean withTimers = includesTimers(length);
-        if (!table.hasSkipped(skipped) || withTimers && skippedWithoutTimers.contains(skipped)) {
+        if (!table.hasSkipped(skipped) || withTimers && table.hasKeptTimers(skipped)) {
             throw new IllegalStateException("this member has executed "
                     + (table.hasSkipped(skipped) ? "the timers of entry " : "entry ") + skipped
                     + ", which the cluster agreed to skip (entry " + index + "): start it with"

@@ -110,7 +110,7 @@ final class MemberReporter {
         return new MemberReport(raft.status().standing(), ClusterHealth.of(raft),
                 nowNs - health.leaderSeenNs(), nowNs - committedNs,
                 monitor.health(), nowNs - monitor.sinceNs(),
-                applier.appliedIndex(), monitor.applyNs(),
+                applier.appliedIndex(), monitor.applyNs(), applier.isPaused(raft.commitIndex()),
                 pipeline.reads.waiting(), pipeline.admission.recent(nowNs),
                 raft.founding().answers(), raft.founding().logHolder(),
                 raft.troubles().all(), raft.cluster().foreignMember(),

@@ -96,6 +96,9 @@ final class CounterChangeLogger {
             final Health state = HEALTH[(int) now];
             if (state == Health.HEALTHY) {
                 log.log(Level.INFO, "is healthy again");
+            } else if (state == Health.SLOW_APPLY) {     // or it is paused by hold-entries
+                log.log(Level.WARNING, "is not healthy enough to lead: ", state,
+                        System.lineSeparator(), explanation.get());
             } else {
                 log.log(Level.WARNING, "is not healthy enough to lead: ", state);
             }

@@ -233,6 +233,13 @@ final class ExplanationBuilder {
     }
 
     private void applying() {
+        if (report.isPaused()) {
+            find(APPLYING, "this member pauses before entry " + (report.applied() + 1) + ", which"
+                    + " is in its hold-entries; skip the entry if the state machine fails on it"
+                    + " (docs/operations/SKIP.md), or else correct that setting and restart the"
+                    + " member", List.of());
+            return;
+        }
         find(APPLYING, (standing.log().commitIndex() - report.applied())
                 + " committed entries are waiting for the state machine, the oldest for "
                 + time(report.applyNs()), List.of());

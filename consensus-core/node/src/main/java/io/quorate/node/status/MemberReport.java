@@ -25,6 +25,7 @@ import java.util.concurrent.TimeUnit;
  * @param healthNs        how long it has been so
  * @param applied         the last entry that is applied
  * @param applyNs         how long the oldest committed entry has waited to be applied
+ * @param isPaused        whether {@code hold-entries} keeps that entry from being applied
  * @param reads           how many reads are not answered
  * @param overload        why a request was refused lately; null if none was
  * @param foundingAnswers what the listed members have answered to this empty member, by id
@@ -36,9 +37,9 @@ import java.util.concurrent.TimeUnit;
  * @param damage          the damage that this member has found
  */
 public record MemberReport(Standing standing, ClusterHealth cluster, long leaderlessNs,
-        long commitIdleNs, Health health, long healthNs, long applied, long applyNs, long reads,
-        Overload overload, SortedMap<Integer, Answer> foundingAnswers, int logHolder,
-        Map<Integer, MemberProblem> troubles, int foreign, long afterLossNs,
+        long commitIdleNs, Health health, long healthNs, long applied, long applyNs,
+        boolean isPaused, long reads, Overload overload, SortedMap<Integer, Answer> foundingAnswers,
+        int logHolder, Map<Integer, MemberProblem> troubles, int foreign, long afterLossNs,
         List<String> addressWarnings, Damage damage) {
     /** For how long a report mentions an overload, or damage that was received. */
     public static final long RECENT_NS = TimeUnit.SECONDS.toNanos(10);

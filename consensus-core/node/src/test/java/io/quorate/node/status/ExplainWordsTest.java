@@ -119,7 +119,7 @@ class ExplainWordsTest {
     private static Explanation.Finding finding(final Standing standing, final int nth,
             final long afterLossNs) {
         return new MemberReport(standing, ClusterHealth.RED, 900 * MS, 0, Health.HEALTHY, 0, 7, 0,
-                2, null, new TreeMap<>(), 0, Map.of(), 0, afterLossNs, List.of(),
+                false, 2, null, new TreeMap<>(), 0, Map.of(), 0, afterLossNs, List.of(),
                 new MemberReport.Damage("", false, "", false, "")).explain().findings().get(nth);
     }
 
