@@ -73,6 +73,24 @@ class BackupCommandTest {
     }
 
     @Test
+    void aRestoreWarnsOfHeldEntriesThatAreNewerThanTheBackup() throws IOException {
+        final String out = home.resolve("out").toString();
+        final long last = client(member("original"), "put key value",
+                "backup save " + out + " --json").json().at("/shards/0/entry").asLong();
+        final Path copy = member("copy");
+        Files.writeString(copy, Files.readString(copy)
+                + "hold-entries = %d,%d+timers\n".formatted(last, last + 1));
+
+        final Run run = Run.of("backup", "restore", out, copy.toString());
+
+        assertEquals(ExitCode.OK, run.code());
+        assertEquals(List.of("quorate: warning: member 1 has " + (last + 1) + "+timers in"
+                + " hold-entries, but the backup ends before that entry; remove it, or the member"
+                + " will pause when a new entry gets that index"),
+                run.err().lines().filter(line -> line.contains("hold-entries")).toList());
+    }
+
+    @Test
     void aFileThatIsNoBackupEndsWithOneAndTheReason() throws IOException {
         final Run run = Run.of("backup", "check", member("any").toString(), "--json");
 

@@ -4,6 +4,7 @@ import io.quorate.DurableFiles;
 import io.quorate.node.Adapters;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
+import io.quorate.node.config.HeldEntry;
 import io.quorate.node.config.MemberDirectory;
 import io.quorate.port.Durability;
 import io.quorate.port.SnapshotWriter;
@@ -84,6 +85,21 @@ final class BackupRestorer {
                     + " cluster keeps its sessions and does not wait before it grants locks; stop"
                     + " all clients and lock owners of the original cluster before you start the"
                     + " restored one");
+        }
+        members.forEach(this::warnOfHeldEntries);
+    }
+
+    /** The restored cluster gives the indexes after the back-up to other entries. */
+    private void warnOfHeldEntries(final NodeConfig member) {
+        final List<BackupInfo.Shard> shards = backup.index().info().shards();
+        for (final long item : member.limits().held()) {
+            final HeldEntry held = HeldEntry.unpack(item);
+            final int shard = Math.max(0, held.shard());
+            if (shard < shards.size() && held.index() > shards.get(shard).lastIndex()) {
+                progress.onWarning("member " + member.memberId() + " has " + held + " in"
+                        + " hold-entries, but the backup ends before that entry; remove it, or the"
+                        + " member will pause when a new entry gets that index");
+            }
         }
     }
 
