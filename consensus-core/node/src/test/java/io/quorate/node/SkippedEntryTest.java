@@ -327,8 +327,8 @@ class SkippedEntryTest {
     private void skipTimersAgainstTheOthers(final long entry) {
         startAgain(1, holdEntries(entry + "+timers"));
         until(() -> cluster.leader() != null && cluster.node(1).appliedIndex() == entry - 1);
-        cluster.leader().transfer(1);
-        until(() -> cluster.leader() == cluster.node(1));
+        until(cluster.leader().transfer(1)::isDone);
+        assertEquals(1, cluster.id(cluster.leader()));
         assertEquals(Outcome.ANSWERED, skip(entry, true).outcome());
     }
 
