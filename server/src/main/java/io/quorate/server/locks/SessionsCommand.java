@@ -12,6 +12,7 @@ import io.quorate.server.cli.CommandOutput;
 import io.quorate.server.cli.Json;
 import io.quorate.server.client.ClientVerb;
 import io.quorate.server.client.ClusterAccess;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -55,7 +56,7 @@ public final class SessionsCommand extends ClientVerb {
         } else if (onlyShard == null && cluster.shards() > 1) {
             throw new BadInputException("each shard numbers its own sessions; add --shard N");
         } else if (ask(cluster.shard(onlyShard == null ? 0 : onlyShard),
-                admin -> end(admin, out))) {
+                admin -> end(admin, cluster.timeout(), out))) {
             out.set("session", Long.toString(ended));
             out.print("session " + ended + " has ended");
         } else {
@@ -72,15 +73,30 @@ public final class SessionsCommand extends ClientVerb {
         }
     }
 
-    private boolean end(final LockAdmin admin, final CommandOutput out) {
+    private boolean end(final LockAdmin admin, final Duration timeout, final CommandOutput out) {
         final boolean isFound = isForced ? admin.forceEndSession(ended) : admin.endSession(ended);
-        for (int polls = 1; isFound && admin.exists(ended); polls++) {
+        if (isFound && admin.exists(ended)) {
+            awaitEnd(admin, timeout, out);
+        }
+        return isFound;
+    }
+
+    /** Waits for the session's own timeout, and then for {@code timeout}. */
+    private void awaitEnd(final LockAdmin admin, final Duration timeout, final CommandOutput out) {
+        final Duration wait = admin.sessions().stream().filter(session -> session.id() == ended)
+                .map(SessionInfo::timeout).findAny().orElse(Duration.ZERO).plus(timeout);
+        final long beganNs = System.nanoTime();
+        for (int polls = 1; admin.exists(ended); polls++) {
+            if (wait.compareTo(Duration.ofNanos(System.nanoTime() - beganNs)) < 0) {
+                throw new CommandFailedException(CommandFailureCode.FAILED, "session " + ended
+                        + " is still ending, although its timeout has passed; look at \"status\","
+                        + " or add --force if you know that its owner has stopped");
+            }
             if (polls == POLLS_BEFORE_NOTE) {
                 out.note("waiting until the owner releases its locks, or its session times out");
             }
             LockSupport.parkNanos(POLL_NS);
         }
-        return isFound;
     }
 
     private void list(final ClusterAccess cluster, final CommandOutput out) {
