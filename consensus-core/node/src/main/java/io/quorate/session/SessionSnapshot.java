@@ -26,7 +26,7 @@ import org.agrona.MutableDirectBuffer;
  * outstanding number, {@code newest} the last executed. The {@code length} of a reply that was too
  * long to keep is -1, that of a skipped command -2, that of one without room -3. {@code KEPT} is
  * there once the log has limited the bytes of replies. {@code OWNER} follows a session that has
- * one. {@code timers} is 1 if the skipped entry's timers were left to expire; older builds write 0
+ * one. {@code timers} is 1 if the skipped entry's timers were dropped; older builds write 0
  * and ignore it. {@link HistoryState} has an item of its own. A record contains whole items. The
  * copy of 10,000 sessions with ten replies each has about 6 MB and takes about as many
  * milliseconds.
@@ -116,7 +116,7 @@ final class SessionSnapshot implements SnapshotView {
         }
         at = table.history().write(out, at);
         for (final long index : table.skipped) {
-            at = putInts(out, at, SKIPPED, table.hasKeptTimers(index) ? 1 : 0);
+            at = putInts(out, at, SKIPPED, table.hasDroppedTimers(index) ? 1 : 0);
             out.putLong(at, index, LITTLE_ENDIAN);
             at += Long.BYTES;
         }
@@ -184,7 +184,7 @@ final class SessionSnapshot implements SnapshotView {
                 final long index = in.getLong(at + 8, LITTLE_ENDIAN);
                 table.skipped(index);
                 if (value != 0) {
-                    table.keepTimers(index);
+                    table.dropTimers(index);
                 }
             }
             default -> table.replies.append(table.slot, in.getLong(at + 8, LITTLE_ENDIAN), 0,

@@ -40,7 +40,7 @@ public final class SessionTable implements SnapshotPart {
 
     final SessionRegistry sessions;
     final CachedReplies replies;
-    final LongHashSet keptTimers = new LongHashSet();    // entries skipped without their timers
+    final LongHashSet droppedTimers = new LongHashSet(); // entries skipped with their timers
     long nowMs = Long.MIN_VALUE;
     int keptBytesMax;                    // 0 for no limit
     long[] skipped = {};                 // indexes, in rising order
@@ -149,14 +149,14 @@ public final class SessionTable implements SnapshotPart {
         skipped[skipped.length - 1] = index;
     }
 
-    /** Records that the timers of a skipped entry were left to expire. */
-    public void keepTimers(final long index) {
-        keptTimers.add(index);
+    /** Records that the timers of a skipped entry were dropped. */
+    public void dropTimers(final long index) {
+        droppedTimers.add(index);
     }
 
-    /** Whether the entry is known to have been skipped without its timers. */
-    public boolean hasKeptTimers(final long index) {
-        return keptTimers.contains(index);
+    /** Whether the entry is known to have been skipped with its timers. */
+    public boolean hasDroppedTimers(final long index) {
+        return droppedTimers.contains(index);
     }
 
     /** Whether the entry was skipped by a decision of the cluster. */
@@ -380,7 +380,7 @@ public final class SessionTable implements SnapshotPart {
         maxReply = SessionEntry.NO_MAX_REPLY;
         keptBytesMax = 0;
         skipped = new long[0];
-        keptTimers.clear();
+        droppedTimers.clear();
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.quorate.node;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.config.Settings;
@@ -28,6 +27,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SkippedEntryTest {
     private static final long POISON = 666;
     private static final long SCHEDULE = 555;        // a timer with the number POISON
+    private static final long OF_A_LOCK = 2;         // a timer that cannot be skipped
     private static final long TIMER_MS = 20;
     private static final SnapshotPolicy OFTEN = new SnapshotPolicy(5, 0, 0, 0);
 
@@ -44,6 +44,7 @@ class SkippedEntryTest {
 
     private static class Picky extends CellMachine {
         int timersExpired;
+        int locksReleased;
         private final boolean isImmune;
 
         Picky(final boolean isImmune) {
@@ -79,14 +80,24 @@ class SkippedEntryTest {
                 final int length, final MutableDirectBuffer reply) {
             if (command.getLong(offset, LITTLE_ENDIAN) == SCHEDULE) {
                 timers.scheduleAfter(POISON, TIMER_MS);
+                timers.scheduleAfter(OF_A_LOCK, TIMER_MS);
                 timers.schedule(1, Long.MAX_VALUE - 1);
             }
             return super.apply(index, command, offset, length, reply);
         }
 
         @Override
+        public boolean isTimerSkippable(final long id) {
+            return id != OF_A_LOCK;
+        }
+
+        @Override
         public void onTimer(final long id) {
             cells[0] += id;
+            if (id == OF_A_LOCK) {
+                locksReleased++;
+                return;
+            }
             timersExpired++;
             if (!isTimerHarmless) {
                 throw new ArithmeticException("/ by zero");
@@ -250,6 +261,8 @@ class SkippedEntryTest {
             assertAllAreAlike();
             startAgain(2, holdEntries(entry + suffix));
             assertAllAreAlike();
+            assertEquals(0, machines[1].timersExpired);
+            assertEquals(1, machines[1].locksReleased);
         }
     }
 
@@ -351,7 +364,26 @@ class SkippedEntryTest {
             List.of(2, 3).forEach(id -> startAgain(id, holdEntries(entry + "+timers")));
             assertAllAreAlike();
             assertEquals(0, machines[1].timersExpired);
-            assertFalse(all.node(2).sessions().hasKeptTimers(entry));
+            assertTrue(all.node(2).sessions().hasDroppedTimers(entry));
+        }
+    }
+
+    @Test
+    void aMemberWhoseSnapshotHasDroppedTheTimersKnowsThatAfterItsStart() {
+        hasTimers = true;
+        try (InlineCluster all = open(SnapshotPolicy.OFF)) {
+            final long entry = timerAtCommand();
+            pauseAllAt(entry, entry + "+timers");
+            assertEquals(Outcome.ANSWERED, skip(entry, true).outcome());
+            assertAllAreAlike();
+            all.nodes.forEach(NodeAgent::takeSnapshot);
+            until(() -> all.counters.stream()
+                    .allMatch(counters -> counters.get(NodeCounter.SNAPSHOT_INDEX) > entry));
+
+            List.of(1, 2, 3).forEach(id -> startAgain(id, List.of()));
+
+            assertAllAreAlike();
+            assertEquals("agreed before", skip(entry, true).text());
         }
     }
 

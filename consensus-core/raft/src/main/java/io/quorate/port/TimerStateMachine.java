@@ -1,5 +1,7 @@
 package io.quorate.port;
 
+import io.quorate.Internal;
+
 /**
  * Optional: a {@link StateMachine} that implements this has timers, for deadlines or a time to
  * live. A timer expires once, at the same place between the same commands on all members, no matter
@@ -20,4 +22,14 @@ public interface TimerStateMachine {
      * @param id its number
      */
     void onTimer(long id);
+
+    /**
+     * Whether an operator's skip of an entry's timers drops this one. The timers of locks are not
+     * what has failed, and their locks would never be released. The answer may depend only on the
+     * replicated state.
+     */
+    @Internal
+    default boolean isTimerSkippable(final long id) {
+        return true;
+    }
 }

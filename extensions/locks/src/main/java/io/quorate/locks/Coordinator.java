@@ -1,5 +1,6 @@
 package io.quorate.locks;
 
+import io.quorate.Internal;
 import io.quorate.checkpoint.RecordOwner;
 import io.quorate.kv.KeyValueStore;
 import io.quorate.locks.protocol.CoordinatorRequest;
@@ -179,6 +180,12 @@ public final class Coordinator extends ForwardingStateMachine
         if (!tables.onTimer(id) && machine.ability(TimerStateMachine.class) != null) {
             machine.ability(TimerStateMachine.class).onTimer(id);
         }
+    }
+
+    @Internal
+    @Override
+    public boolean isTimerSkippable(final long id) {
+        return !tables.ownsTimer(id);
     }
 
     @Override

@@ -105,6 +105,17 @@ class LockAdminTest {
     }
 
     @Test
+    void aSkipOfTimersDropsOnlyThoseOfTheService() {
+        final Member member = new Member(new Ledger());
+        member.open("anna", 1_000);
+        member.restore(Member.recordsOf(member.coordinator));
+
+        assertEquals(List.of(false), member.timers.keySet().stream()
+                .map(member.coordinator::isTimerSkippable).toList());
+        assertTrue(member.coordinator.isTimerSkippable(1));
+    }
+
+    @Test
     void aRevocationNeedsTheUpgradeAndSurvivesASnapshot() {
         final Member member = new Member(new Ledger());
         final long session = member.open("anna", 1_000);

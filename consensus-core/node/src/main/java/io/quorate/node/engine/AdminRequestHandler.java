@@ -229,10 +229,11 @@ final class AdminRequestHandler {
         }
         final long index = request.buffer.getLong(request.offset, LITTLE_ENDIAN);
         final boolean withTimers = request.length > Long.BYTES;
-        if (withTimers && pipeline.sessions.hasKeptTimers(index)) {
+        if (withTimers && pipeline.sessions.hasSkipped(index)
+                && !pipeline.sessions.hasDroppedTimers(index)) {
             return CompletableFuture.failedFuture(new IllegalStateException("entry " + index
-                    + " was skipped without its timers, and the leader has gone on; if a member"
-                    + " waits at it, remove +timers from its hold-entries and restart it"));
+                    + " has already been skipped, as far as the leader knows without its timers; if"
+                    + " a member waits at it, remove +timers from its hold-entries and restart it"));
         }
         if (pipeline.sessions.hasSkipped(index)) {       // so a request may be given again
             return completedFuture(OutgoingReply.of(Outcome.ANSWERED, 0, "agreed before"));

@@ -342,7 +342,8 @@ abstract class AdminTask<T> {
                 complete(OutgoingReply.of(Outcome.NOT_LEADER));
                 return;
             }
-            final String refusal = refusal();
+            final EntriesAwaitingSkip held = applier.heldEntries(raft.commitIndex());
+            final String refusal = refusal(held);
             if (refusal != null) {
                 fail(refusal);
                 return;
@@ -356,6 +357,9 @@ abstract class AdminTask<T> {
             final UnsafeBuffer payload =
                     new UnsafeBuffer(new byte[Long.BYTES + (withTimers ? 1 : 0)]);
             payload.putLong(0, index, LITTLE_ENDIAN);
+            if (withTimers && held.isDecidedWithoutTimers(index)) {
+                payload.putByte(Long.BYTES, EntriesAwaitingSkip.SECOND_DECISION);
+            }
             decisionIndex = raft.propose(EntryType.SKIP, payload, 0, payload.capacity());
             term = raft.term();
             if (decisionIndex < 0) {
@@ -363,7 +367,7 @@ abstract class AdminTask<T> {
             }
         }
 
-        private String refusal() {
+        private String refusal(final EntriesAwaitingSkip held) {
             if (index < 1 || index > raft.lastIndex()) {
                 return "entry " + index + " does not exist, as entries count from 1 to "
                         + raft.lastIndex() + "; use the index in the members' error message";
@@ -371,7 +375,6 @@ abstract class AdminTask<T> {
             if (index <= pending.answeredIndex() || index < log.firstIndex()) {
                 return "entry " + index + " has already been executed" + HOLD_THE_RIGHT_ENTRY;
             }
-            final EntriesAwaitingSkip held = applier.heldEntries(raft.commitIndex());
             // After a restart, an entry that is not executed yet may have been acknowledged before.
             if (!held.isHeld(index)) {
                 return "entry " + index + " is not in the leader's hold-entries"

@@ -71,8 +71,7 @@ final class Applier {
         clock = budget.clock();
         budgetNs = budget.ns();
         this.table = table;
-        executor = new EntryExecutor(log, stateMachine, table, time, limits,
-                upgrade::isInEffectAt);
+        executor = new EntryExecutor(log, stateMachine, table, time, limits, upgrade);
         appliedIndex = log.firstIndex() - 1;
         executor.limitReplies(appliedIndex);
     }

@@ -4,6 +4,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.node.config.HeldEntry;
 import io.quorate.port.LogStorage;
+import io.quorate.raft.FormatUpgrade;
 import io.quorate.session.SessionTable;
 import io.quorate.wire.EntryFrame;
 import io.quorate.wire.EntryType;
@@ -28,10 +29,15 @@ import org.agrona.concurrent.UnsafeBuffer;
  * executed an entry or timers which the others skip notices that, and stops.
  */
 final class EntriesAwaitingSkip {
+    /** The ninth byte of a decision that adds the timers to an earlier one; otherwise it is 0. */
+    static final byte SECOND_DECISION = 1;
+
     private static final int RUN_BYTES = 64 << 10;
+    private static final int SPARES_LOCKS_VERSION = 6;   // older builds drop their timers too
 
     private final LogStorage log;
     private final SessionTable table;
+    private final FormatUpgrade upgrade;
     private final long[] held;
     private final LongHashSet heldWithTimers = new LongHashSet();
     private final LongHashSet decided = new LongHashSet();
@@ -40,9 +46,11 @@ final class EntriesAwaitingSkip {
     private long seenIndex;                              // decisions up to this entry are known
     private long skippedIndex;                           // the entry that was skipped last
 
-    EntriesAwaitingSkip(final LogStorage log, final SessionTable table, final List<Long> items) {
+    EntriesAwaitingSkip(final LogStorage log, final SessionTable table,
+            final FormatUpgrade upgrade, final List<Long> items) {
         this.log = log;
         this.table = table;
+        this.upgrade = upgrade;
         final List<HeldEntry> entries = items.stream().map(HeldEntry::unpack).toList();
         held = entries.stream().mapToLong(HeldEntry::index).sorted().toArray();
         entries.stream().filter(HeldEntry::withTimers)
@@ -115,9 +123,8 @@ final class EntriesAwaitingSkip {
         skippedIndex = index;
         table.skipped(index);
         if (decidedWithTimers.contains(index)) {
-            time.skipTimers(index);
-        } else {
-            table.keepTimers(index);
+            table.dropTimers(index);
+            time.skipTimers(index, upgrade.isInEffectAt(SPARES_LOCKS_VERSION, index));
         }
         return true;
     }
@@ -126,7 +133,8 @@ final class EntriesAwaitingSkip {
     void onDecision(final long index, final DirectBuffer payload, final int at, final int length) {
         final long skipped = skipped(payload, at);
         final boolean withTimers = includesTimers(length);
-        if (!table.hasSkipped(skipped) || withTimers && table.hasKeptTimers(skipped)) {
+        final boolean isSecond = withTimers && payload.getByte(at + Long.BYTES) == SECOND_DECISION;
+        if (!table.hasSkipped(skipped) || isSecond && !table.hasDroppedTimers(skipped)) {
             throw new IllegalStateException("this member has executed "
                     + (table.hasSkipped(skipped) ? "the timers of entry " : "entry ") + skipped
                     + ", which the cluster agreed to skip (entry " + index + "): start it with"

@@ -8,13 +8,13 @@ import io.quorate.node.Outcome;
 import io.quorate.port.LogStorage;
 import io.quorate.port.SenderListener;
 import io.quorate.port.StateMachine;
+import io.quorate.raft.FormatUpgrade;
 import io.quorate.session.SessionAction;
 import io.quorate.session.SessionTable;
 import io.quorate.wire.EntryFrame;
 import io.quorate.wire.EntryType;
 import io.quorate.wire.SessionEntry;
 import java.nio.charset.StandardCharsets;
-import java.util.function.LongPredicate;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -49,22 +49,22 @@ final class EntryExecutor {
     private final TimeAndTimerDispatcher time;
     private final boolean isTimed;
     private final IngressConfig limits;
-    private final LongPredicate isUpgradedAt;
+    private final FormatUpgrade upgrade;
     private final ReplyBuffer buffer;
     private final int maxReplyLength;
 
     EntryExecutor(final LogStorage log, final StateMachine stateMachine, final SessionTable table,
             final TimeAndTimerDispatcher time, final IngressConfig limits,
-            final LongPredicate isUpgradedAt) {
+            final FormatUpgrade upgrade) {
         this.log = log;
         this.stateMachine = stateMachine;
         this.table = table;
         this.time = time;
         this.limits = limits;
-        this.isUpgradedAt = isUpgradedAt;
+        this.upgrade = upgrade;
         senders = stateMachine.ability(SenderListener.class);
         isTimed = time.isNeeded();
-        held = new EntriesAwaitingSkip(log, table, limits.held());
+        held = new EntriesAwaitingSkip(log, table, upgrade, limits.held());
         maxReplyLength = limits.maxReplyLength();
         buffer = new ReplyBuffer(maxReplyLength, limits.replyCapacity());
     }
@@ -75,7 +75,7 @@ final class EntryExecutor {
      */
     void limitReplies(final long index) {
         buffer.limit(table.maxReply() >= 0 ? table.maxReply()
-                : limits.maxCommandReply(isUpgradedAt.test(index)));
+                : limits.maxCommandReply(upgrade.isInEffectAt(index)));
     }
 
     /** Executes an entry that has a frame of its own. */

@@ -132,10 +132,7 @@ final class TimeAndTimerDispatcher {
      * applied.
      */
     void advance(final long index) {
-        final long dateMs = dateMs();
-        if (dateMs != toldMs) {
-            tell(dateMs);
-        }
+        tellIfChanged();
         if (machine != null && index != expiredWith && isTimerDue()) {
             expiredWith = index;
             for (int i = 0; i < TIMERS_PER_ENTRY && isTimerDue(); i++) {
@@ -158,11 +155,26 @@ final class TimeAndTimerDispatcher {
         }
     }
 
-    /** Removes the timers that expire with an entry, without telling the state machine. */
-    void skipTimers(final long index) {
+    /**
+     * Removes the timers that expire with an entry, without telling the state machine.
+     *
+     * @param sparesLocks whether the timers that are not skippable expire instead
+     */
+    void skipTimers(final long index, final boolean sparesLocks) {
         expiredWith = index;
         for (int i = 0; i < TIMERS_PER_ENTRY && isTimerDue(); i++) {
-            timers.removeNext(sessions.nowMs());
+            final long timer = timers.removeNext(sessions.nowMs());
+            if (sparesLocks && !machine.isTimerSkippable(timer)) {
+                tellIfChanged();
+                expire(index, timer);
+            }
+        }
+    }
+
+    private void tellIfChanged() {
+        final long dateMs = dateMs();
+        if (dateMs != toldMs) {
+            tell(dateMs);
         }
     }
 

@@ -80,6 +80,11 @@ public final class CoordinatorTables implements KeyValueStore.Listener {
         versions.onTime(timeMs);
     }
 
+    /** Whether the timer belongs to the tables, not to the service. */
+    public boolean ownsTimer(final long id) {
+        return deadlines.owns(id);
+    }
+
     /** Handles an expired timer; returns false if the timer does not belong to the tables. */
     public boolean onTimer(final long id) {
         final boolean isOwn = deadlines.expire(id);

@@ -43,6 +43,11 @@ final class CoordinatorTimers {
         }
     }
 
+    /** Whether the node's timer is one of these deadlines. */
+    boolean owns(final long timer) {
+        return isRegistered(timer ^ SCRAMBLE);
+    }
+
     /** Runs the action of an expired timer; returns false if the timer is the service's. */
     boolean expire(final long timer) {
         final Runnable action = actions.remove(timer ^ SCRAMBLE);
