@@ -276,7 +276,7 @@ class SkippedEntryTest {
             final Reply refused = skip(entry, false);
 
             assertEquals(Outcome.REFUSED, refused.outcome());
-            assertTrue(refused.text().endsWith("+timers; add --timers"), refused.text());
+            assertTrue(refused.text().contains("+timers; add --timers only if"), refused.text());
             assertEquals(entry - 1, all.leader().appliedIndex());
         }
     }

@@ -381,7 +381,9 @@ abstract class AdminTask<T> {
                         + HOLD_THE_RIGHT_ENTRY;
             }
             if (!withTimers && held.isHeldWithTimers(index)) {
-                return "the leader's hold-entries has " + index + "+timers; add --timers";
+                return "the leader's hold-entries has " + index + "+timers; add --timers only if"
+                        + " the members' error message names a timer at that entry; otherwise"
+                        + " remove +timers from hold-entries and restart the members";
             }
             // Unless a timer fails, other members have already let the timers expire.
             if (withTimers && !held.isHeldWithTimers(index) && held.isDecidedWithoutTimers(index)) {
