@@ -233,7 +233,8 @@ final class AdminRequestHandler {
                 && !pipeline.sessions.hasDroppedTimers(index)) {
             return CompletableFuture.failedFuture(new IllegalStateException("entry " + index
                     + " has already been skipped, as far as the leader knows without its timers; if"
-                    + " a member waits at it, remove +timers from its hold-entries and restart it"));
+                    + " a member waits at it, remove +timers from its hold-entries and restart"
+                    + " it"));
         }
         if (pipeline.sessions.hasSkipped(index)) {       // so a request may be given again
             return completedFuture(OutgoingReply.of(Outcome.ANSWERED, 0, "agreed before"));
