@@ -151,8 +151,8 @@ public final class HistoryRun {
                 strike();
                 nextNs = nowNs + (kind.equals("restart") ? 0 : 1 + random.nextLong(TROUBLE_NS));
             } else {
-                end();
-                nextNs = nowNs + QUIET_NS / 2 + random.nextLong(QUIET_NS);
+                end();                              // a restart may take longer than a quiet time
+                nextNs = rig.nowNs() + QUIET_NS / 2 + random.nextLong(QUIET_NS);
             }
         }
 
