@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -115,8 +116,10 @@ class PeersCommandTest extends PeersCommandLine {
                 + " memory"), out.toString());
     }
 
+    /** Eight forks start a cluster each, and on a busy machine each warms up for a full minute. */
     @Test
     @Tag("long")
+    @Timeout(1800)
     void theFullComparisonHasEachLengthAtBothDurabilities() {
         assertEquals(0, run("peers --full --only quorate-deployed --forks 1 --seconds 0.1"
                 + " --windows 1024 --failovers 0"), out + "\n" + err);
