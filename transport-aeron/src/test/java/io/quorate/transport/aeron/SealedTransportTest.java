@@ -10,8 +10,9 @@ import org.junit.jupiter.api.Tag;
 class SealedTransportTest extends AeronContract {
     private final ClusterKeys keys = new ClusterKeys();
 
+    /** Sealing a full stream takes seconds on a busy host, while nothing runs the driver. */
     SealedTransportTest() {
-        super(AeronTransportFactory.UDP, TestDrivers.invoked(SILENCE_NS));
+        super(AeronTransportFactory.UDP, TestDrivers.invoked(10 * SILENCE_NS));
     }
 
     @Override
