@@ -16,6 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The contract of all transports. A subclass opens members 1, 2 and 3. Everything runs on the
@@ -160,13 +162,15 @@ public abstract class TransportContract {
         cluster.awaitAllReceived();
     }
 
-    @Test
-    void aMessageAcceptedForARestartedPeerArrives() {
+    /** A peer that runs ahead has sent its first messages by the time that it is noticed. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 8})
+    void aMessageAcceptedForARestartedPeerArrives(final int cyclesAhead) {
         cluster.open(1, 2).connectAll();
         for (int life = 0; life < 5; life++) {
             cluster.close(2);
             cluster.open(2);
-            cluster.awaitMessageFrom(2, 1);
+            cluster.awaitMessageFrom(2, 1, cyclesAhead);
             cluster.sendBulk(1, 2, 1_000);
             cluster.await("2 to hear what it lacks", () -> cluster.isBulkReceived(1, 2));
         }

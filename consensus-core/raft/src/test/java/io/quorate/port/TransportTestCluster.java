@@ -285,10 +285,16 @@ final class TransportTestCluster {
     /**
      * Sends until a new message from one member reaches the other. Messages that an earlier process
      * of the sender sent may still arrive, and do not count.
+     *
+     * @param cyclesAhead how often the sender sends and polls while the receiver does not poll
      */
-    void awaitMessageFrom(final int from, final int to) {
+    void awaitMessageFrom(final int from, final int to, final int cyclesAhead) {
         final long before = controlStreams[from][to].sent;
         await(from + " to get through to " + to, () -> {
+            for (int cycle = 0; cycle < cyclesAhead; cycle++) {
+                trySendControl(from, to);
+                poll(from);
+            }
             trySendControl(from, to);
             return controlStreams[from][to].received > before;
         });

@@ -112,9 +112,14 @@ final class PeerConnection {
         return controlPublication.offer(message);
     }
 
+    /**
+     * Refuses the message until {@link #tend} has seen whether a new peer needs a new publication.
+     * With keys, a restarted peer's first messages may come in the poll that finds it.
+     */
     boolean send(final Message message, final DirectBuffer body, final int offset,
             final int length) {
-        return bulkPublication.offer(message, body, offset, length);
+        return isPeerNew ? bulkPublication.refused()
+                : bulkPublication.offer(message, body, offset, length);
     }
 
     int pollControl(final int limit) {

@@ -309,7 +309,8 @@ final class PeerPublication {
         return lost();
     }
 
-    private boolean refused() {
+    /** Counts a message that must be offered again, and returns false. */
+    boolean refused() {
         counters.onRefused();
         return false;
     }
