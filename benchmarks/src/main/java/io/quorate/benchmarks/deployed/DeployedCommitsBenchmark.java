@@ -78,6 +78,7 @@ public class DeployedCommitsBenchmark extends CommitBenchmarkBase {
                 .links(Links.ofLabel(links)).driver(driver).roomFor(idleClients)
                 .network(NetworkFiles.of(network, roundTripMs), ForkSeed::ofDefaultRun)
                 .clientTransport(clientTransport).transport(transport));
+        cluster.awaitLeader();                           // a start can outlast a call's timeout
         idle = new IdleCrowd(cluster, idleClients);
         idle.connect();
         return new PutLoadTarget(cluster.client(), cluster.remote().members(), window, payload);

@@ -38,9 +38,13 @@ class TestHostLauncherTest {
     private Path home;
     private String output;
 
-    /** Runs the suite in a JVM of its own; {@code unshare} is the script that stands in for it. */
     private int quorate(final String typed, final String unshare)
             throws IOException, InterruptedException {
+        return exitCode(start(typed, unshare));
+    }
+
+    /** Runs the suite in a JVM of its own; {@code unshare} is the script that stands in for it. */
+    private Process start(final String typed, final String unshare) throws IOException {
         final ProcessBuilder builder = new ProcessBuilder(ChildProcess.java(
                 List.of("-Dquorate.home=" + home, "-Djmh.ignoreLock=true"), Main.class,
                 List.of(typed.split(" ")))).redirectErrorStream(true);
@@ -49,7 +53,10 @@ class TestHostLauncherTest {
                     .setExecutable(true));
             builder.environment().merge("PATH", home.toString(), (path, own) -> own + ":" + path);
         }
-        final Process process = builder.start();
+        return builder.start();
+    }
+
+    private int exitCode(final Process process) throws IOException, InterruptedException {
         output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         return process.waitFor();
     }
@@ -124,5 +131,28 @@ class TestHostLauncherTest {
         assertEquals(0, quorate(SHORT_RUN, ""), output);
         assertTrue(output.contains("links hosts: "), output);
         assertEquals("hosts", recordedSettings().get("links"));
+    }
+
+    @Test
+    @Tag("long")
+    void aDeployedBenchmarkWaitsForItsMembersAndNamesOneThatEndsWhileItStarts() throws Exception {
+        final Process suite = start(SHORT_RUN + " -p links=loopback", "");
+        while (suite.isAlive() && suite.descendants().filter(TestHostLauncherTest::isMember)
+                .noneMatch(ProcessHandle::destroyForcibly)) {
+            Thread.sleep(10);
+        }
+
+        assertEquals(1, exitCode(suite), output);
+        assertTrue(output.contains("member 1 exited unexpectedly with code 137"), output);
+    }
+
+    /** {@link ProcessHandle#info} cuts off a command line that is as long as a member's. */
+    private static boolean isMember(final ProcessHandle process) {
+        try {
+            return Files.readString(Path.of("/proc", Long.toString(process.pid()), "cmdline"))
+                    .contains("member-1.properties");
+        } catch (final IOException e) {
+            return false;                                // it has ended
+        }
     }
 }
