@@ -3,6 +3,7 @@ package io.quorate.benchmarks.trial;
 import io.quorate.benchmarks.rig.ElectionEvent.Kind;
 import io.quorate.benchmarks.rig.ElectionEvent;
 import io.quorate.results.run.Measure;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +19,8 @@ import java.util.stream.Stream;
  *   t1 last heard: most often before the fault
  * </pre>
  * Times are of {@code System.nanoTime}. Members with threads of their own record an event a little
- * after it happened; times are corrected so that no cause follows its effect.
+ * after it happened; times are corrected so that no cause follows its effect. For the same reason,
+ * elections are ordered by their terms, not by when their winners recorded them.
  *
  * <p>t2 is when the first detector suspects the leader. The wait that follows, and the pre-vote,
  * belong to the next phase. If no detector had a leader to suspect, as at a cold start, t2 is the
@@ -31,18 +33,23 @@ public record ElectionPhases(long faultNs, long lastHeardNs, long suspectedNs, l
         long electedNs, long heardNs, long establishedNs, int rounds) {
     /** There was no old leader, or it won again, or its last message was not recorded. */
     static final long UNHEARD = Long.MIN_VALUE;
+    private static final Comparator<ElectionEvent> BY_TERM =
+            Comparator.comparingLong(ElectionEvent::term);
 
     /**
      * Returns the phases of the last election that was won by {@code endNs}. Empty if none was, or
-     * if it began before the fault, as when the struck member had just lost its leadership.
+     * if it began before the fault, as when the struck member had just lost its leadership. Also
+     * empty if a later term cut it short, because a member records one change in a duty cycle.
      *
      * @param events all events since the fault, in order
      * @param endNs  when the client saw the first commit, or when the election was over
-     * @throws IllegalStateException if the events lack a phase of that election
+     * @throws IllegalStateException if the events lack a phase of that election for another reason
      */
     public static Optional<ElectionPhases> of(final List<ElectionEvent> events, final long faultNs,
             final long endNs) {
         return lastElected(events, endNs).filter(elected -> hasStoodSinceFault(events, elected))
+                .filter(elected -> isWhole(events, elected)
+                        || events.stream().noneMatch(event -> event.term() > elected.term()))
                 .map(elected -> of(events, faultNs, elected,
                         Math.min(endNs, required(events, Kind.ESTABLISHED, elected))));
     }
@@ -58,7 +65,7 @@ public record ElectionPhases(long faultNs, long lastHeardNs, long suspectedNs, l
             final long faultNs) {
         return all(events, Kind.ELECTED)
                 .filter(elected -> first(events, Kind.HEARS_LEADER, elected).isPresent())
-                .findFirst().filter(elected -> hasStoodSinceFault(events, elected))
+                .min(BY_TERM).filter(elected -> hasStoodSinceFault(events, elected))
                 .map(elected -> of(events, faultNs, elected, all(events, Kind.ESTABLISHED)
                         .filter(event -> event.term() >= elected.term()).findFirst()
                         .orElseThrow(() -> notWhole(events)).atNs()));
@@ -119,15 +126,17 @@ public record ElectionPhases(long faultNs, long lastHeardNs, long suspectedNs, l
 
     /** Returns whether the events contain a complete election that was won by {@code endNs}. */
     public static boolean areWhole(final List<ElectionEvent> events, final long endNs) {
-        return lastElected(events, endNs).filter(elected ->
-                Stream.of(Kind.STANDS, Kind.ESTABLISHED, Kind.HEARS_LEADER)
-                .allMatch(kind -> first(events, kind, elected).isPresent())).isPresent();
+        return lastElected(events, endNs).filter(elected -> isWhole(events, elected)).isPresent();
+    }
+
+    private static boolean isWhole(final List<ElectionEvent> events, final ElectionEvent elected) {
+        return Stream.of(Kind.STANDS, Kind.ESTABLISHED, Kind.HEARS_LEADER)
+                .allMatch(kind -> first(events, kind, elected).isPresent());
     }
 
     private static Optional<ElectionEvent> lastElected(final List<ElectionEvent> events,
             final long endNs) {
-        return all(events, Kind.ELECTED).filter(event -> event.atNs() - endNs <= 0)
-                .reduce((earlier, later) -> later);
+        return all(events, Kind.ELECTED).filter(event -> event.atNs() - endNs <= 0).max(BY_TERM);
     }
 
     /** The time of the first event of a kind that is about the winner and its term. */

@@ -27,7 +27,7 @@ public interface RepeatableTrial {
     /**
      * What one trial measured.
      *
-     * @param times   empty if an election had begun before the fault
+     * @param times   empty if an election had begun before the fault, or was cut short by another
      * @param moments the events of members and requests, if any were recorded
      */
     record Result(Map<Measure, Long> times, List<Timeline.Moment> moments) {

@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class ElectionPhasesTest {
     private static final Measure[] PARTS = {Measure.DETECT_NS, Measure.STAND_NS, Measure.VOTE_NS,
@@ -46,6 +48,39 @@ class ElectionPhasesTest {
 
         assertEquals(new ElectionPhases(0, ElectionPhases.UNHEARD, 60, 61, 63, 64, 133, 1),
                 ElectionPhases.ofFirst(events, 0).orElseThrow());
+    }
+
+    @Test
+    void aWinnerThatRecordsItsWinAfterItsSuccessorIsNotTheLast() {
+        event(61, Kind.STANDS, 2, 2, 0);
+        secondElection();
+        event(134, Kind.ELECTED, 2, 2, 2);
+
+        assertTrue(ElectionPhases.areWhole(events, 140));
+        assertEquals(new ElectionPhases(0, ElectionPhases.UNHEARD, 130, 130, 131, 132, 133, 2),
+                ElectionPhases.of(events, 0, 140).orElseThrow());
+    }
+
+    @Test
+    void aWinnerThatRecordsItsWinAfterItsSuccessorIsStillTheFirstIfItWasHeard() {
+        event(60, Kind.SUSPECTS, 2, 1, 0);
+        event(61, Kind.STANDS, 2, 2, 0);
+        event(64, Kind.HEARS_LEADER, 3, 2, 2);
+        secondElection();
+        event(134, Kind.ELECTED, 2, 2, 2);
+
+        assertEquals(new ElectionPhases(0, ElectionPhases.UNHEARD, 60, 61, 64, 64, 133, 1),
+                ElectionPhases.ofFirst(events, 0).orElseThrow());
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"HEARS_LEADER", "ESTABLISHED"})
+    void anElectionThatALaterTermCutShortIsNotMeasured(final Kind unrecorded) {
+        oneRound();
+        events.removeIf(event -> event.kind() == unrecorded);
+        secondElection();
+
+        assertEquals(Optional.empty(), ElectionPhases.of(events, 0, 70));
     }
 
     private void secondElection() {

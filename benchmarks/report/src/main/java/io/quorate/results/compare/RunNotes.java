@@ -52,8 +52,8 @@ public final class RunNotes {
                 trials.stream().filter(trial -> trial.flags().contains(Trial.MISSED)).count();
         return missed == 0 ? Optional.empty()
                 : Optional.of("in " + missed + " of " + trials.size() + " trials an election had"
-                        + " begun before the fault; these figures leave them out, but JMH's own"
-                        + " score and jmh.json count them");
+                        + " begun before the fault, or was cut short by another; these figures"
+                        + " leave them out, but JMH's own score and jmh.json count them");
     }
 
     private static String load(final Series series, final RecordedRun run) {

@@ -37,8 +37,8 @@ public record Trial(
     /** Flag of a trial that broke a promise (a lost write, no leader in time): it has no time. */
     public static final String FAILED = "failed";
     /**
-     * Flag of a trial in which an election had begun before the fault, as happens on a busy host:
-     * it has no time.
+     * Flag of a trial in which an election had begun before the fault, or was cut short by another,
+     * as happens on a busy host: it has no time.
      */
     public static final String MISSED = "missed";
 
