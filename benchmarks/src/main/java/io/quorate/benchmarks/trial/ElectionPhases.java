@@ -8,7 +8,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.ToIntFunction;
 import java.util.stream.Stream;
 
@@ -82,8 +81,7 @@ public record ElectionPhases(long faultNs, long lastHeardNs, long suspectedNs, l
         final long heard = Math.min(established, required(events, Kind.HEARS_LEADER, elected));
         final long won = Math.min(heard, elected.atNs());
         final long stood = Math.min(won, required(events, Kind.STANDS, elected));
-        final long suspected =
-                Math.max(faultNs, Math.min(stood, firstSuspicionNs(events).orElse(stood)));
+        final long suspected = Math.max(faultNs, firstSuspicionNs(events, stood));
         final long rounds =
                 all(events, Kind.STANDS).filter(each -> each.term() <= elected.term()).count();
         return new ElectionPhases(faultNs, lastHeard(events, elected.member()), suspected, stood,
@@ -101,15 +99,16 @@ public record ElectionPhases(long faultNs, long lastHeardNs, long suspectedNs, l
 
     /**
      * Returns when a detector first suspected the original leader, or else when the first pre-vote
-     * began. A leader that is cut off may start a pre-vote long before anybody suspects it.
+     * began. A leader that is cut off may start a pre-vote long before anybody suspects it. What
+     * came after the winner stood was not the cause.
      */
-    private static OptionalLong firstSuspicionNs(final List<ElectionEvent> events) {
-        final OptionalLong byDetector = events.stream()
-                .takeWhile(event -> event.kind() != Kind.ELECTED)
-                .filter(event -> event.kind() == Kind.SUSPECTS && event.leader() != 0)
-                .mapToLong(ElectionEvent::atNs).min();
-        return byDetector.isPresent() ? byDetector
-                : all(events, Kind.SUSPECTS).mapToLong(ElectionEvent::atNs).findFirst();
+    private static long firstSuspicionNs(final List<ElectionEvent> events, final long stoodNs) {
+        final long newTerm = all(events, Kind.ELECTED).min(BY_TERM).orElseThrow().term();
+        final List<ElectionEvent> causes =
+                all(events, Kind.SUSPECTS).filter(event -> event.atNs() - stoodNs <= 0).toList();
+        return causes.stream().filter(event -> event.leader() != 0 && event.term() < newTerm)
+                .mapToLong(ElectionEvent::atNs).min()
+                .orElse(causes.stream().mapToLong(ElectionEvent::atNs).min().orElse(stoodNs));
     }
 
     /**

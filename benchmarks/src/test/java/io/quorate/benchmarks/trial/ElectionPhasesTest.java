@@ -73,6 +73,19 @@ class ElectionPhasesTest {
                 ElectionPhases.ofFirst(events, 0).orElseThrow());
     }
 
+    @Test
+    void aSuspicionOfAWinnerThatRecordsItsWinLateIsNotTheDetection() {
+        event(44, Kind.SUSPECTS, 2, 1, 0);
+        event(61, Kind.STANDS, 2, 2, 0);
+        event(64, Kind.HEARS_LEADER, 3, 2, 2);
+        event(99, Kind.SUSPECTS, 3, 2, 2);
+        event(120, Kind.ELECTED, 2, 2, 2);
+        secondElection();
+
+        assertEquals(44, ElectionPhases.ofFirst(events, 0).orElseThrow().suspectedNs());
+        assertEquals(44, ElectionPhases.of(events, 0, 140).orElseThrow().suspectedNs());
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"HEARS_LEADER", "ESTABLISHED"})
     void anElectionThatALaterTermCutShortIsNotMeasured(final Kind unrecorded) {
