@@ -85,19 +85,22 @@ final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
         timer.time(victim::kill, writes);
     }
 
-    /** Starts the killed member again, once the new leader has published its timestamps. */
+    /**
+     * Starts the killed member again, once the new leader has published its timestamps. The trial
+     * is missed if that one stood before the kill, which only a common clock can tell.
+     */
     @Override
     public Result recover() {
         final MemberProcess successor = cluster.member(writes.successorId());
         final boolean hasOneClock = successor.host().isThisMachine();
-        final long beforeNs =
-                hasOneClock ? timer.faultNs() : establishedBefore.get(writes.successorId() - 1);
-        cluster.await("the new leader publishes the time of its first commit", () -> {
-            final long establishedNs = successor.counter(NodeCounter.ESTABLISHED_NS);
-            return hasOneClock ? establishedNs - beforeNs > 0 : establishedNs != beforeNs;
-        });
+        final long beforeNs = establishedBefore.get(writes.successorId() - 1);
+        cluster.await("the new leader publishes the time of its first commit",
+                () -> successor.counter(NodeCounter.ESTABLISHED_NS) != beforeNs);
         witness.verify();
         victim.start();
+        if (hasOneClock && successor.counter(NodeCounter.STOOD_NS) - timer.faultNs() < 0) {
+            return Result.MISSED;
+        }
         return new Result(hasOneClock ? times(successor) : timesByOwnClocks(successor), List.of());
     }
 

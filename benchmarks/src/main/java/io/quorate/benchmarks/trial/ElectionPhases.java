@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  *
  * <p>t2 is when the first detector suspects the leader. The wait that follows, and the pre-vote,
  * belong to the next phase. If no detector had a leader to suspect, as at a cold start, t2 is the
- * first pre-vote. If leadership was transferred, it is the candidacy.
+ * first pre-vote. If leadership was transferred, it is the first candidacy.
  *
  * @param lastHeardNs when the winner last heard from the old leader, or {@link #UNHEARD}
  * @param rounds      candidacies of all members, the successful one included
@@ -99,13 +99,14 @@ public record ElectionPhases(long faultNs, long lastHeardNs, long suspectedNs, l
 
     /**
      * Returns when a detector first suspected the original leader, or else when the first pre-vote
-     * began. A leader that is cut off may start a pre-vote long before anybody suspects it. What
-     * came after the winner stood was not the cause.
+     * or candidacy began. A leader that is cut off may start a pre-vote long before anybody
+     * suspects it. What came after the winner stood was not the cause.
      */
     private static long firstSuspicionNs(final List<ElectionEvent> events, final long stoodNs) {
         final long newTerm = all(events, Kind.ELECTED).min(BY_TERM).orElseThrow().term();
         final List<ElectionEvent> causes =
-                all(events, Kind.SUSPECTS).filter(event -> event.atNs() - stoodNs <= 0).toList();
+                Stream.concat(all(events, Kind.SUSPECTS), all(events, Kind.STANDS))
+                        .filter(event -> event.atNs() - stoodNs <= 0).toList();
         return causes.stream().filter(event -> event.leader() != 0 && event.term() < newTerm)
                 .mapToLong(ElectionEvent::atNs).min()
                 .orElse(causes.stream().mapToLong(ElectionEvent::atNs).min().orElse(stoodNs));

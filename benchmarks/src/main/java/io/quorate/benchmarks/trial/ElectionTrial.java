@@ -36,6 +36,7 @@ public final class ElectionTrial implements RepeatableTrial {
     private final Cause cause;
     private final TrialStartWaiter start;
     private Member victim;
+    private boolean wasLeading;
     private long faultNs;
 
     /**
@@ -66,6 +67,7 @@ public final class ElectionTrial implements RepeatableTrial {
         if (cause == Cause.COLD_START) {
             rig.startAll();
         } else {
+            wasLeading = rig.leader() == victim;
             rig.crash(victim);
         }
         rig.await("a new leader", this::isLeaderHeard);
@@ -98,7 +100,8 @@ public final class ElectionTrial implements RepeatableTrial {
         rig.awaitLeader();
         final List<ElectionEvent> events = rig.eventsSince(faultNs);
         final Map<Measure, Long> times = ElectionPhases.ofFirst(events, faultNs)
-                .filter(phases -> cause == Cause.COLD_START || !rig.wasElectingAt(faultNs))
+                .filter(phases -> cause == Cause.COLD_START
+                        || wasLeading && !rig.wasElectingAt(faultNs))
                 .map(ElectionPhases::times).orElse(Map.of());
         final TrialEvents moments = new TrialEvents(faultNs);
         if (cause == Cause.CRASH) {

@@ -23,6 +23,7 @@ public final class FailoverTrial implements RepeatableTrial {
     private final OpenLoopClient client;
     private final TrialStartWaiter start;
     private Member victim;
+    private boolean isStruck;
     private FailoverTimer outage;
 
     /**
@@ -122,8 +123,21 @@ public final class FailoverTrial implements RepeatableTrial {
     /** Injects the fault; returns when a new leader has committed a request issued after it. */
     @Override
     public void perform() {
-        outage = client.sufferOutage(victim.term(),
-                () -> rig.strike(victim.id(), fault, strength, Long.MAX_VALUE));
+        final long term = victim.term();
+        outage = client.sufferOutage(() -> strikeIfLeading(term));
+    }
+
+    /**
+     * Spares a victim that has lost its term since it was chosen, as no failover would follow. The
+     * timer runs already, so one that still leads has led at t0. Returns the term; 0 if spared.
+     */
+    private long strikeIfLeading(final long term) {
+        isStruck = rig.leader() == victim && victim.term() == term;
+        if (!isStruck) {
+            return 0;
+        }
+        rig.strike(victim.id(), fault, strength, Long.MAX_VALUE);
+        return term;
     }
 
     /**
@@ -134,6 +148,12 @@ public final class FailoverTrial implements RepeatableTrial {
      */
     @Override
     public Result recover() {
+        if (!isStruck) {
+            client.drain();
+            rig.verify();
+            client.verify();
+            return Result.MISSED;
+        }
         awaitUsualLatency();
         if (!fault.endsProcess()) {
             rig.mend(victim.id(), fault);      // it answers what it was sent then

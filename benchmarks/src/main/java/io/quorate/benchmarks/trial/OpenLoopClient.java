@@ -8,6 +8,7 @@ import io.quorate.node.Outcome;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.LongArrayList;
 import org.agrona.collections.LongLongConsumer;
@@ -72,12 +73,12 @@ public final class OpenLoopClient implements FailoverTimer.Load {
 
     /**
      * Injects a fault, and runs client and rig until a request issued after it is committed in a
-     * later term than {@code term}; with 0, in any term. Returns the timer of that outage.
+     * later term than the one that {@code fault} returns; with 0, in any term. Returns the timer of
+     * that outage.
      */
-    FailoverTimer sufferOutage(final long term, final Runnable fault) {
-        faultTerm = term;
+    FailoverTimer sufferOutage(final LongSupplier fault) {
         brownout.onFault();
-        outage.time(fault, this);
+        outage.time(() -> faultTerm = fault.getAsLong(), this);
         return outage;
     }
 

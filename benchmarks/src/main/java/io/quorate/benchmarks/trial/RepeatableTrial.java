@@ -31,6 +31,9 @@ public interface RepeatableTrial {
      * @param moments the events of members and requests, if any were recorded
      */
     record Result(Map<Measure, Long> times, List<Timeline.Moment> moments) {
+        /** Of a trial whose victim no longer led at the time of the fault. */
+        public static final Result MISSED = new Result(Map.of(), List.of());
+
         /** Adds the times to a trial, or flags it as missed. */
         Trial addTo(final Trial trial) {
             return times.isEmpty() ? trial.flagged(Trial.MISSED) : trial.with(times);

@@ -67,7 +67,7 @@ public final class VoterReplacementTrial implements RepeatableTrial {
         if (!answer.join().isDone()) {
             throw new IllegalStateException("the members were not replaced: " + answer.join());
         }
-        client.sufferOutage(0, () -> {});
+        client.sufferOutage(() -> 0);
         rig.await("a leader among the new members", () -> {
             client.step();
             return rig.leader() != null && rig.leader() != leader;

@@ -57,7 +57,7 @@ class ElectionPhasesTest {
         event(134, Kind.ELECTED, 2, 2, 2);
 
         assertTrue(ElectionPhases.areWhole(events, 140));
-        assertEquals(new ElectionPhases(0, ElectionPhases.UNHEARD, 130, 130, 131, 132, 133, 2),
+        assertEquals(new ElectionPhases(0, ElectionPhases.UNHEARD, 61, 130, 131, 132, 133, 2),
                 ElectionPhases.of(events, 0, 140).orElseThrow());
     }
 
@@ -84,6 +84,16 @@ class ElectionPhasesTest {
 
         assertEquals(44, ElectionPhases.ofFirst(events, 0).orElseThrow().suspectedNs());
         assertEquals(44, ElectionPhases.of(events, 0, 140).orElseThrow().suspectedNs());
+    }
+
+    @Test
+    void afterATransferDetectionEndsAtTheFirstCandidacyEvenIfItsWinnerIsSuspected() {
+        event(3, Kind.STANDS, 2, 2, 0);
+        event(4, Kind.ELECTED, 2, 2, 2);
+        event(99, Kind.SUSPECTS, 3, 2, 2);
+        secondElection();
+
+        assertEquals(3, ElectionPhases.of(events, 0, 140).orElseThrow().suspectedNs());
     }
 
     @ParameterizedTest

@@ -15,6 +15,8 @@ import io.quorate.node.NodeCounter;
 import io.quorate.results.run.Measure;
 import io.quorate.results.run.Trial;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -63,6 +65,26 @@ class FailoverTrialTest {
                 assertTrue(trial.get(Measure.LAST_HEARD_NS).isEmpty() || limitNs(trial) >= 0,
                         "whatever the clocks of the members say: " + trial);
             }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"crash", "pause"})
+    void aVictimThatNoLongerLeadsGivesAMissedTrialAndTheNextOneIsMeasured(final String label) {
+        final Fault fault = FailoverTrial.faultOf(label);
+        final RigConfig config = Rigs.config("electionTimeoutMinMs", "1000",
+                "electionTimeoutMaxMs", "1200");
+        try (ClusterRig rig = ClusterRig.launch(config, RigCustomizer.forFault(fault))) {
+            final FailoverTrial failover = new FailoverTrial(rig, fault, 1000, 42);
+            failover.prepare();
+            final Member victim = rig.leader();
+            rig.strike(victim.id(), Fault.TRANSFER);
+            rig.await("another leader", () -> rig.awaitLeader() != victim);
+
+            failover.perform();
+            assertEquals(Set.of(Trial.MISSED),
+                    failover.recover().addTo(Trial.of("trial", Map.of(), 0, 42)).flags());
+            assertTrue(of(run(failover), Measure.FAILOVER_NS) > 0);
         }
     }
 
