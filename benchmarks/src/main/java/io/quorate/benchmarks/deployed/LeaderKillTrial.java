@@ -23,6 +23,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.LongStream;
 
 /**
  * Kills the leader's process with {@code kill -9}, and divides the {@link FailoverTimer}'s time
@@ -39,6 +40,7 @@ final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
     private final ProcessCluster cluster;
     private final SplittableRandom random;
     private final QuorateClient client;
+    private long beganNs;                                // when all members last had a leader
     private MemberProcess victim;
     private FailoverTimer timer;
     private RepeatedWrites writes;
@@ -57,7 +59,7 @@ final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
     @Override
     public void prepare() {
         cluster.awaitRest();
-        final long beganNs = System.nanoTime();
+        beganNs = System.nanoTime();
         for (int i = 0; i < WRITES && System.nanoTime() - beganNs < WRITING_NS_MAX; i++) {
             awaitCommit(client.submit(WRITE));
             LockSupport.parkNanos(INTERVAL_NS);
@@ -87,7 +89,7 @@ final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
 
     /**
      * Starts the killed member again, once the new leader has published its timestamps. The trial
-     * is missed if that one stood before the kill, which only a common clock can tell.
+     * is missed if the election began before the kill, which only a common clock can tell.
      */
     @Override
     public Result recover() {
@@ -98,10 +100,18 @@ final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
                 () -> successor.counter(NodeCounter.ESTABLISHED_NS) != beforeNs);
         witness.verify();
         victim.start();
-        if (hasOneClock && successor.counter(NodeCounter.STOOD_NS) - timer.faultNs() < 0) {
-            return Result.MISSED;
+        if (!hasOneClock) {
+            return new Result(timesByOwnClocks(successor), List.of());
         }
-        return new Result(hasOneClock ? times(successor) : timesByOwnClocks(successor), List.of());
+        return wasElectingAtKill(successor) ? Result.MISSED
+                : new Result(times(successor), List.of());
+    }
+
+    /** Whether the successor stood, or a member's newest suspicion began, just before the kill. */
+    private boolean wasElectingAtKill(final MemberProcess successor) {
+        return successor.counter(NodeCounter.STOOD_NS) - timer.faultNs() < 0
+                || ofSurvivors(NodeCounter.LEADER_SUSPECTED_NS)
+                        .anyMatch(ns -> ns != 0 && ns - beganNs >= 0 && ns - timer.faultNs() < 0);
     }
 
     /** Returns the times that the client's clock alone gives, or the new leader's alone. */
@@ -139,10 +149,12 @@ final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
      * from before the kill.
      */
     private OptionalLong first(final NodeCounter time) {
-        final List<MemberProcess> members = cluster.members();
-        return members.stream().filter(member -> member != victim)
-                .mapToLong(member -> member.counter(time))
-                .filter(ns -> ns - timer.faultNs() >= 0).min();
+        return ofSurvivors(time).filter(ns -> ns - timer.faultNs() >= 0).min();
+    }
+
+    private LongStream ofSurvivors(final NodeCounter counter) {
+        return cluster.members().stream().filter(member -> member != victim)
+                .mapToLong(member -> member.counter(counter));
     }
 
     @Override
