@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.benchmarks.process.ChildProcess;
+import io.quorate.benchmarks.process.SshTestHosts;
 import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.results.Links;
 import io.quorate.results.run.RecordedRun;
@@ -137,10 +138,9 @@ class TestHostLauncherTest {
     @Tag("long")
     void aDeployedBenchmarkWaitsForItsMembersAndNamesOneThatEndsWhileItStarts() throws Exception {
         final Process suite = start(SHORT_RUN + " -p links=loopback", "");
-        while (suite.isAlive() && suite.descendants().filter(TestHostLauncherTest::isMember)
-                .noneMatch(ProcessHandle::destroyForcibly)) {
-            Thread.sleep(10);
-        }
+        SshTestHosts.await(() -> !suite.isAlive() || suite.descendants()
+                .filter(TestHostLauncherTest::isMember).anyMatch(ProcessHandle::destroyForcibly),
+                () -> "no member was started");
 
         assertEquals(1, exitCode(suite), output);
         assertTrue(output.contains("member 1 exited unexpectedly with code 137"), output);
