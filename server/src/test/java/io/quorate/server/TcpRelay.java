@@ -14,17 +14,18 @@ final class TcpRelay implements AutoCloseable {
     private final ServerSocket listener = new ServerSocket(0, 16, InetAddress.getLoopbackAddress());
     private final List<Socket> answered = new CopyOnWriteArrayList<>();
     private final InetSocketAddress target;
+    private final Thread acceptor;
 
     TcpRelay(final InetSocketAddress target) throws IOException {
         this.target = target;
-        inBackground(this::accept);
+        acceptor = inBackground(this::accept);
     }
 
     private interface Work {
         void run() throws IOException;
     }
 
-    private static void inBackground(final Work work) {
+    private static Thread inBackground(final Work work) {
         final Thread thread = new Thread(() -> {
             try {
                 work.run();
@@ -34,6 +35,7 @@ final class TcpRelay implements AutoCloseable {
         });
         thread.setDaemon(true);
         thread.start();
+        return thread;
     }
 
     private void accept() throws IOException {
@@ -41,7 +43,7 @@ final class TcpRelay implements AutoCloseable {
             final Socket from = listener.accept();
             final Socket to = new Socket(target.getAddress(), target.getPort());
             inBackground(() -> {
-                try (to) {
+                try (from; to) {
                     from.getInputStream().transferTo(to.getOutputStream());
                 }
             });
@@ -58,22 +60,27 @@ final class TcpRelay implements AutoCloseable {
         return (InetSocketAddress) listener.getLocalSocketAddress();
     }
 
+    /** Counts only open connections, as a member gives up one that is answered too late. */
     void awaitConnections(final int count) {
-        Eventually.until(count + " connections", () -> answered.size() >= count);
+        Eventually.until(count + " connections",
+                () -> answered.stream().filter(socket -> !socket.isClosed()).count() >= count);
     }
 
     /** Ends all connections, by a reset or in order. */
     void cut(final boolean isReset) throws IOException {
         for (final Socket socket : List.copyOf(answered)) {
             answered.remove(socket);
-            socket.setSoLinger(isReset, 0);
-            socket.close();
+            if (!socket.isClosed()) {
+                socket.setSoLinger(isReset, 0);
+                socket.close();
+            }
         }
     }
 
-    /** Refuses new connections from now on. */
+    /** Refuses new connections from now on. The port listens until its thread has left accept(). */
     void refuse() throws IOException {
         listener.close();
+        Eventually.until("the relay to stop listening", () -> !acceptor.isAlive());
     }
 
     @Override
