@@ -6,13 +6,15 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.agrona.CloseHelper;
 
 /** Passes TCP connections on to an address of this host, and breaks them as a network may. */
 final class TcpRelay implements AutoCloseable {
     private final ServerSocket listener = new ServerSocket(0, 16, InetAddress.getLoopbackAddress());
-    private final List<Socket> answered = new CopyOnWriteArrayList<>();
+    /** The members' connections, each with the one to the target, which ends when it does. */
+    private final Map<Socket, Socket> answered = new ConcurrentHashMap<>();
     private final InetSocketAddress target;
     private final Thread acceptor;
 
@@ -43,15 +45,19 @@ final class TcpRelay implements AutoCloseable {
             final Socket from = listener.accept();
             final Socket to = new Socket(target.getAddress(), target.getPort());
             inBackground(() -> {
-                try (from; to) {
+                try (to) {
                     from.getInputStream().transferTo(to.getOutputStream());
                 }
             });
             inBackground(() -> {
                 final byte[] handshake = new byte[1024];
                 final int length = to.getInputStream().read(handshake);
-                from.getOutputStream().write(handshake, 0, Math.max(0, length));
-                answered.add(from);
+                if (length < 0) {
+                    from.close();
+                } else {
+                    from.getOutputStream().write(handshake, 0, length);
+                    answered.put(from, to);
+                }
             });
         }
     }
@@ -63,17 +69,15 @@ final class TcpRelay implements AutoCloseable {
     /** Counts only open connections, as a member gives up one that is answered too late. */
     void awaitConnections(final int count) {
         Eventually.until(count + " connections",
-                () -> answered.stream().filter(socket -> !socket.isClosed()).count() >= count);
+                () -> answered.values().stream().filter(to -> !to.isClosed()).count() >= count);
     }
 
     /** Ends all connections, by a reset or in order. */
     void cut(final boolean isReset) throws IOException {
-        for (final Socket socket : List.copyOf(answered)) {
+        for (final Socket socket : List.copyOf(answered.keySet())) {
             answered.remove(socket);
-            if (!socket.isClosed()) {
-                socket.setSoLinger(isReset, 0);
-                socket.close();
-            }
+            socket.setSoLinger(isReset, 0);
+            socket.close();
         }
     }
 
@@ -86,6 +90,6 @@ final class TcpRelay implements AutoCloseable {
     @Override
     public void close() {
         CloseHelper.quietClose(listener);
-        CloseHelper.quietCloseAll(answered);
+        CloseHelper.quietCloseAll(answered.keySet());
     }
 }
