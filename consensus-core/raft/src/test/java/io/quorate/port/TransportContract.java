@@ -41,6 +41,13 @@ public abstract class TransportContract {
     protected void closeNetwork() {
     }
 
+    /**
+     * Stops the clock of the transports that are opened from now on. This is for a transport that
+     * keeps messages for a restarted peer only for a moment, which a busy host can exceed.
+     */
+    protected void useVirtualTime() {
+    }
+
     @AfterEach
     void closeAll() {
         cluster.closeAll();
@@ -166,6 +173,7 @@ public abstract class TransportContract {
     @ParameterizedTest
     @ValueSource(ints = {0, 8})
     void aMessageAcceptedForARestartedPeerArrives(final int cyclesAhead) {
+        useVirtualTime();
         cluster.open(1, 2).connectAll();
         for (int life = 0; life < 5; life++) {
             cluster.close(2);
