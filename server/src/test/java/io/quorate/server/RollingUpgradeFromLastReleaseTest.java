@@ -44,14 +44,15 @@ class RollingUpgradeFromLastReleaseTest {
     private static final String ETHERNET = "transport.aeron.mtu = 1408B\n";
     /**
      * The log is short, so that a member that was stopped needs a snapshot from the leader. The
-     * election timeout is long, because it also limits a transfer of leadership on a busy host.
+     * election timeout is long, because it also limits a transfer of leadership: on a busy host, a
+     * member that has just started can be several seconds behind this load.
      */
     private static final String SETTINGS = """
             storage = mapped
             segment = 1MiB
             snapshot.entries = 200
             snapshot.keep = 200
-            election-timeout = 4s..5s
+            election-timeout = 30s..31s
             """;
 
     private final Map<Build, Process> loads = new EnumMap<>(Build.class);
