@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.client.NoLeaderException;
+import io.quorate.client.NobodyAnsweredException;
 import io.quorate.locks.Change;
 import io.quorate.locks.Registration;
 import io.quorate.locks.State;
@@ -29,6 +31,21 @@ final class CheckedWatcher implements Watcher {
     /** Starts to watch, or resumes from the last version. */
     void open() {
         registration = store.watch(CheckedKeys.PREFIX, version, this);
+    }
+
+    /**
+     * Starts to watch through a new client with a short call timeout. A store's first call needs an
+     * answer, and connecting alone can take longer than that timeout on a busy host.
+     */
+    void openOnceConnected() {
+        workers.await("the cluster to answer a watcher", () -> {
+            try {
+                open();
+                return true;
+            } catch (final NobodyAnsweredException | NoLeaderException notYet) {
+                return false;
+            }
+        });
     }
 
     void close() {

@@ -61,7 +61,7 @@ final class ShardLoad {
             workers.repeat("keys of " + name, () -> keys.step(store));
             owners.compete(client, name, i != shard % writers.size());
         }
-        steady.open();
+        steady.openOnceConnected();
     }
 
     /** Checks the store and the watchers of a paused load. One resumes from the last check. */
