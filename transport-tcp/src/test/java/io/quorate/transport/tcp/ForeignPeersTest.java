@@ -11,6 +11,7 @@ import io.quorate.security.Keyring;
 import io.quorate.sockets.TcpSettings;
 import io.quorate.transport.tcp.EchoNetwork.Client;
 import io.quorate.transport.tcp.EchoNetwork.Member;
+import io.quorate.wire.AppendReply;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
@@ -46,6 +47,25 @@ class ForeignPeersTest {
         network.await("the end of the connection", () -> EchoNetwork.isClosed(socket));
         assertEquals(1, member.expelled());
         assertArrayEquals(HELLO, network.client().call(1, HELLO));
+    }
+
+    @Test
+    void messagesWaitAQuarterOfASecondForAMemberThatCallsButCannotBeCalledBack()
+            throws IOException {
+        final TcpTransport transport = network.member(1).transport;
+        final AppendReply message = AppendReply.allocated();
+        final ByteBuffer fromMember2 =
+                greeting().put(9, (byte) Lane.CONTROL.code).putInt(20, 2).putInt(24, 1);
+        network.stranger(1, fromMember2.array());
+        network.await("a message that must wait", () -> !transport.send(2, message));
+        final long lost = transport.counters().lost();
+
+        network.pass(Duration.ofMillis(200));
+        assertFalse(transport.send(2, message));
+        network.pass(Duration.ofMillis(100));
+
+        assertTrue(transport.send(2, message));
+        assertEquals(lost + 1, transport.counters().lost());
     }
 
     @Test
