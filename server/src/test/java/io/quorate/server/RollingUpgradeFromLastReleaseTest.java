@@ -52,7 +52,7 @@ class RollingUpgradeFromLastReleaseTest {
             segment = 1MiB
             snapshot.entries = 200
             snapshot.keep = 200
-            election-timeout = 30s..31s
+            election-timeout = 15s..16s
             """;
 
     private final Map<Build, Process> loads = new EnumMap<>(Build.class);
