@@ -68,7 +68,8 @@ final class StopSignal {
             for (long seconds = PROGRESS_SECONDS;
                     !finished.await(PROGRESS_SECONDS, TimeUnit.SECONDS);
                     seconds += PROGRESS_SECONDS) {
-                say.accept("still stopping after " + seconds + " s: the files are being synced");
+                say.accept("still stopping after " + seconds + " s: a leader first tries to hand"
+                        + " over leadership, and then the files are synced");
             }
         } catch (final InterruptedException e) {
             Thread.currentThread().interrupt();
