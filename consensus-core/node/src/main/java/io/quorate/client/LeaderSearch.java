@@ -45,7 +45,9 @@ public final class LeaderSearch implements AutoCloseable {
         private RuntimeException unusable;
         private CompletableFuture<Void> call = CompletableFuture.completedFuture(null);
         private long callNs = System.nanoTime() - REPEAT_NS;
-        private volatile Answer answer;
+        private volatile Answer arrived;                 // set by the client's thread
+        /** Changes only between two decisions, so that each sees one set of answers. */
+        private Answer answer;
 
         Asked(final Peer peer, final QuorateClient client) {
             this.peer = peer;
@@ -124,16 +126,20 @@ public final class LeaderSearch implements AutoCloseable {
     private MembershipView search(final long leaderOnlyNs) {
         final long beganNs = System.nanoTime();
         long firstAnswerNs = beganNs;
+        boolean hasAnswer = false;
         boolean isLast = false;
         while (!isLast) {
             List.copyOf(asked.values()).forEach(this::askAgain);
             LockSupport.parkNanos(PAUSE_NS);
             final long nowNs = System.nanoTime();
             isLast = nowNs - beganNs >= timeout.toNanos();
+            asked.values().forEach(member -> member.answer = member.arrived);
             List.copyOf(asked.values()).forEach(this::followLog);
-            if (inFile.stream().allMatch(member -> member.answer == null)) {
-                firstAnswerNs = nowNs;
-            } else if (chooseCluster(isLast || nowNs - firstAnswerNs > STRAGGLERS_NS)) {
+            if (!hasAnswer) {
+                hasAnswer = inFile.stream().anyMatch(member -> member.answer != null);
+                firstAnswerNs = System.nanoTime();
+            }
+            if (hasAnswer && chooseCluster(isLast || nowNs - firstAnswerNs > STRAGGLERS_NS)) {
                 final Optional<Answer> best = best();
                 if (best.isPresent() && (best.get().status.role() == Role.LEADER
                         || nowNs - beganNs > leaderOnlyNs)) {
@@ -198,7 +204,7 @@ public final class LeaderSearch implements AutoCloseable {
                 && System.nanoTime() - member.callNs >= REPEAT_NS) {
             member.callNs = System.nanoTime();
             member.call = member.client.status().thenCompose(status -> answer(member, status))
-                    .thenAccept(answer -> member.answer = answer);
+                    .thenAccept(answer -> member.arrived = answer);
         }
     }
 
