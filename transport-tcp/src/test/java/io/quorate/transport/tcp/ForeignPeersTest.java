@@ -54,9 +54,9 @@ class ForeignPeersTest {
             throws IOException {
         final TcpTransport transport = network.member(1).transport;
         final AppendReply message = AppendReply.allocated();
-        final ByteBuffer fromMember2 =
-                greeting().put(9, (byte) Lane.CONTROL.code).putInt(20, 2).putInt(24, 1);
-        network.stranger(1, fromMember2.array());
+        final byte[] fromMember2 =
+                greeting().put(9, (byte) Lane.CONTROL.code).putInt(20, 2).putInt(24, 1).array();
+        network.stranger(1, fromMember2);
         network.await("a message that must wait", () -> !transport.send(2, message));
         final long lost = transport.counters().lost();
 
