@@ -19,6 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.agrona.concurrent.NanoClock;
 
 /**
  * Finds the leader of a group, whether the file names it or not. It asks all members of the file at
@@ -31,11 +32,16 @@ import java.util.stream.Collectors;
  */
 @Internal
 public final class LeaderSearch implements AutoCloseable {
-    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(5);
+    /** If one turn takes longer, this process was paused and could not hear an answer. */
+    private static final long LONGEST_TURN_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long REPEAT_NS = TimeUnit.MILLISECONDS.toNanos(100);
     /** How long a leader is looked for if another member's answer will do. */
     private static final long BRIEF_NS = TimeUnit.SECONDS.toNanos(3);
-    /** How long after the first answer the silent addresses may still name another cluster. */
+    /**
+     * How long the silent addresses may still name another cluster, after the first has named one.
+     * The timeout does not shorten this, because it protects the other cluster.
+     */
     private static final long STRAGGLERS_NS = TimeUnit.SECONDS.toNanos(1);
 
     /** One address, and what was last said there. */
@@ -44,7 +50,7 @@ public final class LeaderSearch implements AutoCloseable {
         private final QuorateClient client;              // null if the address cannot be used
         private RuntimeException unusable;
         private CompletableFuture<Void> call = CompletableFuture.completedFuture(null);
-        private long callNs = System.nanoTime() - REPEAT_NS;
+        private long nextCallNs;
         private volatile Answer arrived;                 // set by the client's thread
         /** Changes only between two decisions, so that each sees one set of answers. */
         private Answer answer;
@@ -70,10 +76,14 @@ public final class LeaderSearch implements AutoCloseable {
 
     private final Function<Peer, QuorateClient> connect;
     private final Duration timeout;
+    private final NanoClock clock;
+    private final Runnable idle;
     private final Map<Peer, Asked> asked = new LinkedHashMap<>();
     private final List<Asked> inFile;
     private long cluster;                                // the identity that the file means, or 0
     private boolean wantsAll;
+    private long lastTurnNs;                             // by the clock
+    private long runningNs;                              // the time spent searching, without pauses
 
     /**
      * Connects to the listed members.
@@ -83,8 +93,16 @@ public final class LeaderSearch implements AutoCloseable {
      */
     public LeaderSearch(final List<Peer> listed, final Function<Peer, QuorateClient> connect,
             final Duration timeout) {
+        this(listed, connect, timeout, System::nanoTime, () -> LockSupport.parkNanos(POLL_NS));
+    }
+
+    /** Calls {@code idle} while it waits, which must run the clients if no other thread does. */
+    LeaderSearch(final List<Peer> listed, final Function<Peer, QuorateClient> connect,
+            final Duration timeout, final NanoClock clock, final Runnable idle) {
         this.connect = connect;
         this.timeout = timeout;
+        this.clock = clock;
+        this.idle = idle;
         listed.forEach(this::add);
         inFile = List.copyOf(asked.values());
         if (inFile.stream().allMatch(member -> member.client == null)) {
@@ -124,30 +142,40 @@ public final class LeaderSearch implements AutoCloseable {
     }
 
     private MembershipView search(final long leaderOnlyNs) {
-        final long beganNs = System.nanoTime();
-        long firstAnswerNs = beganNs;
-        boolean hasAnswer = false;
-        boolean isLast = false;
-        while (!isLast) {
-            List.copyOf(asked.values()).forEach(this::askAgain);
-            LockSupport.parkNanos(PAUSE_NS);
-            final long nowNs = System.nanoTime();
-            isLast = nowNs - beganNs >= timeout.toNanos();
-            asked.values().forEach(member -> member.answer = member.arrived);
-            List.copyOf(asked.values()).forEach(this::followLog);
-            if (!hasAnswer) {
-                hasAnswer = inFile.stream().anyMatch(member -> member.answer != null);
-                firstAnswerNs = System.nanoTime();
+        lastTurnNs = clock.nanoTime();
+        final long beganNs = runningNs;
+        long firstLogNs = beganNs;
+        boolean hasLog = false;
+        boolean isChoosing = false;
+        while (isChoosing || runningNs - beganNs < timeout.toNanos()) {
+            collectAnswers();
+            if (!hasLog) {
+                hasLog = inFile.stream()
+                        .anyMatch(member -> member.answer != null && member.answer.view != null);
+                firstLogNs = runningNs;
             }
-            if (hasAnswer && chooseCluster(isLast || nowNs - firstAnswerNs > STRAGGLERS_NS)) {
-                final Optional<Answer> best = best();
-                if (best.isPresent() && (best.get().status.role() == Role.LEADER
-                        || nowNs - beganNs > leaderOnlyNs)) {
-                    return best.get().view;
-                }
+            isChoosing = hasLog && !chooseCluster(runningNs - firstLogNs > STRAGGLERS_NS);
+            final Optional<Answer> best = isChoosing ? Optional.empty() : best();
+            if (best.isPresent() && (best.get().status.role() == Role.LEADER
+                    || runningNs - beganNs > leaderOnlyNs)) {
+                return best.get().view;
             }
         }
-        throw new NoLeaderException("no leader was found"
+        throw noLeader();
+    }
+
+    private void collectAnswers() {
+        asked.values().forEach(this::askAgain);
+        idle.run();
+        final long nowNs = clock.nanoTime();
+        runningNs += Math.min(nowNs - lastTurnNs, LONGEST_TURN_NS);
+        lastTurnNs = nowNs;
+        asked.values().forEach(member -> member.answer = member.arrived);
+        List.copyOf(asked.values()).forEach(this::followLog);
+    }
+
+    private NoLeaderException noLeader() {
+        return new NoLeaderException("no leader was found"
                 + " in time, and nothing was done; " + asked.values().stream()
                         .map(this::words).collect(Collectors.joining("; "))
                 + ". A majority of the members must be running: see \"status\""
@@ -200,9 +228,8 @@ public final class LeaderSearch implements AutoCloseable {
     }
 
     private void askAgain(final Asked member) {
-        if (member.client != null && member.call.isDone()
-                && System.nanoTime() - member.callNs >= REPEAT_NS) {
-            member.callNs = System.nanoTime();
+        if (member.client != null && member.call.isDone() && runningNs >= member.nextCallNs) {
+            member.nextCallNs = runningNs + REPEAT_NS;
             member.call = member.client.status().thenCompose(status -> answer(member, status))
                     .thenAccept(answer -> member.arrived = answer);
         }

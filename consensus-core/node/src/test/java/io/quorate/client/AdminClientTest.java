@@ -13,7 +13,6 @@ import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.RefusalReason;
 import io.quorate.raft.Role;
-import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -26,7 +25,6 @@ import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,8 +38,7 @@ class AdminClientTest {
             new Configuration.Member(2, 0, MemberRole.VOTER, MemberRole.NONE, 1, "")));
     private static final Configuration AFTER = Configuration.ofVoters(List.of(1));
     private static final Reply DONE = Reply.of(Outcome.ANSWERED, 0, 3, new byte[0]);
-    /** Stands for an answer that does not arrive. */
-    private static final Reply NONE = Reply.of(Outcome.ACCEPTED, 0, 3, new byte[0]);
+    private static final Reply NONE = Reply.of(ScriptedChannel.SILENCE, 0, 3, new byte[0]);
 
     private final ScriptedChannel channel = new ScriptedChannel();
     private final Deque<Reply> answers = new ArrayDeque<>();             // the last one repeats
@@ -62,22 +59,7 @@ class AdminClientTest {
         nowNs += 5_000_000;
         assertTrue(nowNs < Duration.ofSeconds(11).toNanos(), "it does not end");
         client.doWork();
-        while (!channel.said.isEmpty()) {
-            final Reply answer = answerTo(channel.said.remove(0));
-            final long correlation = channel.correlations.remove(0);
-            if (answer.outcome() == NONE.outcome()) {
-                continue;
-            }
-            final int body = ClientReply.bodyOffset();
-            final UnsafeBuffer frame = new UnsafeBuffer(new byte[body + answer.bytes().length]);
-            frame.putBytes(0, ClientReply.allocated().index(answer.index())
-                    .outcome(answer.outcome().code(), answer.leaderId())
-                    .correlation(correlation)
-                    .body(new UnsafeBuffer(answer.bytes()), 0, answer.bytes().length).buffer(),
-                    0, body);
-            frame.putBytes(body, answer.bytes());
-            channel.replies.add(frame);
-        }
+        channel.answerAll(this::answerTo);
     }
 
     private Reply answerTo(final String request) {

@@ -1,5 +1,7 @@
 package io.quorate.client;
 
+import io.quorate.node.Outcome;
+import io.quorate.node.Reply;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
 import java.util.ArrayDeque;
@@ -8,11 +10,15 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Function;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Records a client's requests and delivers the replies of the test. */
 final class ScriptedChannel implements Channel {
+    /** The outcome that stands for an answer that does not arrive. */
+    static final Outcome SILENCE = Outcome.ACCEPTED;
+
     final List<String> said = new ArrayList<>();
     final List<Long> correlations = new ArrayList<>();
     final Deque<UnsafeBuffer> replies = new ArrayDeque<>();
@@ -26,6 +32,26 @@ final class ScriptedChannel implements Channel {
     long messagesOfEach;
     long arrivingNs;
     boolean knowsMembers = true;
+
+    /** Removes the recorded requests, and queues the answer of {@code member} to each. */
+    void answerAll(final Function<String, Reply> member) {
+        while (!said.isEmpty()) {
+            final Reply answer = member.apply(said.remove(0));
+            final long correlation = correlations.remove(0);
+            if (answer.outcome() == SILENCE) {
+                continue;
+            }
+            final int body = ClientReply.bodyOffset();
+            final UnsafeBuffer frame = new UnsafeBuffer(new byte[body + answer.bytes().length]);
+            frame.putBytes(0, ClientReply.allocated().index(answer.index())
+                    .outcome(answer.outcome().code(), answer.leaderId())
+                    .correlation(correlation)
+                    .body(new UnsafeBuffer(answer.bytes()), 0, answer.bytes().length).buffer(),
+                    0, body);
+            frame.putBytes(body, answer.bytes());
+            replies.add(frame);
+        }
+    }
 
     @Override
     public boolean learnMembers(final int from) {
