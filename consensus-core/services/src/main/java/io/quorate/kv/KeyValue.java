@@ -244,8 +244,17 @@ public final class KeyValue {
 
     // ---- the client's side ----------------------------------------------------------------------
 
-    /** Returns the status of a reply. */
+    /**
+     * Returns the status of a reply.
+     *
+     * @throws IllegalStateException if the reply does not begin with a status
+     */
     public static Status status(final byte[] reply) {
+        if (reply.length == 0 || Byte.toUnsignedInt(reply[0]) >= Status.VALUES.length) {
+            throw new IllegalStateException("the reply did not come from a key-value store, so the"
+                    + " cluster runs another state machine; check the members' addresses, or use"
+                    + " that state machine's own client");
+        }
         return Status.VALUES[reply[0]];
     }
 

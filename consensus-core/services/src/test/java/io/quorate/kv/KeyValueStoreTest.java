@@ -3,6 +3,7 @@ package io.quorate.kv;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.kv.KeyValue.Status;
@@ -80,6 +81,14 @@ class KeyValueStoreTest {
         to.beginRestore();
         try (SnapshotView view = from.snapshot()) {
             assertTrue(view.write(to::restore, Integer.MAX_VALUE));
+        }
+    }
+
+    @Test
+    void aReplyWithoutAStatusIsSaidToComeFromAnotherStateMachine() {
+        for (final byte[] foreign : new byte[][] {{}, {-61, 0}, {6, 0}}) {
+            assertTrue(assertThrows(IllegalStateException.class, () -> KeyValue.status(foreign))
+                    .getMessage().contains("another state machine"));
         }
     }
 

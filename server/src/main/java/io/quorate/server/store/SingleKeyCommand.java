@@ -33,12 +33,13 @@ public abstract class SingleKeyCommand extends StoreVerb {
     protected final void run(final ClusterAccess cluster, final CommandOutput out) {
         final byte[] key = bytesOf(keyArgument);
         final byte[] reply = cluster.ofKey(key).ask(client -> send(client, key)).bytes();
-        final byte[] value = KeyValue.value(reply);
         out.setBytes("key", key);
+        final KeyValue.Status status = KeyValue.status(reply);
+        final byte[] value = KeyValue.value(reply);
         if (value != null) {
             out.setBytes("value", value);
         }
-        switch (KeyValue.status(reply)) {
+        switch (status) {
             case OK -> out.printValue(value == null ? "ok".getBytes(UTF_8) : value);
             case NOT_FOUND ->
                 throw new CommandFailedException(CommandFailureCode.NO_SUCH_KEY,
