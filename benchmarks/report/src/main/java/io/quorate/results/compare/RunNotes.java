@@ -1,5 +1,9 @@
 package io.quorate.results.compare;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toSet;
+
 import io.quorate.results.run.Measure;
 import io.quorate.results.run.PeerSeries;
 import io.quorate.results.run.RecordedRun;
@@ -8,8 +12,10 @@ import io.quorate.results.run.Series;
 import io.quorate.results.run.Trial;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 
 /** Collects what limits the figures of a finished run, for every text that gives its answer. */
 public final class RunNotes {
@@ -29,7 +35,11 @@ public final class RunNotes {
         }
         run.trials().stream().flatMap(trial -> formerMethod(trial).stream()).forEach(notes::add);
         untimed(run).ifPresent(notes::add);
-        missedTrials(run).ifPresent(notes::add);
+        final List<Trial> trials = run.trials().stream()
+                .filter(trial -> !trial.flags().contains(Trial.WARMUP)).toList();
+        missedTrials(trials).ifPresent(notes::add);
+        trials.stream().collect(groupingBy(Trial::benchmark, TreeMap::new, toList())).values()
+                .forEach(ofBenchmark -> notes.addAll(missingFigures(ofBenchmark)));
         notes.addAll(run.warnings());
         return notes.stream().distinct().toList();
     }
@@ -45,15 +55,33 @@ public final class RunNotes {
                         + " they may be the slowest, so the figures are probably too low");
     }
 
-    private static Optional<String> missedTrials(final RecordedRun run) {
-        final List<Trial> trials = run.trials().stream()
-                .filter(trial -> !trial.flags().contains(Trial.WARMUP)).toList();
+    private static Optional<String> missedTrials(final List<Trial> trials) {
         final long missed =
                 trials.stream().filter(trial -> trial.flags().contains(Trial.MISSED)).count();
         return missed == 0 ? Optional.empty()
                 : Optional.of("in " + missed + " of " + trials.size() + " trials an election had"
                         + " begun before the fault, or was cut short by another; these figures"
                         + " leave them out, but JMH's own score and jmh.json count them");
+    }
+
+    /** Names the settings of one benchmark that no table shows, as their trials were missed. */
+    private static List<String> missingFigures(final List<Trial> trials) {
+        final Set<String> varying =
+                Series.varying(trials.stream().map(Trial::params).distinct().toList());
+        final Set<Map<String, String>> measured =
+                trials.stream().filter(Trial::isMeasured).map(Trial::params).collect(toSet());
+        return trials.stream().filter(trial -> trial.flags().contains(Trial.MISSED)
+                && !measured.contains(trial.params()))
+                .map(trial -> missingFigure(trial, varying)).toList();
+    }
+
+    private static String missingFigure(final Trial trial, final Set<String> varying) {
+        final Map<String, String> setting = new TreeMap<>(trial.params());
+        setting.keySet().retainAll(varying);
+        return Series.titleOf(trial.benchmark()) + " has no figure"
+                + (setting.isEmpty() ? "" : " for " + Series.text(setting))
+                + ", because all of its trials were left out; use a longer election timeout or a"
+                + " quieter host";
     }
 
     private static String load(final Series series, final RecordedRun run) {

@@ -44,6 +44,11 @@ public record Series(
      * {@code io.quorate.benchmarks.FailoverTimeBenchmark.failover}.
      */
     public String title() {
+        return titleOf(benchmark);
+    }
+
+    /** Returns the {@linkplain #title() short name} for a full name of JMH. */
+    public static String titleOf(final String benchmark) {
         final int method = benchmark.lastIndexOf('.');
         final int type = benchmark.lastIndexOf('.', method - 1);
         return benchmark.substring(type + 1).replaceFirst("Benchmark(?=\\.|$)", "");
@@ -54,10 +59,12 @@ public record Series(
      * {@code benchmark}.
      */
     public static Set<String> varying(final String benchmark, final List<Series> all) {
-        final List<SortedMap<String, String>> params = all.stream()
-                .filter(series -> series.benchmark().equals(benchmark))
-                .map(Series::params)
-                .toList();
+        return varying(all.stream().filter(series -> series.benchmark().equals(benchmark))
+                .map(Series::params).toList());
+    }
+
+    /** Returns the names whose values differ among these sets of parameters. */
+    public static Set<String> varying(final List<SortedMap<String, String>> params) {
         final Set<String> names = new TreeSet<>();
         params.forEach(each -> names.addAll(each.keySet()));
         names.removeIf(name -> params.stream()

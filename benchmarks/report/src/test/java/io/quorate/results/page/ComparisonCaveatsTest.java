@@ -115,6 +115,23 @@ class ComparisonCaveatsTest {
     }
 
     @Test
+    void aSettingWhoseTrialsWereAllMissedIsNamed() {
+        final BiConsumer<Runs, RunFolder> content = (runs, run) -> {
+            runs.failovers(run, Runs.params(10), 2, 4, 40);
+            try (RunPart part = RunPart.in(run.path(), 2, 102)) {
+                part.record(Trial.of(Runs.FAILOVER, Runs.params(10), 0, 1).flagged(Trial.MISSED));
+                part.record(Trial.of(Runs.FAILOVER, Runs.params(2), 0, 1).flagged(Trial.WARMUP));
+                part.record(Trial.of(Runs.FAILOVER, Runs.params(2), 1, 1).flagged(Trial.MISSED));
+            }
+        };
+
+        final String caveats = compare(run(content), run(content)).caveats().toString();
+
+        assertTrue(caveats.contains("has no figure for heartbeatMs=2, because"), caveats);
+        assertFalse(caveats.contains("heartbeatMs=10"), caveats);
+    }
+
+    @Test
     void repeatsOfAScenarioWithoutATimeAreCounted() {
         final BiConsumer<Runs, RunFolder> content = (runs, run) -> {
             try (RunPart part = RunPart.in(run.path(), 0, 100)) {
