@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.Agent;
@@ -45,7 +46,7 @@ final class ClientAgent implements Agent {
     final Executor callbacks;
     final ClientThread thread;
     final LastAnswerByMember asked;
-    private long workedNs;
+    private final AtomicLong workedNs;
     private boolean isInCycle;                   // of an inline client
     private boolean isCloseDue;                  // a callback has closed the client
     private volatile AgentRunner runner;         // null if inline
@@ -59,10 +60,10 @@ final class ClientAgent implements Agent {
         this.callbacks = callbacks;
         thread = new ClientThread(channel);
         name = "quorate-client-" + settings.clusterId();
-        workedNs = clock.nanoTime();
+        workedNs = new AtomicLong(clock.nanoTime());
         pool = listener == null ? null : poolOf(2 * settings.window(), listener);
         asked = new LastAnswerByMember(settings, channel, clock);
-        connection = new ClusterConnection(channel, settings, asked, workedNs);
+        connection = new ClusterConnection(channel, settings, asked, workedNs());
         take = connection::add;
         callNs = settings.callNs();
         responseNs = settings.responseNs();
@@ -236,10 +237,10 @@ final class ClientAgent implements Agent {
             throw new AgentTerminationException();
         }
         final long nowNs = clock.nanoTime();
-        if (nowNs - workedNs > pauseNs) {
+        if (nowNs - workedNs() > pauseNs) {
             connection.resume(nowNs);
         }
-        workedNs = nowNs;
+        workedNs.setOpaque(nowNs);
         final int taken = submitted.drain(take, submitted.capacity()) + offered.size();
         while (!offered.isEmpty()) {
             final Call call = offered.remove();
@@ -270,6 +271,11 @@ final class ClientAgent implements Agent {
 
     private synchronized void refuseSubmitted() {
         submitted.drain(call -> call.giveUp(Outcome.STOPPED));
+    }
+
+    /** Returns when the last duty cycle began. Any thread may ask. */
+    long workedNs() {
+        return workedNs.getOpaque();
     }
 
     long idleNs() {

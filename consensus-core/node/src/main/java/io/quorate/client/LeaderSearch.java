@@ -33,7 +33,7 @@ import org.agrona.concurrent.NanoClock;
 @Internal
 public final class LeaderSearch implements AutoCloseable {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(5);
-    /** If one turn takes longer, this process was paused and could not hear an answer. */
+    /** If one turn takes longer, its thread was paused or busy, and could not hear an answer. */
     private static final long LONGEST_TURN_NS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long REPEAT_NS = TimeUnit.MILLISECONDS.toNanos(100);
     /** How long a leader is looked for if another member's answer will do. */
@@ -43,6 +43,8 @@ public final class LeaderSearch implements AutoCloseable {
      * The timeout does not shorten this, because it protects the other cluster.
      */
     private static final long STRAGGLERS_NS = TimeUnit.SECONDS.toNanos(1);
+    /** Ends that wait even if the client of an address is stuck, and so has not listened. */
+    private static final long STUCK_NS = TimeUnit.SECONDS.toNanos(5);
 
     /** One address, and what was last said there. */
     private static final class Asked {
@@ -51,6 +53,8 @@ public final class LeaderSearch implements AutoCloseable {
         private RuntimeException unusable;
         private CompletableFuture<Void> call = CompletableFuture.completedFuture(null);
         private long nextCallNs;
+        private long workedNs;                           // the client's last cycle that was seen
+        private long listenedNs;                         // since the first answer from a log
         private volatile Answer arrived;                 // set by the client's thread
         /** Changes only between two decisions, so that each sees one set of answers. */
         private Answer answer;
@@ -58,6 +62,19 @@ public final class LeaderSearch implements AutoCloseable {
         Asked(final Peer peer, final QuorateClient client) {
             this.peer = peer;
             this.client = client;
+        }
+
+        /** Adds the time in which the client ran. It does not while it starts a media driver. */
+        void countListening() {
+            if (client != null) {
+                final long turnNs = client.agent.workedNs() - workedNs;
+                workedNs += turnNs;
+                listenedNs += turnNs > LONGEST_TURN_NS ? 0 : turnNs;
+            }
+        }
+
+        boolean hasListenedLongEnough() {
+            return client == null || listenedNs > STRAGGLERS_NS;
         }
     }
 
@@ -153,8 +170,10 @@ public final class LeaderSearch implements AutoCloseable {
                 hasLog = inFile.stream()
                         .anyMatch(member -> member.answer != null && member.answer.view != null);
                 firstLogNs = runningNs;
+                inFile.forEach(member -> member.listenedNs = 0);
             }
-            isChoosing = hasLog && !chooseCluster(runningNs - firstLogNs > STRAGGLERS_NS);
+            isChoosing = hasLog && !chooseCluster(runningNs - firstLogNs > STUCK_NS
+                    || inFile.stream().allMatch(Asked::hasListenedLongEnough));
             final Optional<Answer> best = isChoosing ? Optional.empty() : best();
             if (best.isPresent() && (best.get().status.role() == Role.LEADER
                     || runningNs - beganNs > leaderOnlyNs)) {
@@ -170,6 +189,7 @@ public final class LeaderSearch implements AutoCloseable {
         final long nowNs = clock.nanoTime();
         runningNs += Math.min(nowNs - lastTurnNs, LONGEST_TURN_NS);
         lastTurnNs = nowNs;
+        inFile.forEach(Asked::countListening);
         asked.values().forEach(member -> member.answer = member.arrived);
         List.copyOf(asked.values()).forEach(this::followLog);
     }

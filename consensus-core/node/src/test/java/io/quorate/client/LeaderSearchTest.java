@@ -37,6 +37,7 @@ class LeaderSearchTest {
     private final List<Runnable> connections = new ArrayList<>();
     private long timeoutMs = 10_000;
     private long pauseMs;                        // of the client, once the first answer is there
+    private long busyUntilMs;                    // the thread of member 2's client, from 250 ms on
     private long nowMs;
 
     private Peer list(final long cluster, final Role role, final long awakeMs) {
@@ -66,7 +67,9 @@ class LeaderSearchTest {
         final QuorateClient client = QuorateClient.builder(7).member(peer.id(), peer.address())
                 .callTimeout(Duration.ofMillis(timeoutMs)).connect(channel, this::nowNs);
         connections.add(() -> {
-            client.doWork();
+            if (peer.id() != 2 || nowMs < 250 || nowMs >= busyUntilMs) {
+                client.doWork();
+            }
             if (nowMs >= member.awakeMs) {
                 channel.answerAll(request -> Reply.of(Outcome.ANSWERED, peer.id(), 0,
                         request.endsWith("kind " + ClientRequest.STATUS) ? statusOf(member)
@@ -108,9 +111,28 @@ class LeaderSearchTest {
     void aPauseOfTheClientDoesNotUseUpThatSecond(final long pause) {
         pauseMs = pause;
         list(OWN, Role.LEADER, 0);
-        list(OTHER, Role.LEADER, pause + 700);
+        list(OTHER, Role.LEADER, pause + 950);
 
         assertThrows(ConfigException.class, search()::leaderAndFollowers);
+    }
+
+    @Test
+    void aClientThatIsBusyStartingItsFallbackDoesNotUseUpThatSecond() {
+        busyUntilMs = 3_000;
+        list(OWN, Role.LEADER, 0);
+        list(OTHER, Role.LEADER, 3_600);
+
+        assertThrows(ConfigException.class, search()::leaderAndFollowers);
+    }
+
+    @Test
+    void aClientThatIsStuckIsGivenUpAfterFiveSeconds() {
+        busyUntilMs = NEVER;
+        final Peer leader = list(OWN, Role.LEADER, 0);
+        list(OTHER, Role.LEADER, 400);
+
+        assertEquals(List.of(leader), search().leaderAndFollowers());
+        assertTrue(nowMs > 5_000 && nowMs < 5_100, nowMs + " ms");
     }
 
     @Test
