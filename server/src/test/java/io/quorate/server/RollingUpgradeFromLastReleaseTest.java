@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
@@ -153,6 +154,8 @@ class RollingUpgradeFromLastReleaseTest {
         for (int id = 1; id <= FOUNDERS; id++) {
             builds.start(id, Build.RELEASED, file(id, "member" + id, Build.RELEASED));
         }
+        await("the first leader", () -> IntStream.rangeClosed(1, FOUNDERS)
+                .anyMatch(id -> builds.output(id).contains("leads in term")));
         for (final Build build : Build.values()) {
             startLoad(build);
         }
