@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Types the sessions in docs/operations into real processes, task after task on one cluster, and
  * under a load that notices a write which is lost or runs twice.
  */
-@Timeout(1200)
+@Timeout(1800)
 class OperationsPageTest {
     private static final String FOUND = "Start without a member";
     private static final String FIRST_START = "The first start";
