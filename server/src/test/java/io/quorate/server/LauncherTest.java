@@ -17,10 +17,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The launcher with a stand-in for java, which writes archives and prints its arguments. */
 @EnabledOnOs(OS.LINUX)
-class ClassArchiveTest {
+class LauncherTest {
     private static final String USED = "-XX:SharedArchiveFile=";
     private static final String MARK = "-Dquorate.archive.refused=";
 
@@ -93,13 +95,26 @@ class ClassArchiveTest {
         assertEquals(Optional.empty(), option(USED, "-Xshare:off"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"node FILE, true", "client FILE backup save copy, true", "client FILE list, false",
+        "client FILE --timeout 1m watch jobs/, true", "client FILE get backups, false",
+        "status FILE, false"})
+    void theOptimizingCompilerRunsWhereMuchDataMayBeDecrypted(final String words,
+            final boolean isOptimized) throws IOException {
+        final String arguments = launch("-Xshare:off", words).replace('\n', ' ').strip();
+
+        assertTrue(arguments.endsWith(words), arguments);
+        assertEquals(isOptimized, !arguments.contains("TieredStopAtLevel"), arguments);
+    }
+
     private Optional<String> option(final String name, final String jvmOptions) throws IOException {
         return launch(jvmOptions, "client").lines().filter(word -> word.startsWith(name))
                 .map(word -> word.substring(name.length())).findFirst();
     }
 
-    private String launch(final String jvmOptions, final String verb) throws IOException {
-        final ProcessBuilder launcher = new ProcessBuilder("sh", home + "/bin/quorate", verb);
+    private String launch(final String jvmOptions, final String words) throws IOException {
+        final ProcessBuilder launcher = new ProcessBuilder("sh", home + "/bin/quorate");
+        launcher.command().addAll(List.of(words.split(" ")));
         launcher.environment().remove("QUORATE_CLASS_ARCHIVE");
         launcher.environment().put("JAVA_HOME", home.toString());
         launcher.environment().put("JDK_JAVA_OPTIONS", jvmOptions);
