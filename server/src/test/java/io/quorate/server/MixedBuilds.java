@@ -34,8 +34,7 @@ final class MixedBuilds implements AutoCloseable {
     }
 
     /** Starts and restarts must be quick, and the machine has few processors. */
-    private static final List<String> LIGHT =
-            List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx256m");
+    private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
     private static final long TIMEOUT_S = 60;
 
     private final Path released;
@@ -43,6 +42,8 @@ final class MixedBuilds implements AutoCloseable {
     private final long clusterId = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
     private final List<Integer> ports = FreePorts.find(FOUNDERS + 1);
     private final Map<Integer, Process> members = new HashMap<>();
+    private final List<String> jvmOptions =
+            new ArrayList<>(List.of(QUICK_COMPILER, "-XX:+UseSerialGC", "-Xmx256m"));
 
     /**
      * Writes the members' files.
@@ -102,6 +103,11 @@ final class MixedBuilds implements AutoCloseable {
         }
     }
 
+    /** Processes with keys need this: only that compiler uses the processor's AES instructions. */
+    void useTheOptimizingCompiler() {
+        jvmOptions.remove(QUICK_COMPILER);
+    }
+
     /** Starts a member, and does not wait for it. */
     void start(final int id, final Build build) throws IOException {
         start(id, build, file(id));
@@ -152,7 +158,7 @@ final class MixedBuilds implements AutoCloseable {
         final List<String> classPath = new ArrayList<>(moreClasses);
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-        command.addAll(LIGHT);
+        command.addAll(jvmOptions);
         if (build == Build.RELEASED) {
             command.add("@" + released.resolve("lib/jvm.flags"));
             classPath.add(released.resolve("lib/quorate-server.jar").toString());

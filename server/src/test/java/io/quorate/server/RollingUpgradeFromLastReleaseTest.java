@@ -292,6 +292,7 @@ class RollingUpgradeFromLastReleaseTest {
 
     private void makeKeys() throws IOException {
         hasKeys = true;
+        builds.useTheOptimizingCompiler();
         for (int id = 1; id <= FOUNDERS; id++) {
             makeKey("member" + id, "member", Integer.toString(id));
         }

@@ -70,7 +70,7 @@ class SecurityPageTest {
         }
         Files.writeString(launcher, "#!/bin/sh\n"
                 + "exec '" + System.getProperty("java.home") + "/bin/java' "
-                + String.join(" ", JvmFlags.list()) + " -XX:TieredStopAtLevel=1 -Xmx256m -cp '"
+                + String.join(" ", JvmFlags.list()) + " -Xmx256m -cp '"
                 + System.getProperty("java.class.path") + "' " + Main.class.getName()
                 + " \"$@\"\n");
         assertTrue(launcher.toFile().setExecutable(true));
