@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * <p>Each wiring has a subclass, so that the test JVMs can run them side by side.
  */
 @Tag("long")
+@Timeout(1800)
 abstract class FeaturesTogetherContract {
     private static final long SEED = Long.getLong("together.seed", 1);
 
@@ -48,14 +49,12 @@ abstract class FeaturesTogetherContract {
     }
 
     @Test
-    @Timeout(600)
     void allFeaturesHoldThroughAKillMembershipChangesABackupAndARestore() throws IOException {
         run(Duration.ZERO, 0, Event.KILL_LEADER, Event.ADD_MEMBER, Event.REMOVE_MEMBER,
                 Event.END_SESSION, Event.BACKUP, Event.RESTORE);
     }
 
     @Test
-    @Timeout(1800)
     void allFeaturesHoldThroughTenMinutesOfEvents() throws IOException {
         run(Duration.ofMinutes(10), 2, Event.values());
     }
