@@ -18,6 +18,8 @@ import java.util.stream.Stream;
  */
 public final class ClassArchiveTrainingRun {
     private static final int MEMBERS = 3;
+    /** The first verb waits for the members to start, often at the lowest priority. */
+    private static final String TIMEOUT = "5m";
     private static final List<String> VERBS =
             List.of("put key value", "get key", "list", "status", "status --json", "members");
 
@@ -43,8 +45,9 @@ public final class ClassArchiveTrainingRun {
     }
 
     private static boolean areAllAnswered(final String file) {
-        return VERBS.stream().allMatch(verb -> run(Stream.concat(Stream.of("client", file),
-                Stream.of(verb.split(" "))).toArray(String[]::new)) == ExitCode.OK);
+        return VERBS.stream().allMatch(verb -> run(Stream.concat(
+                Stream.of("client", file, "--timeout", TIMEOUT), Stream.of(verb.split(" ")))
+                .toArray(String[]::new)) == ExitCode.OK);
     }
 
     private static int run(final String... words) {
