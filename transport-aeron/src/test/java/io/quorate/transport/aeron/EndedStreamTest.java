@@ -28,7 +28,7 @@ class EndedStreamTest {
     private static final int PAGE = 4096;
     private static final Transport.FrameHandler DEAF = (buffer, offset, length) -> {};
 
-    private final List<Peer> members = FreePorts.members(2);
+    private final List<Peer> withNewcomer = FreePorts.members(3);
     private final AeronDriver driver = TestDrivers.embedded(YieldingIdleStrategy.INSTANCE,
             TimeUnit.MILLISECONDS.toNanos(300));
 
@@ -38,6 +38,10 @@ class EndedStreamTest {
     }
 
     private Transport open(final int self) {
+        return open(self, withNewcomer.subList(0, 2));
+    }
+
+    private Transport open(final int self, final List<Peer> members) {
         return new AeronTransportFactory(driver)
                 .open(new Settings(AeronTransportFactory.UDP, 5, self, members, Map.of(), 1 << 15));
     }
@@ -46,19 +50,36 @@ class EndedStreamTest {
         return new File(driver.directory(), "images").list().length;
     }
 
+    private void visitAndLeave() {
+        try (Transport visitor = open(1)) {
+            Await.until("the visitor's streams to arrive", () -> {
+                visitor.poll(DEAF, 10);
+                return streamsThatArrived() >= 2;
+            });
+        }
+        Await.until("the visitor's streams to end", () -> streamsThatArrived() == 0);
+    }
+
     @Test
     void aStreamThatEndsBeforeItsReceiverIsPolledIsNoError() {
         try (Transport late = open(2)) {
-            try (Transport visitor = open(1)) {
-                Await.until("the visitor's streams to arrive", () -> {
-                    visitor.poll(DEAF, 10);
-                    return streamsThatArrived() >= 2;
-                });
-            }
-            Await.until("the visitor's streams to end", () -> streamsThatArrived() == 0);
+            visitAndLeave();
 
             try (Transport visitor = open(1)) {
                 awaitHeard(visitor, late);
+            }
+        }
+    }
+
+    @Test
+    void aStreamThatEndedUnseenDoesNotKeepItsReceiverFromAddingAMember() {
+        try (Transport late = open(2)) {
+            visitAndLeave();
+
+            late.peers(withNewcomer);
+
+            try (Transport newcomer = open(3, withNewcomer)) {
+                awaitHeard(newcomer, late);
             }
         }
     }

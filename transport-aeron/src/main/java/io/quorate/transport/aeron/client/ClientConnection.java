@@ -12,6 +12,7 @@ import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.sealing.SealedFrameHeader;
 import io.quorate.transport.aeron.driver.DriverConnection;
+import io.quorate.transport.aeron.driver.Registrations;
 import io.quorate.transport.aeron.driver.SendSocketChooser;
 import io.quorate.transport.aeron.streams.AeronErrors;
 import io.quorate.transport.aeron.streams.ChunkedMessage;
@@ -393,7 +394,7 @@ final class ClientConnection {
 
     private void awaitDriver() {
         try {
-            publication = aeron.getExclusivePublication(registrationId);
+            publication = Registrations.pollPublication(aeron, registrationId);
             if (publication != null) {
                 registrationId = NO_REQUEST;
             }

@@ -6,6 +6,7 @@ import io.aeron.exceptions.AeronException;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.transport.aeron.driver.DriverConnection;
+import io.quorate.transport.aeron.driver.Registrations;
 import io.quorate.transport.aeron.streams.MemberAddresses;
 import java.util.HashMap;
 import java.util.Map;
@@ -89,7 +90,7 @@ final class ReplySubscriptions {
     Replies open(final Peer member) {
         final String local = addresses.freeEndpoint(member);
         final Subscription subscription =
-                connection.aeron().addSubscription(channel(local), nextStream++);
+                Registrations.subscribe(connection.aeron(), channel(local), nextStream++);
         return new Replies(subscription, local, addresses.isUdp() ? resolved(subscription) : local);
     }
 

@@ -8,6 +8,7 @@ import io.aeron.logbuffer.ControlledFragmentHandler;
 import io.quorate.port.ClientHandler;
 import io.quorate.security.ClearText;
 import io.quorate.security.TrustedKey;
+import io.quorate.transport.aeron.driver.Registrations;
 import io.quorate.transport.aeron.encryption.HandshakeReturnAddress;
 import io.quorate.transport.aeron.streams.MemberAddresses;
 import io.quorate.transport.aeron.streams.StreamIds;
@@ -61,7 +62,7 @@ public abstract class ClientFacingEndpoint {
 
     private Subscription listen(final Aeron aeron, final ChannelUriStringBuilder channel,
             final int streamId) {
-        return aeron.addSubscription(channel.build(), streamId, image -> {}, ended::add);
+        return Registrations.subscribe(aeron, channel.build(), streamId, image -> {}, ended::add);
     }
 
     /** Removes the client of an image that has ended. */

@@ -16,6 +16,7 @@ import io.quorate.sealing.SealedStreamResponder;
 import io.quorate.sealing.SealingContext;
 import io.quorate.security.TrustedKey;
 import io.quorate.transport.aeron.driver.DriverConnection;
+import io.quorate.transport.aeron.driver.Registrations;
 import io.quorate.transport.aeron.encryption.EncryptedPublication;
 import io.quorate.transport.aeron.encryption.HandshakeReturnAddress;
 import io.quorate.transport.aeron.streams.MemberAddresses;
@@ -117,7 +118,7 @@ final class PeerHandshakes {
 
     /** Subscribes to the answers of the peer, on this member's channel. */
     void listen(final String channel) {
-        answersIn = connection.aeron().addSubscription(channel,
+        answersIn = Registrations.subscribe(connection.aeron(), channel,
                 StreamIds.ofAnswers(clusterId, peer, self));
     }
 
@@ -324,7 +325,8 @@ final class PeerHandshakes {
         private void offer(final Sending sending) {
             try {
                 if (sending.publication == null) {
-                    sending.publication = aeron.getExclusivePublication(sending.registrationId);
+                    sending.publication =
+                            Registrations.pollPublication(aeron, sending.registrationId);
                 }
             } catch (final AeronException refused) {
                 connection.errors().onError(refused);

@@ -8,6 +8,7 @@ import io.aeron.exceptions.AeronException;
 import io.quorate.port.TransportCounters;
 import io.quorate.sealing.SealedFrameHeader;
 import io.quorate.transport.aeron.driver.DriverConnection;
+import io.quorate.transport.aeron.driver.Registrations;
 import io.quorate.transport.aeron.driver.SendSocketChooser;
 import io.quorate.transport.aeron.encryption.EncryptedPublication;
 import io.quorate.transport.aeron.streams.Offers;
@@ -82,7 +83,7 @@ final class PeerPublication {
     /** Adds the first publication and waits for the driver; throws if that refuses. */
     void connect(final long nowNs) {
         requestedNs = nowNs;
-        publication = aeron.addExclusivePublication(nextSession(), streamId);
+        publication = Registrations.publish(aeron, nextSession(), streamId);
     }
 
     /** Adds the first publication without waiting. */
@@ -218,7 +219,7 @@ final class PeerPublication {
 
     private void awaitDriver() {
         try {
-            publication = aeron.getExclusivePublication(registrationId);
+            publication = Registrations.pollPublication(aeron, registrationId);
             if (publication != null) {
                 registrationId = NO_REQUEST;
             }

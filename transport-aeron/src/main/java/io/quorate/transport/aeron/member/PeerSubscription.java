@@ -7,6 +7,7 @@ import io.aeron.Subscription;
 import io.aeron.logbuffer.FragmentHandler;
 import io.aeron.logbuffer.FrameDescriptor;
 import io.aeron.logbuffer.Header;
+import io.quorate.transport.aeron.driver.Registrations;
 import io.quorate.transport.aeron.streams.StreamIds;
 import org.agrona.DirectBuffer;
 
@@ -47,7 +48,7 @@ final class PeerSubscription {
         if (sealed != null) {
             sealed.attach(this);
         }
-        this.subscription = aeron.addSubscription(channel, streamId, this::onAvailable,
+        this.subscription = Registrations.subscribe(aeron, channel, streamId, this::onAvailable,
                 this::onUnavailable);
     }
 

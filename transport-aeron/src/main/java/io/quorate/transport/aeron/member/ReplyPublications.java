@@ -6,6 +6,7 @@ import io.aeron.Publication;
 import io.aeron.exceptions.AeronException;
 import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportException;
+import io.quorate.transport.aeron.driver.Registrations;
 import io.quorate.transport.aeron.encryption.HandshakeReturnAddress;
 import io.quorate.transport.aeron.streams.ChunkedMessage;
 import io.quorate.transport.aeron.streams.MemberAddresses;
@@ -63,7 +64,7 @@ final class ReplyPublications {
         private boolean isMade() {
             if (publication == null && !isRefused) {
                 try {
-                    publication = aeron.getExclusivePublication(registrationId);
+                    publication = Registrations.pollPublication(aeron, registrationId);
                 } catch (final AeronException refused) {
                     isRefused = true;            // its client asks again and gets another one
                     errors.onError(refused);

@@ -1,0 +1,92 @@
+package io.quorate.transport.aeron.driver;
+
+import io.aeron.Aeron;
+import io.aeron.AvailableImageHandler;
+import io.aeron.DriverProxy;
+import io.aeron.ExclusivePublication;
+import io.aeron.Subscription;
+import io.aeron.UnavailableImageHandler;
+import io.aeron.exceptions.AeronException;
+import io.aeron.exceptions.DriverTimeoutException;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Gets subscriptions and publications from the media driver. Each request ends with its own result.
+ *
+ * <p>Aeron's blocking calls, such as {@code addSubscription}, read all notices of the driver while
+ * they wait, and throw the error of any of them: for example, that another stream ended before its
+ * file was mapped. So this class waits on the asynchronous calls, which pass such errors to the
+ * client's error handler.
+ */
+public final class Registrations {
+    private Registrations() {
+    }
+
+    /** Adds a subscription and waits for it; throws {@link AeronException} if that fails. */
+    public static Subscription subscribe(final Aeron aeron, final String channel,
+            final int streamId) {
+        return subscribe(aeron, channel, streamId, null, null);
+    }
+
+    /** As {@link #subscribe(Aeron, String, int)}, with handlers for the images. */
+    public static Subscription subscribe(final Aeron aeron, final String channel,
+            final int streamId, final AvailableImageHandler onAvailable,
+            final UnavailableImageHandler onUnavailable) {
+        final long id = aeron.asyncAddSubscription(channel, streamId, onAvailable, onUnavailable);
+        awaitAnswer(aeron, id);
+        return aeron.getSubscription(id);
+    }
+
+    /** Adds a publication and waits for it; throws {@link AeronException} if that fails. */
+    public static ExclusivePublication publish(final Aeron aeron, final String channel,
+            final int streamId) {
+        final long id = aeron.asyncAddExclusivePublication(channel, streamId);
+        awaitAnswer(aeron, id);
+        return pollPublication(aeron, id);
+    }
+
+    /**
+     * Returns a requested publication, or null while the driver has not answered. Do not ask again
+     * once the request has failed or was cancelled.
+     *
+     * @throws AeronException if the driver refuses, or the publication's file cannot be mapped
+     */
+    public static ExclusivePublication pollPublication(final Aeron aeron, final long id) {
+        if (aeron.isCommandActive(id)) {
+            return null;
+        }
+        final ExclusivePublication publication = aeron.getExclusivePublication(id);
+        if (publication == null) {
+            // The Aeron client has forgotten it, so the driver would keep its memory for good.
+            new DriverProxy(aeron.context().toDriverBuffer(), aeron.clientId())
+                    .removePublication(id, true);
+            throw new AeronException("cannot map the file of a new stream in "
+                    + aeron.context().aeronDirectoryName() + "; check that nothing deletes files"
+                    + " there, and that the limits on open files and memory are not reached");
+        }
+        return publication;
+    }
+
+    private static void awaitAnswer(final Aeron aeron, final long id) {
+        final Aeron.Context context = aeron.context();
+        final long deadlineNs = context.nanoClock().nanoTime()
+                + TimeUnit.MILLISECONDS.toNanos(context.driverTimeoutMs());
+        boolean wasInterrupted = InterruptDeferral.suspend();
+        try {
+            while (aeron.isCommandActive(id)) {
+                if (context.nanoClock().nanoTime() - deadlineNs > 0) {
+                    throw new DriverTimeoutException("the media driver did not answer within "
+                            + context.driverTimeoutMs() + " ms");
+                }
+                if (context.driverAgentInvoker() == null) {
+                    context.awaitingIdleStrategy().idle();
+                } else {
+                    context.driverAgentInvoker().invoke();
+                }
+                wasInterrupted |= InterruptDeferral.suspend();
+            }
+        } finally {
+            InterruptDeferral.restore(wasInterrupted);
+        }
+    }
+}
