@@ -119,6 +119,8 @@ public final class DriverConnection implements AutoCloseable {
         errors.onError(error);
         if (AeronException.isFatal(error)) {
             end.set(error);
+        } else {
+            UnmappedImages.reject(aeron, error);
         }
     }
 

@@ -1,0 +1,81 @@
+package io.quorate.transport.aeron;
+
+import io.quorate.Await;
+import io.quorate.node.FreePorts;
+import io.quorate.port.Transport;
+import io.quorate.port.TransportFactory.Peer;
+import io.quorate.port.TransportFactory.Settings;
+import io.quorate.security.ClusterKeys;
+import io.quorate.security.Keyring;
+import io.quorate.security.SecurityMode;
+import io.quorate.wire.AppendReply;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A member cannot open the file of a peer's stream for a moment, as at the open file limit. */
+class UnmappedStreamTest {
+    private static final Transport.FrameHandler DEAF = (buffer, offset, length) -> {};
+
+    private final List<Peer> members = FreePorts.members(2);
+    private final AeronDriver driver = TestDrivers.invoked(AeronContract.SILENCE_NS);
+    private final ClusterKeys keys = new ClusterKeys();
+
+    @AfterEach
+    void closeDriver() {
+        driver.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"aeron-udp, images, false", "aeron-udp, images, true",
+        "aeron-ipc, publications, false"})
+    @ExpectsAeronErrors
+    void thePeerIsHeardOnceFilesCanBeOpenedAgain(final String transport, final String folder,
+            final boolean hasKeys) throws IOException {
+        try (Transport listener = open(transport, 2, hasKeys);
+                Transport speaker = open(transport, 1, hasKeys)) {
+            final Path streams = Path.of(driver.directory(), folder);
+            Await.until("the streams of both", () -> {
+                TestDrivers.handle(driver).runner().run();
+                return streams.toFile().list().length >= 4;
+            });
+
+            final File[] files = streams.toFile().listFiles();
+            for (final File file : files) {
+                Files.move(file.toPath(), streams.resolveSibling(file.getName()));
+                Files.createDirectory(file.toPath());
+            }
+            Await.until("the listener to fail", () -> {
+                listener.poll(DEAF, 10);
+                return NoAeronErrors.lines().stream().anyMatch(line -> line.contains("to map"));
+            });
+            for (final File file : files) {
+                if (Files.deleteIfExists(file.toPath())) {
+                    Files.move(streams.resolveSibling(file.getName()), file.toPath());
+                }
+            }
+
+            final AppendReply word = AppendReply.allocated();
+            word.speaker(5, 1, 1);
+            final int[] heard = new int[1];
+            Await.until("a word to be heard", () -> {
+                speaker.send(2, word);
+                speaker.poll(DEAF, 10);
+                listener.poll((buffer, offset, length) -> heard[0]++, 10);
+                return heard[0] > 0;
+            });
+        }
+    }
+
+    private Transport open(final String transport, final int self, final boolean hasKeys) {
+        return new AeronTransportFactory(driver).open(new Settings(transport, 5, self, members,
+                Map.of(), 1 << 15,
+                hasKeys ? keys.ofMember(self, SecurityMode.REQUIRED) : Keyring.OFF));
+    }
+}
