@@ -65,8 +65,7 @@ public final class ClientTransportStartup {
                     (member, endpoint) -> link(member, endpoint, ports, opened::onFrame));
             return opened;
         } catch (final RuntimeException failure) {
-            connection.close();
-            throw failure;
+            throw connection.closeAfter(failure);
         }
     }
 

@@ -167,6 +167,17 @@ public final class DriverConnection implements AutoCloseable {
                 ? "the Aeron client in this process has stopped" : null;
     }
 
+    /**
+     * Closes the client after a failed start, and returns the exception to throw. If the driver was
+     * lost, it says so, because {@code failure} then blames whichever step came next.
+     */
+    public RuntimeException closeAfter(final RuntimeException failure) {
+        final String whyLost = whyLost();
+        close();
+        return whyLost == null ? failure : new TransportException(
+                whyLost + "; make sure that the driver runs, and try again", failure);
+    }
+
     /** Closes the client with all that is open on it, and gives the driver back. Idempotent. */
     @Override
     public void close() {

@@ -91,8 +91,7 @@ public final class MemberTransportStartup {
         try {
             return connect();
         } catch (final RuntimeException failure) {
-            connection.close();
-            throw failure;
+            throw connection.closeAfter(failure);
         }
     }
 

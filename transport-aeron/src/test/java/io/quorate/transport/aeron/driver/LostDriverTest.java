@@ -1,11 +1,13 @@
 package io.quorate.transport.aeron.driver;
 
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.CncFileDescriptor;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.driver.status.SystemCounterDescriptor;
+import io.aeron.exceptions.AeronException;
 import io.quorate.Await;
 import io.quorate.node.FreePorts;
 import io.quorate.port.ClientTransport;
@@ -16,6 +18,7 @@ import io.quorate.transport.aeron.AeronDriver;
 import io.quorate.transport.aeron.AeronTransportFactory;
 import io.quorate.transport.aeron.ExpectsAeronErrors;
 import io.quorate.transport.aeron.NoAeronErrors;
+import io.quorate.transport.aeron.driver.DriverConnection.DriverLease;
 import io.quorate.wire.AppendEntries;
 import io.quorate.wire.ClientReplies;
 import io.quorate.wire.ClientRequest;
@@ -104,6 +107,21 @@ class LostDriverTest {
             return NoAeronErrors.lines().stream()
                     .anyMatch(line -> line.startsWith(who) && line.contains(" was lost: "));
         });
+    }
+
+    @Test
+    @ExpectsAeronErrors
+    void aStartThatLosesItsDriverSaysSo() {
+        final MediaDriver driver = launch(DriverSettings.EMBEDDED_TIMEOUT_NS / 2);
+        final DriverConnection connection = kept(new DriverConnection(new DriverLease(
+                kept(DriverHandle.external(driver.aeronDirectoryName())), () -> {}), "member 1"));
+        driver.close();
+
+        final AeronException failure = assertThrows(AeronException.class,
+                () -> Registrations.subscribe(connection.aeron(), "aeron:ipc", 1));
+
+        final String message = connection.closeAfter(failure).getMessage();
+        assertTrue(message.contains(driver.aeronDirectoryName() + " was lost: "), message);
     }
 
     @Test
