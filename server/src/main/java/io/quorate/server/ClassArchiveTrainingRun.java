@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 /**
@@ -31,12 +32,16 @@ public final class ClassArchiveTrainingRun {
      */
     public static void main(final String[] arguments) throws IOException, InterruptedException {
         final List<String> files = writeFiles(Path.of(arguments[0]));
-        final List<Thread> members =
-                files.stream().map(file -> new Thread(() -> run("node", file))).toList();
-        members.forEach(Thread::start);
         final Path byAeron = Files.writeString(Path.of(arguments[0], "aeron.properties"),
                 Files.readString(Path.of(files.get(0))) + "transport.client = aeron-udp\n");
-        final boolean isDone = areAllAnswered(files.get(0)) && areAllAnswered(byAeron.toString());
+        final CompletableFuture<Boolean> outcome = CompletableFuture.supplyAsync(
+                () -> areAllAnswered(files.get(0)) && areAllAnswered(byAeron.toString()));
+        final List<Thread> members = files.stream().map(file -> new Thread(() -> {
+            run("node", file);
+            outcome.complete(false);             // if it has ended before the verbs
+        })).toList();
+        members.forEach(Thread::start);
+        final boolean isDone = outcome.join();
         for (final Thread member : members) {
             member.interrupt();
             member.join();
