@@ -1,6 +1,5 @@
 package io.quorate.transport.aeron;
 
-import io.aeron.exceptions.AeronException;
 import io.quorate.Uninterrupted;
 import io.quorate.port.TransportException;
 import io.quorate.transport.aeron.streams.AeronResources;
@@ -69,7 +68,7 @@ final class ConnectionReopener<C extends AeronResources> {
         triedAtNs = nowNs;
         try {
             current = opener.get();
-        } catch (final TransportException | AeronException failure) {
+        } catch (final Exception failure) {      // Aeron also throws undeclared checked ones
             errors.onError(failure);
             if (nowNs - lostAtNs >= timeoutNs) {
                 throw new TransportException(reason + "; check that the driver is running and is"

@@ -41,8 +41,14 @@ class UnmappedStreamTest {
         try (Transport listener = open(transport, 2, hasKeys);
                 Transport speaker = open(transport, 1, hasKeys)) {
             final Path streams = Path.of(driver.directory(), folder);
+            final AppendReply word = AppendReply.allocated();
+            word.speaker(5, 1, 1);
+            Await.until("the speaker to be held back", () -> {
+                speaker.poll(DEAF, 10);
+                return !speaker.send(2, word);
+            });
             Await.until("the streams of both", () -> {
-                TestDrivers.handle(driver).runner().run();
+                speaker.poll(DEAF, 10);
                 return streams.toFile().list().length >= 4;
             });
 
@@ -61,14 +67,17 @@ class UnmappedStreamTest {
                 }
             }
 
-            final AppendReply word = AppendReply.allocated();
-            word.speaker(5, 1, 1);
             final int[] heard = new int[1];
             Await.until("a word to be heard", () -> {
                 speaker.send(2, word);
                 speaker.poll(DEAF, 10);
                 listener.poll((buffer, offset, length) -> heard[0]++, 10);
                 return heard[0] > 0;
+            });
+            Await.until("the rejected stream to be freed", () -> {
+                speaker.poll(DEAF, 10);
+                listener.poll(DEAF, 1_000);
+                return streams.toFile().list().length == 4;
             });
         }
     }

@@ -173,7 +173,7 @@ public final class ClientConnections implements AeronResources {
         if (isLost()) {
             return;
         }
-        connection.countClients(nowNs);
+        connection.tend(nowNs);
         if (sealing != null) {
             sealing.tend(nowNs);
         }

@@ -33,6 +33,7 @@ public final class DriverConnection implements AutoCloseable {
     private final AeronErrors errors;
     private final AtomicReference<Throwable> end = new AtomicReference<>();
     private final Aeron aeron;
+    private final UnmappedImages unmapped;
     private final StaleAeronClientRemover staleClients;        // null unless the driver is external
     private DriverFileWatch fileWatch;                    // null unless it is external
     private boolean isClosed;
@@ -40,8 +41,8 @@ public final class DriverConnection implements AutoCloseable {
     /**
      * Connects to the driver. If that fails, the caller still has to give the lease back.
      *
-     * @param name the client's name in logs and the driver's counters; {@link #tend} removes the
-     *             clients of that name whose process has died
+     * @param name the client's name in logs and the driver's counters; {@link #tendAsMember}
+     *             removes the clients of that name whose process has died
      * @throws TransportException if the driver does not answer
      */
     public DriverConnection(final DriverLease lease, final String name) {
@@ -50,11 +51,12 @@ public final class DriverConnection implements AutoCloseable {
         final DriverHandle driver = lease.driver();
         try {
             aeron = driver.isExternal() ? connectExternal(name) : Aeron.connect(context(name));
-        } catch (final AeronException failure) {
+        } catch (final Exception failure) {      // Aeron also throws undeclared checked ones
             throw new TransportException("cannot reach the Aeron media driver in "
                     + driver.directory() + ": " + failure.getMessage() + "; start it again",
                     failure);
         }
+        unmapped = new UnmappedImages(aeron);
         driver.selector().count(1);
         staleClients = driver.isExternal()
                 ? new StaleAeronClientRemover(aeron, name, aeron.context().epochClock(),
@@ -82,7 +84,7 @@ public final class DriverConnection implements AutoCloseable {
                     throw new AeronException(fileWatch.change());
                 }
                 return client;
-            } catch (final RuntimeException failure) {
+            } catch (final Exception failure) {
                 CloseHelper.quietCloseAll(client, fileWatch);
                 end.set(null);
                 if (attempt == CONNECT_ATTEMPTS || !fileWatch.look()) {
@@ -92,18 +94,19 @@ public final class DriverConnection implements AutoCloseable {
         }
     }
 
-    /** Notices an application's own clients. Call it every 10 ms. */
-    public void countClients(final long nowNs) {
+    /** Frees unmapped images and notices an application's own clients. Call it every 10 ms. */
+    public void tend(final long nowNs) {
+        if (!aeron.isClosed()) {                 // or else its counters are unmapped
+            unmapped.skipReceived();
+        }
         if (!lease.driver().isExternal()) {
             lease.driver().applicationClients().tend(aeron, nowNs);
         }
     }
 
-    /**
-     * Counts the driver's clients, and removes Aeron clients left by the member's dead processes.
-     */
-    public void tend(final long nowNs) {
-        countClients(nowNs);
+    /** As {@link #tend}, and removes Aeron clients left by the member's dead processes. */
+    public void tendAsMember(final long nowNs) {
+        tend(nowNs);
         if (staleClients != null) {
             staleClients.tend(nowNs);
         }
@@ -119,8 +122,8 @@ public final class DriverConnection implements AutoCloseable {
         errors.onError(error);
         if (AeronException.isFatal(error)) {
             end.set(error);
-        } else {
-            UnmappedImages.reject(aeron, error);
+        } else if (unmapped != null) {           // null while it connects
+            unmapped.onError(error);
         }
     }
 

@@ -154,12 +154,22 @@ public final class DriverHandle implements AutoCloseable {
      * @throws TransportException if none is running in that directory
      */
     public static DriverHandle external(final String directory) {
-        if (!Uninterrupted.get(() -> isAlive(directory))) {
+        if (!Uninterrupted.get(() -> isExternalAlive(directory))) {
             throw new TransportException("no Aeron media driver is running in " + directory
                     + " (transport.aeron.directory); start one there, or remove the key to embed"
                     + " one");
         }
         return new DriverHandle(directory);
+    }
+
+    private static boolean isExternalAlive(final String directory) {
+        try {
+            return isAlive(directory);
+        } catch (final IOException failure) {
+            throw new TransportException("cannot open the files of the Aeron media driver in "
+                    + directory + ": " + failure.getMessage()
+                    + "; check their permissions and the open file limit", failure);
+        }
     }
 
     private static MediaDriver launch(final MediaDriver.Context context) {
@@ -191,9 +201,9 @@ public final class DriverHandle implements AutoCloseable {
 
     /**
      * Whether a driver runs in {@code directory}. May take {@link #ALIVE_MS} while the driver
-     * starts.
+     * starts. Aeron may throw {@code IOException} without declaring it.
      */
-    static boolean isAlive(final String directory) {
+    static boolean isAlive(final String directory) throws IOException {
         try {
             return new File(directory, "cnc.dat").exists()
                     && CommonContext.isDriverActive(new File(directory), ALIVE_MS, ignored -> {});

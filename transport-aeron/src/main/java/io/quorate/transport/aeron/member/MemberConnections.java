@@ -242,7 +242,7 @@ public final class MemberConnections implements AeronResources {
         if (isLost()) {
             return;
         }
-        connection.tend(nowNs);
+        connection.tendAsMember(nowNs);
         isConnecting = sealing != null && clients.tend(nowNs, sealing.tend(nowNs));
         if (nowNs - lookUpAtNs >= 0) {
             lookUpAtNs = nowNs + LOOK_UP_NS;

@@ -12,6 +12,7 @@ import io.quorate.Await;
 import io.quorate.node.FreePorts;
 import io.quorate.port.ClientTransport;
 import io.quorate.port.Transport;
+import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
 import io.quorate.transport.aeron.AeronDriver;
@@ -107,6 +108,15 @@ class LostDriverTest {
             return NoAeronErrors.lines().stream()
                     .anyMatch(line -> line.startsWith(who) && line.contains(" was lost: "));
         });
+    }
+
+    @Test
+    void aDriverWhoseFilesCannotBeOpenedIsNamed() {
+        assertTrue(directory.resolve("driver/cnc.dat/not a file").toFile().mkdirs());
+
+        final String message = assertThrows(TransportException.class, () -> open(1)).getMessage();
+
+        assertTrue(message.startsWith("cannot open the files of the Aeron media driver"), message);
     }
 
     @Test
