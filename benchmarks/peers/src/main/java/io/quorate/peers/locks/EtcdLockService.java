@@ -89,22 +89,34 @@ final class EtcdLockService implements LockService {
                 EtcdMessages.call("v3lockpb.Lock/Lock");
         private static final MethodDescriptor<byte[], byte[]> UNLOCK =
                 EtcdMessages.call("v3lockpb.Lock/Unlock");
+        private static final String KEEP_ALIVE = "etcdserverpb.Lease/LeaseKeepAlive";
         private static final int AFTER_HEADER = 2;       // a lease's id, or a lock's key
 
         private final ManagedChannel channel;
         private final long lease;
         private final Future<?> keepAlives;
+        private volatile boolean hasStreamFailed;
+        private StreamObserver<byte[]> renewals;
         private byte[] key;
 
         Client(final String port, final long seconds) {
             channel = NettyChannelBuilder.forTarget("127.0.0.1:" + port).usePlaintext()
                     .directExecutor().build();
+            renewals = open(KEEP_ALIVE);
+            commit();                            // a JVM's first call can outlast the lease
             lease = EtcdMessages.number(ask(EtcdMessages.call("etcdserverpb.Lease/LeaseGrant"),
                     message(seconds)), AFTER_HEADER);
-            final StreamObserver<byte[]> stream = open("etcdserverpb.Lease/LeaseKeepAlive");
             final long periodMs = TimeUnit.SECONDS.toMillis(seconds) / 3;
-            keepAlives = KEEP_ALIVES.scheduleAtFixedRate(() -> stream.onNext(message(lease)),
-                    periodMs, periodMs, TimeUnit.MILLISECONDS);
+            keepAlives = KEEP_ALIVES.scheduleAtFixedRate(this::renewLease, 0, periodMs,
+                    TimeUnit.MILLISECONDS);
+        }
+
+        private void renewLease() {
+            if (hasStreamFailed) {
+                hasStreamFailed = false;
+                renewals = open(KEEP_ALIVE);
+            }
+            renewals.onNext(message(lease));
         }
 
         Client watch(final String watched) {
@@ -145,7 +157,7 @@ final class EtcdLockService implements LockService {
 
         @Override
         public void onError(final Throwable failure) {
-            // the channel was closed; otherwise the lease ends, and the next lock fails
+            hasStreamFailed = true;
         }
 
         @Override
