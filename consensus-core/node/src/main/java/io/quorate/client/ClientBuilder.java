@@ -2,6 +2,7 @@ package io.quorate.client;
 
 import io.quorate.Internal;
 import io.quorate.JvmFlags;
+import io.quorate.LoggingPreloader;
 import io.quorate.node.Adapters;
 import io.quorate.node.ConfigException;
 import io.quorate.node.Link;
@@ -252,6 +253,7 @@ public final class ClientBuilder {
      */
     public QuorateClient connect() {
         JvmFlags.requireCore(List.of());
+        LoggingPreloader.preload();
         final List<String> entrances = TcpSettings.of(options).entrances();
         if (members.isEmpty() && !entrances.isEmpty()) {
             member(1, entrances.get(0));         // it leads to the others

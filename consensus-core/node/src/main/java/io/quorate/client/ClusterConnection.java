@@ -512,7 +512,11 @@ final class ClusterConnection {
 
     /** Asks the cluster to end the session, if there is one, and fails all calls. */
     void close() {
-        session.close(target, nowNs);
+        try {
+            session.close(target, nowNs);
+        } catch (final RuntimeException | Error ofTransport) {   // the calls must end all the same
+            ClientAgent.report(ofTransport);
+        }
         window.giveUp(Outcome.STOPPED);
         waiting.giveUp(Outcome.STOPPED);
         sessionless.close();

@@ -10,6 +10,14 @@ import org.junit.jupiter.api.Test;
 /** How a client finds the leader, keeps its session, and resends what may be lost. */
 class ClusterConnectionTest extends ScriptedClient {
     @Test
+    void closingEndsAllCallsEvenIfTheTransportThrows() {
+        open(2);
+        script.isBroken = true;
+        client.close();
+        assertEquals(List.of("1 INDETERMINATE"), outcomes);
+    }
+
+    @Test
     void theLeaderIsFoundByAHintAndASessionIsOpened() {
         open(3);
         reply(2, Outcome.COMMITTED, 3, 18);

@@ -32,6 +32,7 @@ final class ScriptedChannel implements Channel {
     long messagesOfEach;
     long arrivingNs;
     boolean knowsMembers = true;
+    boolean isBroken;
 
     /** Removes the recorded requests, and queues the answer of {@code member} to each. */
     void answerAll(final Function<String, Reply> member) {
@@ -71,6 +72,9 @@ final class ScriptedChannel implements Channel {
     @Override
     public boolean send(final int member, final ClientRequest request,
             final DirectBuffer body, final int offset, final int length) {
+        if (isBroken) {
+            throw new IllegalStateException("the test has broken the channel");
+        }
         if (request.kind() == ClientRequest.COMMAND && request.seq() >= refusedFrom) {
             return false;
         }

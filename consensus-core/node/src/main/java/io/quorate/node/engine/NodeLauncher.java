@@ -3,6 +3,7 @@ package io.quorate.node.engine;
 import io.quorate.FileErrorMessages;
 import io.quorate.Idle;
 import io.quorate.JvmFlags;
+import io.quorate.LoggingPreloader;
 import io.quorate.Uninterrupted;
 import io.quorate.linux.BareMetalDetector;
 import io.quorate.node.Adapters;
@@ -61,6 +62,7 @@ final class NodeLauncher {
         }
         final StorageFactory storages = parts.storageOf(config);
         JvmFlags.requireCore(storages.jdkPackages());
+        LoggingPreloader.preload();
         final TransportFactory transports = parts.transportOf(config);
         final Transport transport = transports.open(config.transportSettings());
         try {
