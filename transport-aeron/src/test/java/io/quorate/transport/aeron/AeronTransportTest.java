@@ -1,5 +1,6 @@
 package io.quorate.transport.aeron;
 
+import static io.quorate.transport.aeron.TestMessages.awaitHeard;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -321,17 +322,6 @@ class AeronTransportTest {
         return assertThrows(TransportException.class,
                 () -> Await.until("the transport to be lost", () -> transport.poll(DEAF, 10) < 0))
                 .getMessage();
-    }
-
-    private static void awaitHeard(final Transport speaker, final Transport listener) {
-        final AppendReply word = AppendReply.allocated();
-        final int[] heard = new int[1];
-        Await.until("a word to be heard", () -> {
-            speaker.send(2, word);
-            speaker.poll(DEAF, 10);
-            listener.poll((buffer, offset, length) -> heard[0]++, 10);
-            return heard[0] > 0;
-        });
     }
 
     private static long driverThreads() {

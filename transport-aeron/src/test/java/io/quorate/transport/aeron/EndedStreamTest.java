@@ -1,11 +1,12 @@
 package io.quorate.transport.aeron;
 
+import static io.quorate.transport.aeron.TestMessages.awaitHeard;
+
 import io.quorate.Await;
 import io.quorate.node.FreePorts;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
-import io.quorate.wire.AppendReply;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -122,16 +123,5 @@ class EndedStreamTest {
     private static boolean isOnePage(final String mapping) {
         final String[] range = mapping.substring(0, mapping.indexOf(' ')).split("-", 2);
         return Long.parseLong(range[1], 16) - Long.parseLong(range[0], 16) == PAGE;
-    }
-
-    private static void awaitHeard(final Transport speaker, final Transport listener) {
-        final AppendReply word = AppendReply.allocated();
-        final int[] heard = new int[1];
-        Await.until("a word to be heard", () -> {
-            speaker.send(2, word);
-            speaker.poll(DEAF, 10);
-            listener.poll((buffer, offset, length) -> heard[0]++, 10);
-            return heard[0] > 0;
-        });
     }
 }

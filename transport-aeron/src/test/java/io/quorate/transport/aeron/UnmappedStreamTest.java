@@ -1,5 +1,7 @@
 package io.quorate.transport.aeron;
 
+import static io.quorate.transport.aeron.TestMessages.awaitHeard;
+
 import io.quorate.Await;
 import io.quorate.node.FreePorts;
 import io.quorate.port.Transport;
@@ -67,13 +69,7 @@ class UnmappedStreamTest {
                 }
             }
 
-            final int[] heard = new int[1];
-            Await.until("a word to be heard", () -> {
-                speaker.send(2, word);
-                speaker.poll(DEAF, 10);
-                listener.poll((buffer, offset, length) -> heard[0]++, 10);
-                return heard[0] > 0;
-            });
+            awaitHeard(speaker, listener, word);
             Await.until("the rejected stream to be freed", () -> {
                 speaker.poll(DEAF, 10);
                 listener.poll(DEAF, 1_000);
