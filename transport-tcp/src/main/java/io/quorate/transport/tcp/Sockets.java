@@ -30,6 +30,8 @@ final class Sockets implements Wakeable {
     private static final int WRITES_MAX = 128;           // in one flush
     /** For so long after a wait, another look at the selector would be a wasted system call. */
     private static final long AFTER_WAIT_NS = TimeUnit.MICROSECONDS.toNanos(60);
+    /** How long a first connection may go unnoticed by a thread that is too busy to wait. */
+    private static final long LISTEN_NS = TimeUnit.MILLISECONDS.toNanos(1);
     /** After so long a time between two polls, the process may have been paused in its wait. */
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -41,6 +43,8 @@ final class Sockets implements Wakeable {
     long clientBytes;
     /** What was read and delivered since the current lane's turn began. */
     int handledBytes;
+    /** Whether there is no connection, so that a poll could only find a new one. */
+    boolean isOnlyListening;
 
     private final Map<Lane, ArrayDeque<Connection>> readable = new EnumMap<>(Lane.class);
     private final ArrayDeque<Connection> unsent = new ArrayDeque<>();
@@ -50,6 +54,7 @@ final class Sockets implements Wakeable {
     private Selector shared;                     // another transport's; null if there is none
     private Thread selecting;
     private long waitedNs;
+    private long lookedNs;                       // when a poll last ran the selector
     private int queuedToRead;
     private int progress;                        // work that no poll has reported yet
     private boolean hasReleased;
@@ -60,7 +65,8 @@ final class Sockets implements Wakeable {
         this.clock = clock;
         polling = new PollBeforeSleep(clock, Thread::yield);
         nowNs = clock.nanoTime();
-        waitedNs = nowNs - AFTER_WAIT_NS;
+        waitedNs = nowNs - LISTEN_NS;
+        lookedNs = waitedNs;
         for (final Lane lane : Lane.ALL) {
             readable.put(lane, new ArrayDeque<>());
         }
@@ -82,10 +88,16 @@ final class Sockets implements Wakeable {
     void beginPoll() {
         final long earlierNs = nowNs;
         nowNs = clock.nanoTime();
-        if (nowNs - waitedNs >= AFTER_WAIT_NS || nowNs - earlierNs >= PAUSE_NS) {
+        if (isLookDue() || nowNs - earlierNs >= PAUSE_NS) {
+            lookedNs = nowNs;
             select(0);
         }
         flush();
+    }
+
+    private boolean isLookDue() {
+        return isOnlyListening ? nowNs - waitedNs >= LISTEN_NS && nowNs - lookedNs >= LISTEN_NS
+                : nowNs - waitedNs >= AFTER_WAIT_NS;
     }
 
     /** Delivers frames of a lane up to the limit; returns how many. */

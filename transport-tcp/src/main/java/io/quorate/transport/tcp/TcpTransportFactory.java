@@ -57,7 +57,7 @@ public final class TcpTransportFactory implements TcpAdapter {
     @Override
     public Transport addClientPort(final Transport ofMembers, final Settings settings) {
         requireAddresses(settings);
-        return new TransportWithTcpClients(ofMembers, settings);
+        return new TransportWithTcpClients(ofMembers, settings, System::nanoTime);
     }
 
     @Internal

@@ -12,6 +12,7 @@ import io.quorate.wire.Message;
 import java.util.List;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.NanoClock;
 
 /** Adds a TCP port for clients to a member whose transport is another one, such as Aeron. */
 final class TransportWithTcpClients extends ForwardingTransport {
@@ -21,9 +22,10 @@ final class TransportWithTcpClients extends ForwardingTransport {
     private boolean isTcpFirst;
     private boolean isClosed;
 
-    TransportWithTcpClients(final Transport ofMembers, final Settings settings) {
+    TransportWithTcpClients(final Transport ofMembers, final Settings settings,
+            final NanoClock clock) {
         super(ofMembers);
-        endpoint = new Endpoint(settings, ofMembers.counters(), ofMembers::wake, System::nanoTime);
+        endpoint = new Endpoint(settings, ofMembers.counters(), ofMembers::wake, clock);
         sockets = endpoint.sockets;
         port = new MemberPort(endpoint, settings, null);
     }
@@ -38,6 +40,7 @@ final class TransportWithTcpClients extends ForwardingTransport {
         if (isClosed) {
             return 0;
         }
+        sockets.isOnlyListening = port.isUnused();
         endpoint.beginPoll();
         final int upkeep = port.upkeep();
         isTcpFirst = !isTcpFirst;

@@ -142,7 +142,7 @@ final class EchoNetwork implements AutoCloseable {
         return clients.get(clients.size() - 1);
     }
 
-    private Settings settings(final int id, final Keyring keys, final Map<String, String> options) {
+    Settings settings(final int id, final Keyring keys, final Map<String, String> options) {
         return new Settings("tcp", CLUSTER, id, peers, options, Settings.BODY_MAX, keys);
     }
 
