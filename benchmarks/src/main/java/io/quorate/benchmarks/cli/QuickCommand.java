@@ -13,7 +13,7 @@ import picocli.CommandLine.Option;
 
 /** {@code quorate quick}: measures elections, failovers, commits and the floor in minutes. */
 @Command(name = "quick",
-        header = "Runs the main benchmarks in three minutes, and records the results.",
+        header = "Runs the main benchmarks in three to five minutes, and records the results.",
         synopsisHeading = "%nUsage: ",
         description = """
 
