@@ -192,8 +192,8 @@ final class GateCommand extends Verb {
 
     /**
      * Compares the system calls, datagrams, wake-ups and bytes written of a commit in a deployed
-     * cluster with upper limits. A busy host only lowers these counts, as members find more to do
-     * at each wake-up; so this needs no quiet host.
+     * cluster with upper limits. A busy host lowers most of these counts, as members find more to
+     * do at each wake-up. It raises the wake-ups, as members then sleep instead of polling.
      */
     static final class SyscallAndDiskGate {
         private static final int REGRESSED = 1;
@@ -218,10 +218,11 @@ final class GateCommand extends Verb {
                 out.println("starting three members, and committing with 1 and 1,024"
                         + " outstanding ...");
                 out.flush();
-                final SortedMap<String, Long> counts = DeployedCostMeter.systemCalls(links);
+                final SortedMap<String, Long> counts =
+                        DeployedCostMeter.systemCalls(links, this::showStep);
                 out.println("starting three members with fsync, and committing 48 MiB ...");
                 out.flush();
-                counts.putAll(DeployedCostMeter.writtenBytes(links));
+                counts.putAll(DeployedCostMeter.writtenBytes(links, this::showStep));
                 if (isUpdate) {
                     counts.replaceAll(SyscallAndDiskGate::limit);
                     writeBaseline(file,
@@ -237,6 +238,11 @@ final class GateCommand extends Verb {
             } finally {
                 out.flush();
             }
+        }
+
+        private void showStep(final String step) {
+            out.println("  " + step + " ...");
+            out.flush();
         }
 
         /**
