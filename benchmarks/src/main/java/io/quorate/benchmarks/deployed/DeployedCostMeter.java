@@ -8,13 +8,13 @@ import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.benchmarks.remote.PutLoadTarget;
 import io.quorate.node.NodeCounter;
 import io.quorate.results.Links;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Supplier;
 
 /**
  * Counts what a thousand commits cost the members of a deployed cluster of three, for each length
@@ -33,6 +33,7 @@ public final class DeployedCostMeter {
     private static final int WARM_UP = 25_000;
     private static final int ROUND = 1_000;
     private static final int ROUNDS = 5;
+    private static final int ATTEMPTS = 5;               // at a round under one leader
     private static final int WIDE_WINDOW = 1024;
     private static final int WIDE_ROUND = 4 * WIDE_WINDOW;
     /** Bytes of commands in a round on disk: the log goes round more than once. */
@@ -42,9 +43,9 @@ public final class DeployedCostMeter {
 
     private final SortedMap<String, Long> counts = new TreeMap<>();
     private final ProcessCluster cluster;
-    private final MemberProcess leader;
     private final Links links;
     private final Consumer<String> progress;
+    private MemberProcess leader;                        // of the current round
     private String prefix;                               // of the counts of the current load
     private int payload;
 
@@ -125,26 +126,29 @@ public final class DeployedCostMeter {
                 "datagrams_received", ProcFiles::receivedDatagrams));
     }
 
-    /**
-     * Reads the counters of members and client before and after each round. A round begins and
-     * ends with all members up to date, as a follower that lags would count too little.
-     */
+    /** Reads the counters of members and client before and after each round. */
     private void count(final Map<String, LongUnaryOperator> counters, final ClosedLoop loop,
             final int commands) {
         for (int round = 0; round < ROUNDS && !counters.isEmpty(); round++) {
-            settle(loop);
-            final long first = loop.offered();
-            final Map<String, Long> before = read(counters);
-            loop.complete(commands);
-            settle(loop);
-            read(counters).forEach((name, count) ->
-                    keepLeast(name, count - before.get(name), loop.offered() - first));
+            keepLeast(loop, () -> {
+                final Map<String, Long> before = read(counters);
+                commit(loop, commands);
+                final Map<String, Long> costs = read(counters);
+                costs.replaceAll((name, count) -> count - before.get(name));
+                return costs;
+            });
         }
     }
 
+    private void commit(final ClosedLoop loop, final int commands) {
+        loop.complete(commands);
+        settle(loop);
+    }
+
+    /** Brings all members up to date, as a follower that lags would count too little. */
     private void settle(final ClosedLoop loop) {
         loop.drain();
-        final long lastIndex = leader.counter(NodeCounter.LAST_INDEX);
+        final long lastIndex = cluster.awaitLeader().counter(NodeCounter.LAST_INDEX);
         cluster.await("all members have the leader's log", () -> cluster.members().stream()
                 .allMatch(member -> member.counter(NodeCounter.LAST_INDEX) >= lastIndex));
     }
@@ -165,28 +169,27 @@ public final class DeployedCostMeter {
 
     /** Counts system calls in two rounds of the leader and one of each follower. */
     private void trace(final ClosedLoop loop, final int commands) {
-        final List<MemberProcess> traced = new ArrayList<>(cluster.members());
-        traced.add(leader);
-        for (final MemberProcess member : traced) {
-            settle(loop);
-            final long first = loop.offered();
-            final long calls = SystemCallCounter.count(member.pid(), () -> {
-                loop.complete(commands);
-                settle(loop);
-            });
-            if (calls >= 0) {
-                keepLeast(role(member) + ".system_calls", calls, loop.offered() - first);
-            }
+        for (final MemberProcess member : cluster.members()) {
+            keepLeast(loop, () -> callsOf(member, loop, commands));
         }
+        keepLeast(loop, () -> callsOf(leader, loop, commands));
+    }
+
+    private Map<String, Long> callsOf(final MemberProcess member, final ClosedLoop loop,
+            final int commands) {
+        final long calls = SystemCallCounter.count(member.pid(), () -> commit(loop, commands));
+        return calls < 0 ? Map.of() : Map.of(role(member) + ".system_calls", calls);
     }
 
     private void countBytes(final ClosedLoop loop) {
         final int commands = DISK_ROUND_BYTES / (payload + BYTES_BESIDE_VALUE);
         for (int round = 0; round < DISK_ROUNDS; round++) {
-            final long before = ProcFiles.writtenBytes(leader.pid());
-            loop.complete(commands);
-            keepLeast("leader.written_bytes", ProcFiles.writtenBytes(leader.pid()) - before,
-                    commands);
+            keepLeast(loop, () -> {
+                final long before = ProcFiles.writtenBytes(leader.pid());
+                commit(loop, commands);
+                return Map.of("leader.written_bytes",
+                        ProcFiles.writtenBytes(leader.pid()) - before);
+            });
         }
         counts.values().removeIf(bytes -> bytes <= 0);
     }
@@ -195,7 +198,25 @@ public final class DeployedCostMeter {
         return member == leader ? "leader" : "follower";
     }
 
-    private void keepLeast(final String name, final long count, final long commands) {
-        counts.merge(prefix + name, Math.round(1000.0 * count / commands), Math::min);
+    /**
+     * Runs a round, and keeps each of its costs that is the lowest so far. A round with an election
+     * is repeated, as its costs are neither those of a leader nor those of a follower.
+     */
+    private void keepLeast(final ClosedLoop loop, final Supplier<Map<String, Long>> round) {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            settle(loop);
+            leader = cluster.awaitLeader();
+            final long term = leader.counter(NodeCounter.TERM);
+            final long first = loop.offered();
+            final Map<String, Long> costs = round.get();
+            if (leader == cluster.awaitLeader() && leader.counter(NodeCounter.TERM) == term) {
+                costs.forEach((name, cost) -> counts.merge(prefix + name,
+                        Math.round(1000.0 * cost / (loop.offered() - first)), Math::min));
+                return;
+            }
+            progress.accept("repeating a round, because there was an election");
+        }
+        throw new IllegalStateException("there was an election in each of " + ATTEMPTS
+                + " rounds in a row; run the gate again when the machine is less busy");
     }
 }
