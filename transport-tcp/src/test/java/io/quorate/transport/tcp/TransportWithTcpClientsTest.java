@@ -26,6 +26,7 @@ class TransportWithTcpClientsTest {
     private final EchoNetwork network = new EchoNetwork();
     private Selector selector;
     private Transport member;
+    private boolean waitsInSelector = true;
     private long nowNs = Long.MAX_VALUE - MILLISECONDS.toNanos(1);     // the clock wraps
 
     /** Stands for Aeron: it receives nothing, and waits in a selector that the port can share. */
@@ -38,6 +39,9 @@ class TransportWithTcpClientsTest {
 
         @Override
         public boolean await(final long timeoutNs) {
+            if (!waitsInSelector) {
+                return true;
+            }
             waits++;
             try {
                 selector.selectNow(key -> ((WatchedChannel) key.attachment()).accept(key));
@@ -49,7 +53,7 @@ class TransportWithTcpClientsTest {
 
         @Override
         public Selector selector() {
-            return selector;
+            return waitsInSelector ? selector : null;
         }
 
         @Override
@@ -106,6 +110,17 @@ class TransportWithTcpClientsTest {
     }
 
     @Test
+    void aWaitOutsideTheSelectorDoesNotPutOffTheCheck() throws IOException {
+        waitsInSelector = false;
+        connect();
+        assertEquals(0, pollAfter(999));
+
+        member.await(0);
+
+        assertEquals(1, pollAfter(1));
+    }
+
+    @Test
     void aWaitFindsTheFirstConnectionAtOnce() throws IOException {
         connect();
 
@@ -115,7 +130,7 @@ class TransportWithTcpClientsTest {
     }
 
     @Test
-    void aPortWithAConnectionIsCheckedInEachPoll() throws IOException {
+    void aMemberThatNeverWaitsChecksAPortWithAConnectionInEachPoll() throws IOException {
         final SocketChannel socket = connect();
         assertEquals(1, pollAfter(1_000));
 
