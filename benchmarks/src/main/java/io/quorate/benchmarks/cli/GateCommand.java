@@ -67,7 +67,7 @@ final class GateCommand extends Verb {
 
     @Option(names = "--update", description = "Updates the baseline file. With --exact, it saves"
             + " the current counts. With --deployed, it saves limits 50 %% above them (20 %% for"
-            + " bytes written, and more for a window of 1,024).")
+            + " bytes written, and more for waits and for a window of 1,024).")
     private boolean isUpdate;
 
     @Option(names = "--baseline", paramLabel = "PATH",
@@ -198,6 +198,9 @@ final class GateCommand extends Verb {
     static final class SyscallAndDiskGate {
         private static final int REGRESSED = 1;
         private static final int TIMER_ALLOWANCE = 20;
+        /** The waits on a busy host. On a quiet one, members poll and hardly wait at all. */
+        private static final int BUSY_LEADER_WAITS = 1_600;
+        private static final int BUSY_FOLLOWER_WAITS = 900;
 
         private final PrintWriter out;
         private final Path file;
@@ -252,6 +255,10 @@ final class GateCommand extends Verb {
         static long limit(final String name, final long count) {
             if (isWritten(name)) {
                 return count + count / 5;
+            }
+            if (name.endsWith(".waits")) {
+                final int busy = name.contains("leader") ? BUSY_LEADER_WAITS : BUSY_FOLLOWER_WAITS;
+                return Math.max(count, busy) * 3 / 2;
             }
             return name.contains(".window_") ? 2 * count + TIMER_ALLOWANCE : count + count / 2;
         }

@@ -8,6 +8,7 @@ import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.benchmarks.remote.PutLoadTarget;
 import io.quorate.node.NodeCounter;
 import io.quorate.results.Links;
+import io.quorate.server.BadInputException;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -216,7 +217,7 @@ public final class DeployedCostMeter {
             }
             progress.accept("repeating a round, because there was an election");
         }
-        throw new IllegalStateException("there was an election in each of " + ATTEMPTS
+        throw new BadInputException("there was an election in each of " + ATTEMPTS
                 + " rounds in a row; run the gate again when the machine is less busy");
     }
 }

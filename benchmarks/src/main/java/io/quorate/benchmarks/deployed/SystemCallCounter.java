@@ -2,6 +2,7 @@ package io.quorate.benchmarks.deployed;
 
 import io.quorate.benchmarks.process.ProcFiles;
 import io.quorate.benchmarks.process.ProgramFinder;
+import io.quorate.server.BadInputException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -50,9 +51,16 @@ final class SystemCallCounter {
                     return -1;
                 }
                 work.run();
+                final boolean isWhole = strace.isAlive();
                 strace.destroy();                        // it ends in order, and writes its trace
                 strace.waitFor();
-                return callsIn(Files.readAllLines(trace));
+                final long calls = callsIn(Files.readAllLines(trace));
+                if (!isWhole || calls == 0) {
+                    throw new BadInputException("strace ended early or recorded no system call of"
+                            + " process " + pid + "; check that " + trace.getParent() + " has free"
+                            + " space, and run the gate again");
+                }
+                return calls;
             } finally {
                 Files.delete(trace);
             }

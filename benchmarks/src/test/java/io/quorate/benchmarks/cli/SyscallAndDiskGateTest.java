@@ -42,6 +42,13 @@ class SyscallAndDiskGateTest {
     }
 
     @Test
+    void limitsFromAQuietHostLeaveRoomForTheWaitsOfABusyOne() {
+        assertEquals(2_400, SyscallAndDiskGate.limit("leader.waits", 40));
+        assertEquals(1_350, SyscallAndDiskGate.limit("follower.waits", 100));
+        assertEquals(3_000, SyscallAndDiskGate.limit("leader.waits", 2_000));
+    }
+
+    @Test
     void whatAHostCannotCountIsSaidAndDoesNotFail() {
         assertEquals(0, judge(Map.of("leader.waits", 1L)));
         assertTrue(out.toString().contains("strace is missing"), out.toString());
