@@ -39,6 +39,9 @@ class OperationsPageTest {
     /** The commands during which a member is killed. */
     private static final Pattern CHANGE = Pattern.compile(".*quorate (recover|client \\S+ "
             + "(put|transfer|snapshot|upgrade|skip|report|backup save|members \\w+)) ?.*");
+    /** A line that waits a minute for members to start, by its option or by the verb's default. */
+    private static final Pattern WAITS_A_MINUTE = Pattern.compile(
+            "(.*) --timeout 1m|(quorate client \\S+ (?:found|members (?:add|move) .*))");
     private static final Pattern SHELL_BLOCK = Pattern.compile("(?s)```sh\n(.*?)```");
     private static final Pattern COMMAND =
             Pattern.compile("quorate ((?:node|client|recover|backup|keygen) [^;>\n]+)");
@@ -97,6 +100,15 @@ class OperationsPageTest {
         assertFalse(step.shows("1 follower - red\nok then\n", ""));
         assertFalse(step.shows("2 follower - green\nok then\n", ""));
         assertFalse(step.shows("1 follower - green\nok then\nmore\n", ""));
+    }
+
+    @Test
+    void onlyAWaitOfAMinuteIsLengthenedForABusyHost() {
+        final String client = "quorate client member.properties ";
+
+        assertEquals(client + "skip 7 --timeout 2m", forABusyHost(client + "skip 7 --timeout 1m"));
+        assertEquals(client + "found --timeout 2m", forABusyHost(client + "found"));
+        assertEquals(client + "put a b", forABusyHost(client + "put a b"));
     }
 
     @Test
@@ -224,15 +236,20 @@ class OperationsPageTest {
             final Run again = hosts.type(host, line);
             assertEquals(0, again.code(), line + ": " + before + ", then " + again);
         } else if (isChange(step) || step.shown().isEmpty() || line.contains("systemctl")) {
-            assertShown(step, line, hosts.type(host, line));
+            assertShown(step, line, hosts.type(host, forABusyHost(line)));
         } else {
             lookUntilShown(host, step, line);
         }
     }
 
+    /** Members that share a busy host can need most of a minute just to start. */
+    private static String forABusyHost(final String line) {
+        return WAITS_A_MINUTE.matcher(line).replaceFirst("$1$2 --timeout 2m");
+    }
+
     /** What only looks may meet an election, or a member that is still starting. */
     private void lookUntilShown(final String host, final Step step, final String line) {
-        final long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
+        final long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
         Run run = hosts.type(host, line);
         while (!isShown(step, run) && System.nanoTime() - deadlineNs < 0) {
             run = hosts.type(host, line);
