@@ -149,9 +149,14 @@ public final class RecoverCommand extends Verb {
 
     private void recover(final NodeConfig config, final int shard) {
         final NodeConfig group = ShardConfig.of(config, shard);
-        out().println(prefix(config, shard) + (members.isEmpty()
-                ? "from now on there are " + Recovery.acceptLoss(group)
-                : "from now on, in this member's log: " + Recovery.force(group, members)));
+        if (members.isEmpty()) {
+            out().println(prefix(config, shard) + "from now on there are "
+                    + Recovery.acceptLoss(group));
+        } else {
+            Recovery.force(group, members);
+            out().println(prefix(config, shard) + "from now on, this member's log has members "
+                    + members + " as the only voters");
+        }
     }
 
     private void note(final String words) {

@@ -178,6 +178,7 @@ class OperatorCommandsTest {
         launch(2, 3);
 
         assertSays("0 ", "2       voter", exitCode.join() + " " + said);
+        assertTrue(said.toString().contains("you need not run the command again"), said.toString());
     }
 
     @Test

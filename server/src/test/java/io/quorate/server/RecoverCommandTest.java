@@ -93,6 +93,14 @@ class RecoverCommandTest {
     }
 
     @Test
+    void aRecoverNamesTheVotersInWords() {
+        final Run run = Run.of("recover", file, "--members", "1", MEANT);
+
+        assertEquals("from now on, this member's log has members [1] as the only voters",
+                run.out().lines().findFirst().orElse(""), run.toString());
+    }
+
+    @Test
     void anEarlierRecoverMakesTheLogNoMoreComplete() throws IOException {
         assertEquals(0, Run.of("recover", file, "--members", "1", MEANT).code());
 

@@ -88,6 +88,7 @@ public final class ParallelMemberQuery<T> {
     public static CommandFailedException silenceOf(final Collection<Integer> ids) {
         return new CommandFailedException(CommandFailureCode.MEMBER_DOWN, "no answer from "
                 + ids.stream().map(id -> "member " + id).collect(Collectors.joining(", "))
-                + "; check that it is running, or use a longer --timeout");
+                + "; check that " + (ids.size() == 1 ? "it is" : "they are")
+                + " running, or use a longer --timeout");
     }
 }

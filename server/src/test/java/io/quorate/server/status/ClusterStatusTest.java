@@ -45,9 +45,13 @@ class ClusterStatusTest {
         return new MemberShardStatuses(new Peer(id, "host:" + id), List.of(), null, Map.of());
     }
 
-    private static CommandFailureCode failureOf(final MemberShardStatuses... answers) {
+    private static CommandFailedException thrownBy(final MemberShardStatuses... answers) {
         return assertThrows(CommandFailedException.class,
-                new ClusterStatus(1, List.of(answers))::requireLeadersAndMembers).failure();
+                new ClusterStatus(1, List.of(answers))::requireLeadersAndMembers);
+    }
+
+    private static CommandFailureCode failureOf(final MemberShardStatuses... answers) {
+        return thrownBy(answers).failure();
     }
 
     @Test
@@ -63,6 +67,16 @@ class ClusterStatusTest {
         assertEquals(CommandFailureCode.MEMBER_DOWN,
                 failureOf(member(1, 1, Loading.NONE), down(2)));
         assertEquals(CommandFailureCode.NO_LEADER, failureOf(member(1, 0, Loading.NONE), down(2)));
+    }
+
+    @Test
+    void theAdviceFitsOneSilentMemberOrSeveral() {
+        final MemberShardStatuses leader = member(1, 1, Loading.NONE);
+
+        assertEquals("no answer from member 2; check that it is running, or use a longer --timeout",
+                thrownBy(leader, down(2)).getMessage());
+        assertEquals("no answer from member 2, member 3; check that they are running, or use a"
+                + " longer --timeout", thrownBy(leader, down(2), down(3)).getMessage());
     }
 
     @Test
