@@ -9,13 +9,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.Await;
 import io.quorate.port.Durability;
 import io.quorate.port.StorageException;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -110,6 +113,52 @@ public abstract class RecoveryContract {
         assertEquals(once, Recovery.inspect(config(1)).lastIndex());
         launch(1);
         assertTrue(call() > agreed);
+    }
+
+    @Test
+    void anEarlierCopyThatIsCopiedOverTheDirectoryIsRefusedUntilTheNextRecovery()
+            throws IOException {
+        final long agreed = agreeAndStop();
+        final Path directory = config(1).disk().directory();
+        copyFiles(directory, temp.resolve("copy"));
+        Recovery.force(config(1), Set.of(1));
+        copyFiles(temp.resolve("copy"), directory);
+
+        final ConfigException refusal = assertThrows(ConfigException.class, () -> launch(1));
+
+        assertTrue(refusal.getMessage().startsWith(directory + ": the directory mixes files from"
+                + " before and after"), refusal.getMessage());
+        Recovery.force(config(1), Set.of(1));
+        launch(1);
+        assertTrue(call() > agreed);
+    }
+
+    @Test
+    void anEarlierCopyThatTakesThePlaceOfTheDirectoryUndoesTheRecovery() throws IOException {
+        agreeAndStop();
+        final Path directory = config(1).disk().directory();
+        copyFiles(directory, temp.resolve("copy"));
+        Recovery.force(config(1), Set.of(1));
+        Files.move(directory, temp.resolve("undone"));
+        Files.move(temp.resolve("copy"), directory);
+
+        final RaftNode undone = launch(1);
+        launch(2);
+
+        awaitApplied(undone, call());
+        assertEquals("1:voter 2:voter 3:voter", undone.membership().configuration().toString());
+    }
+
+    /** Overwrites files of the same name and leaves the others, as {@code cp} does. */
+    private static void copyFiles(final Path from, final Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (final Path file : files.toList()) {
+                final Path copy = to.resolve(from.relativize(file));
+                if (!Files.isDirectory(copy)) {
+                    Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
+                }
+            }
+        }
     }
 
     @Test

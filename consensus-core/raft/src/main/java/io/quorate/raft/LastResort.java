@@ -98,8 +98,8 @@ public final class LastResort {
         final Configuration now = log.membership.asOf(kept);
         final Configuration forced = Configuration.forced(voters(now, survivors))
                 .withClusterIdentity(now.clusterIdentity(), now.isClusterIdentityCommitted());
-        final long term = disk.votes().term() / BLOCK * BLOCK - FORCED_TERMS
-                + now.members().indexOf(now.member(config.self()));
+        final long term =
+                (disk.votes().term() / BLOCK - 1) * BLOCK + placeInBlock(now, config.self());
         if (!isTermOfForce(log.lastTerm(), term) || disk.votes().votedFor() != VoteStore.NOBODY) {
             throw new IllegalStateException("call prepare first, and close the storage after it");
         }
@@ -115,6 +115,30 @@ public final class LastResort {
         log.append(term, EntryType.CONFIGURATION, 1, payload, 0, payload.capacity());
         log.storage.endBatch();
         return forced;
+    }
+
+    /** Where in its block the term of the forced entry lies that member {@code id} writes. */
+    private static long placeInBlock(final Configuration before, final int id) {
+        return BLOCK - FORCED_TERMS + before.members().indexOf(before.member(id));
+    }
+
+    /**
+     * Refuses a log that ends with this member's own forced entry, if the stored term is from
+     * before it. {@link #prepare} rules that out, so somebody has put older files over the
+     * recovered ones, probably to undo the recovery. The member would still count only the
+     * survivors, and lead in terms that the others use too.
+     *
+     * <p>The entry of another member proves nothing, as a follower may store it before the term.
+     */
+    static void requireTermOfOwnEntry(final int self, final RaftLog log, final Storage disk) {
+        final long kept = lastIndexToKeep(log, disk);
+        if (kept < log.lastIndex() && disk.votes().term() < log.lastTerm()
+                && log.lastTerm() % BLOCK == placeInBlock(log.membership.asOf(kept), self)) {
+            throw new IllegalStateException("the directory mixes files from before and after"
+                    + " \"quorate recover\", as happens if a copy is copied over it; to undo the"
+                    + " recovery, move the directory away and put the copy in its place; to keep"
+                    + " the recovery, run it again");
+        }
     }
 
     /**

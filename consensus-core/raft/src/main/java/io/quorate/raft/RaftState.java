@@ -56,6 +56,7 @@ final class RaftState {
         incarnation = new Incarnation(votes, config.seed(), nowNs);
         final Snapshot newest = disk.snapshots().newest();
         log = RaftLog.open(disk, config);
+        LastResort.requireTermOfOwnEntry(id, log, disk);
         membership = log.membership;
         upgrade = new FormatUpgrade(log, votes, membership);
         stateLimits = new StateSizeLimits(id, membership);

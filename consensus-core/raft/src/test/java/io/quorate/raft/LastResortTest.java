@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.wire.EntryType;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,6 +54,38 @@ class LastResortTest {
         assertEquals("1:voter 2:voter 3:voter 4:voter 5:voter",
                 survivor.raft().configuration().toString());
         assertTrue(survivor.raft().commitIndex() >= last);
+    }
+
+    @Test
+    void aMemberRefusesItsOwnForcedEntryWithTheTermFromBefore() {
+        final TestMember survivor = cluster.member(2);
+        final long term = survivor.raft().term();
+        force(survivor, Set.of(2));
+        survivor.votes.in(term, 0);
+
+        final IllegalStateException refusal =
+                assertThrows(IllegalStateException.class, survivor::open);
+
+        assertTrue(refusal.getMessage().contains("mixes files"), refusal.getMessage());
+    }
+
+    /** A follower stores entries and terms independently, so a power failure can part them. */
+    @Test
+    void aFollowerStartsWithTheForcedEntryOfAnotherMemberButWithoutItsTerm() {
+        final TestMember leader = cluster.member(1);
+        final TestMember follower = cluster.member(2);
+        final DirectBuffer forced = force(leader, Set.of(1, 2)).encode();
+        leader.open();
+        final long forcedTerm = leader.raft().status().lastTerm();
+        follower.disk().log().append(forcedTerm, EntryType.CONFIGURATION, forced, 0,
+                forced.capacity());
+        follower.disk().log().endBatch();
+
+        follower.open();
+
+        assertEquals(forcedTerm, follower.raft().status().lastTerm());
+        assertEquals("forced 1:voter 2:voter", follower.raft().configuration().toString());
+        assertTrue(follower.raft().term() < forcedTerm);
     }
 
     @Test
