@@ -206,7 +206,7 @@ public final class RecoverCommand extends Verb {
             lines.add("would make members " + survivors + " the only voters, and lose all entries"
                     + " that only other members hold; all sessions would end");
         }
-        lines.add(found.refusal() == null ? "the member accepts its directory as it is"
+        lines.add(found.refusal() == null ? "the member can open its log and snapshots as they are"
                 : "the member refuses its directory as it is: " + found.refusal());
         return lines;
     }

@@ -80,7 +80,7 @@ class RecoverCommandTest {
         assertEquals(List.of("would keep entries 1 to 20 of the log",
                 "the log would end with entry 20 of term 3",
                 "would lose nothing that this directory holds",
-                "the member accepts its directory as it is", "nothing was changed"),
+                "the member can open its log and snapshots as they are", "nothing was changed"),
                 run.out().lines().toList(), run.toString());
     }
 

@@ -137,7 +137,7 @@ public final class LastResort {
             throw new IllegalStateException("the directory mixes files from before and after"
                     + " \"quorate recover\", as happens if a copy is copied over it; to undo the"
                     + " recovery, move the directory away and put the copy in its place; to keep"
-                    + " the recovery, run it again");
+                    + " the recovery, run the same \"recover --members\" again");
         }
     }
 
