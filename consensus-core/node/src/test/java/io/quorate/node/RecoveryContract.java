@@ -149,6 +149,30 @@ public abstract class RecoveryContract {
         assertEquals("1:voter 2:voter 3:voter", undone.membership().configuration().toString());
     }
 
+    @Test
+    void aRecoveryThatIsRepeatedWithAReturningMemberKeepsWhatOnlyThatMemberHolds() {
+        agreeAndStop();
+        launch(2);
+        launch(3);
+        for (int i = 0; i < 20; i++) {
+            call();
+        }
+        close();
+        nodes.clear();
+        final long returningEnd = Recovery.inspect(config(2)).lastIndex();
+        Recovery.force(config(1), Set.of(1));
+
+        Recovery.force(config(1), Set.of(1, 2));
+        Recovery.force(config(2), Set.of(1, 2));
+        final RaftNode recoveredFirst = launch(1);
+        launch(2);
+
+        // The forced entry and the new leader's first entry follow the log that has won.
+        final long next = call();
+        assertTrue(next > returningEnd + 2, next + " after " + returningEnd);
+        awaitApplied(recoveredFirst, next);
+    }
+
     /** Overwrites files of the same name and leaves the others, as {@code cp} does. */
     private static void copyFiles(final Path from, final Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {

@@ -135,9 +135,9 @@ public final class LastResort {
         if (kept < log.lastIndex() && disk.votes().term() < log.lastTerm()
                 && log.lastTerm() % BLOCK == placeInBlock(log.membership.asOf(kept), self)) {
             throw new IllegalStateException("the directory mixes files from before and after"
-                    + " \"quorate recover\", as happens if a copy is copied over it; to undo the"
-                    + " recovery, move the directory away and put the copy in its place; to keep"
-                    + " the recovery, run the same \"recover --members\" again");
+                    + " \"quorate recover\", as happens if a copy is copied over it; if the"
+                    + " other members have a leader, replace this member's disk; otherwise run the"
+                    + " same \"recover --members\" again");
         }
     }
 
