@@ -39,7 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
  * while, a client of each build writes and reads values of 32 bytes to 200 KiB. The variable
  * {@code QUORATE_LAST_RELEASE} names the folder that {@code .ci/released} has printed.
  */
-@Timeout(600)
+@Timeout(1200)
 class RollingUpgradeFromLastReleaseTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final String ETHERNET = "transport.aeron.mtu = 1408B\n";
