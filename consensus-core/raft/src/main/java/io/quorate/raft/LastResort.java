@@ -96,7 +96,8 @@ public final class LastResort {
         final RaftLog log = open(config, disk, survivors);
         final long kept = lastIndexToKeep(log, disk);
         final Configuration now = log.membership.asOf(kept);
-        final Configuration forced = Configuration.forced(voters(now, survivors))
+        final Configuration forced = Configuration
+                .forced(voters(now, survivors, config.self(), disk.votes().identity()))
                 .withClusterIdentity(now.clusterIdentity(), now.isClusterIdentityCommitted());
         final long term =
                 (disk.votes().term() / BLOCK - 1) * BLOCK + placeInBlock(now, config.self());
@@ -185,12 +186,17 @@ public final class LastResort {
         return hasWrittenEndOf(log) ? log.termBeforeLast() + BLOCK : log.lastTerm();
     }
 
+    /**
+     * The survivors as voters. Member {@code self} gets the storage that is being recovered,
+     * because a log from before a change of its disk names another, with which it could not lead.
+     */
     private static List<Configuration.Member> voters(final Configuration now,
-            final Set<Integer> survivors) {
+            final Set<Integer> survivors, final int self, final long storageIdentity) {
         final List<Configuration.Member> left = now.members().stream()
                 .filter(member -> survivors.contains(member.id())).toList();
         final boolean hasPriority = left.stream().anyMatch(member -> member.priority() > 0);
-        return left.stream().map(member -> new Configuration.Member(member.id(), member.identity(),
+        return left.stream().map(member -> new Configuration.Member(member.id(),
+                member.id() == self ? storageIdentity : member.identity(),
                 MemberRole.VOTER, MemberRole.VOTER, hasPriority ? member.priority()
                         : Configuration.DEFAULT_PRIORITY, member.address())).toList();
     }

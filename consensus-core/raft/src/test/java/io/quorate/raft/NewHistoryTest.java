@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.wire.EntryType;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -161,6 +164,74 @@ class NewHistoryTest {
         LastResort.prepare(config, member.disk(), survivors);
         LastResort.force(config, member.disk(), survivors);
         member.restart();
+    }
+
+    /** Member 2 gets a new disk, and later loses the entries that record that. Member 3 is gone. */
+    private TestMember replacedMemberThatHasForgottenIt() {
+        change(members -> members.remove(2));
+        final TestMember replaced = TestMember.withIdentity(2, 3, 2002);
+        cluster.members.set(1, replaced);
+        change(members -> members.add(2, MemberRole.VOTER, ""));
+        cluster.isolate(3);
+        first.restart();
+        recover(replaced, kept);
+        assertTrue(replaced.raft().isDisplaced());
+        return replaced;
+    }
+
+    private void change(final UnaryOperator<MembershipChange> difference) {
+        assertTrue(first.raft().change(difference.apply(MembershipChange.of(
+                first.raft().configuration(), first.raft().membership().index()))) > 0);
+        cluster.run(5 * TIMEOUT_MAX);
+    }
+
+    @Test
+    void aMemberWhoseShortenedLogNamesItsFormerDiskVotesForOneThatKnowsItsNewDisk() {
+        final TestMember replaced = replacedMemberThatHasForgottenIt();
+        final long last = first.raft().lastIndex();
+
+        awaitLeader(first);
+
+        assertHistoryAt(last + 1, first, replaced);
+    }
+
+    @Test
+    void aSurvivorWhoseShortenedLogNamesItsFormerDiskFollowsTheMoreCompleteOne() {
+        final TestMember replaced = replacedMemberThatHasForgottenIt();
+        final long last = first.raft().lastIndex();
+        force(first, Set.of(1, 2));
+        force(replaced, Set.of(1, 2));
+
+        assertEquals(first, awaitLeader(first, replaced));
+
+        assertTrue(replaced.raft().commitIndex() > last);
+    }
+
+    @Test
+    void theOnlySurvivorLeadsAlthoughItsLogNamesItsFormerDisk() {
+        final TestMember replaced = replacedMemberThatHasForgottenIt();
+        cluster.isolate(1);
+        force(replaced, Set.of(2));
+
+        awaitLeader(replaced);
+
+        assertEquals(2002, replaced.raft().configuration().member(2).identity());
+        assertTrue(replaced.raft().commitIndex() > kept);
+    }
+
+    @Test
+    void anAcceptedLossGivesNoVoteToADiskThatTheClusterNeverAdmitted() {
+        final TestMember wiped = TestMember.withIdentity(2, 3, 2002);
+        final DirectBuffer members = first.raft().configuration().encode();
+        wiped.log.append(1, EntryType.CONFIGURATION, members, 0, members.capacity());
+        wiped.votes.acceptLoss();
+        wiped.open();
+        cluster.members.set(1, wiped);
+        cluster.isolate(3);
+        first.restart();
+
+        assertTrue(wiped.raft().isDisplaced());
+        assertEquals(List.of(), cluster.run(50 * TIMEOUT_MAX).leaders());
     }
 
     @ParameterizedTest(name = "member 1 is {0} entries ahead")
