@@ -17,12 +17,16 @@ import java.util.stream.Collectors;
  * @param survivors what the members of the shard that answer have said
  */
 record SurvivorChoice(int shard, boolean isSharded, List<MemberStatus> survivors) {
-    /** Leaves out those that are no members by their own logs, which recover would refuse. */
+    /**
+     * Leaves out those that are no members by their own logs, which recover would refuse. Also
+     * leaves out empty members, because the vote of one that has lost its disk does not count.
+     */
     static SurvivorChoice of(final int shard, final int shards,
             final List<MemberShardStatuses> answers) {
         return new SurvivorChoice(shard, shards > 1, answers.stream()
                 .map(answer -> answer.of(shard))
-                .filter(copy -> copy != null && copy.memberRole() != MemberRole.NONE).toList());
+                .filter(copy -> copy != null && copy.memberRole() != MemberRole.NONE)
+                .filter(copy -> copy.positions().last() > 0).toList());
     }
 
     /** The chosen member, the lowest id among equals; empty if the logs cannot be compared. */

@@ -78,6 +78,13 @@ class SurvivorChoiceTest {
     }
 
     @Test
+    void membersThatHaveStartedOnEmptyDisksAreNoSurvivors() {
+        assertHas("quorate recover FILE --members 2 --i-may", status(member(copy(1, 0, 0, 0)),
+                member(copy(2, 0, 2, 9)), member(copy(3, 0, 0, 0))));
+        assertHas("\"recover\":null", status(member(copy(1, 0, 0, 0))));
+    }
+
+    @Test
     void theEntryOfAnEarlierRecoverMakesNoLogMoreComplete() {
         final MemberStatus recovered = copy(1, 0, 2, 2_901, 9);
 
