@@ -45,8 +45,8 @@ import picocli.CommandLine.Parameters;
         "quorate client FILE status" names. That is the log whose last entry has the highest term,
         and among those the longest. Stop only that member: recover asks the other running
         survivors, and refuses if one has a more complete log. Then start the member, and the others
-        follow it. If another survivor turns up before that start, stop all survivors and run
-        recover on each of them, each time with all survivors in --members.
+        follow it. If a lost member turns up before that start, keep this one stopped, and follow
+        "If a lost member comes back" in docs/operations/LOST-MAJORITY.md.
 
         In both cases the cluster begins a new history, which ends all sessions, unless a majority
         that has lost nothing elects the next leader. A member that returns later discards the
