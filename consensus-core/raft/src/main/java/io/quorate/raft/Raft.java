@@ -349,7 +349,7 @@ public final class Raft {
         return compaction;
     }
 
-    /** Whether this member's storage is not the one in the configuration, so it may not vote. */
+    /** Whether this member's storage is not the one in the configuration, so it may not lead. */
     public boolean isDisplaced() {
         return state.isDisplaced();
     }

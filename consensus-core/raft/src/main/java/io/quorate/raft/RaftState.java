@@ -239,8 +239,8 @@ final class RaftState {
     }
 
     /**
-     * Whether the configuration names a different storage for this member, which then may not vote
-     * or lead.
+     * Whether the configuration names a different storage for this member, which then may not lead.
+     * It votes only while it {@link #mayLackEntries}.
      */
     boolean isDisplaced() {
         return !membership.current().acceptsIdentity(id, votes.identity());
