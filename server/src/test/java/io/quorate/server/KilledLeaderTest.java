@@ -102,6 +102,14 @@ class KilledLeaderTest {
         }
     }
 
+    /** After its first entry, the leader records each member's storage in further ones. */
+    private static boolean hasAllEntriesOfTheFounding(final RaftNode node) {
+        final long committed = node.counters().get(NodeCounter.COMMIT_INDEX);
+        return committed > 1 && node.membership().configuration().members().stream()
+                .allMatch(member -> member.identity() != 0)
+                && committed == node.counters().get(NodeCounter.LAST_INDEX);
+    }
+
     @Test
     void itIsMissedAndSucceededBeforeAnyTimeoutHasRunOut() throws IOException {
         final Process first = new ProcessBuilder(Run.command(List.of(), "node", file(1).toString()))
@@ -109,9 +117,9 @@ class KilledLeaderTest {
         try (RaftNode third = launch(3); RaftNode second = launch(2)) {
             // On a busy host, member 1 can lead before it answers its links.
             await(120, () -> links.watchersOf(1) == 2, second, third);
-            // Member 3 would refuse its vote if only it had the leader's first entry.
+            // Member 3 would refuse its vote if only it had the leader's newest entry.
             await(120, () -> Stream.of(second, third).allMatch(node -> node.leaderId() == 1
-                    && node.counters().get(NodeCounter.COMMIT_INDEX) > 0), second, third);
+                    && hasAllEntriesOfTheFounding(node)), second, third);
             first.destroyForcibly();
             await(PATIENT_S - 5, () -> second.role() == Role.LEADER, second, third);
         } finally {
