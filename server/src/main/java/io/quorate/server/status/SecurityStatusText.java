@@ -1,5 +1,6 @@
 package io.quorate.server.status;
 
+import io.quorate.node.MemberStatus;
 import io.quorate.node.UpgradeState;
 import io.quorate.security.SecurityMode;
 import io.quorate.security.SecurityStatus;
@@ -36,13 +37,19 @@ final class SecurityStatusText {
                 .forEach((modes, ids) -> lines.add(modes + " on members " + ids));
         told.forEach(answer -> addTroubles("member " + answer.member().id(), answer.security(),
                 lines));
-        if (told.stream().flatMap(answer -> answer.shards().stream()).filter(Objects::nonNull)
-                .anyMatch(status -> status.upgrade() != UpgradeState.UPGRADED)) {
+        if (answers.stream().flatMap(answer -> answer.shards().stream()).filter(Objects::nonNull)
+                .anyMatch(SecurityStatusText::leadsWithoutFirstUpgrade)) {
             lines.add("client sessions are not tied to the name of a key until the cluster is"
                     + " upgraded");
         }
         nextStep(answers).ifPresent(lines::add);
         return lines;
+    }
+
+    /** Other members may not know yet that the upgrade is committed, for example after a start. */
+    private static boolean leadsWithoutFirstUpgrade(final MemberStatus status) {
+        return status.leaderId() == status.id() && status.positions().commit() > 0
+                && status.upgrade() != UpgradeState.UPGRADED;
     }
 
     private static String modes(final SecurityStatus security) {
