@@ -102,11 +102,7 @@ public final class RecoverCommand extends Verb {
             if (!isDryRun) {
                 chosen.forEach(shard -> recover(config, shard));
             }
-            out().println(isDryRun ? "nothing was changed"
-                    : members.isEmpty() ? "if the voters above are up to date, start the member"
-                            + " now; otherwise replace its disk"
-                    : "start this member now, then the other survivors; never start the members"
-                            + " that you left out with their old data");
+            out().println(isDryRun ? "nothing was changed" : nextStep());
             if (!isDryRun && chosen.size() < config.shards()) {
                 out().println("the other shards were not changed; if one of them refuses its"
                         + " directory, recover it before you start the member");
@@ -115,6 +111,19 @@ public final class RecoverCommand extends Verb {
         } catch (final ConfigException | StorageException e) {
             throw new BadInputException(e.getMessage(), e);
         }
+    }
+
+    /** A member that starts before the others are recovered may win with a less complete log. */
+    private String nextStep() {
+        if (members.isEmpty()) {
+            return "if the voters above are up to date, start the member; otherwise replace its"
+                    + " disk\nif other members also refuse their directories, recover them first"
+                    + " and start all together";
+        }
+        return (members.size() == 1 ? "start this member now"
+                : "start this member and the other survivors, but if you are repeating a recovery,"
+                        + " first run recover on all of them")
+                + "; never start the members that you left out with their old data";
     }
 
     private void preview(final NodeConfig config, final int shard) {

@@ -69,13 +69,11 @@ final class MessageRouter {
     /**
      * Passes a vote request to the {@link Election}, unless this member's storage was replaced.
      * Candidates that this member's configuration does not list yet are accepted too.
-     *
-     * <p>After an accepted loss, the entry that admitted this storage may be among the lost ones.
-     * The member then answers, and the candidate checks the storage against its own log.
+     * The candidate checks the storage against its own log.
      */
     private void onRequestVote(final RequestVote request) {
         final int slot = membership.senderSlot(request);
-        if (slot >= 0 && (!state.isDisplaced() || state.mayLackEntries())) {
+        if (slot >= 0 && !state.isSurelyDisplaced()) {
             state.upgrade.onRequestVote(request);
             election.onRequestVote(request, slot);
         }
@@ -85,6 +83,8 @@ final class MessageRouter {
         final int slot = membership.senderSlot(reply, reply.identity());
         if (slot >= 0) {
             election.onVoteReply(reply, slot);
+        } else {
+            election.tally.noteOtherStorage(reply.from());
         }
     }
 

@@ -240,10 +240,17 @@ final class RaftState {
 
     /**
      * Whether the configuration names a different storage for this member, which then may not lead.
-     * It votes only while it {@link #mayLackEntries}.
      */
     boolean isDisplaced() {
         return !membership.current().acceptsIdentity(id, votes.identity());
+    }
+
+    /**
+     * Whether this member is displaced by a log that it can trust. After an accepted loss, the
+     * entry that admitted its storage may be among the lost ones, so only other members can tell.
+     */
+    boolean isSurelyDisplaced() {
+        return isDisplaced() && !mayLackEntries();
     }
 
     // ---- time and health ------------------------------------------------------------------------

@@ -74,9 +74,16 @@ public record Standing(int id, Role role, long term, int leaderId, Positions log
      *                    answered
      * @param agoNs       the time since that answer
      * @param remainingNs until it is asked again
+     * @param hasOtherStorage whether that answer was ignored, because the candidate's log names
+     *                    another storage for the voter
      */
     public record Ballot(int id, boolean isGranted, VoteRefusal refusal, long agoNs,
-            long remainingNs) {
+            long remainingNs, boolean hasOtherStorage) {
+        /** Creates the answer of a voter that has the storage which the log names. */
+        public Ballot(final int id, final boolean isGranted, final VoteRefusal refusal,
+                final long agoNs, final long remainingNs) {
+            this(id, isGranted, refusal, agoNs, remainingNs, false);
+        }
     }
 
     /** How a leader sends entries to a peer. */

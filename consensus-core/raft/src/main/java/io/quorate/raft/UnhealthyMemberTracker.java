@@ -46,7 +46,7 @@ public final class UnhealthyMemberTracker {
 
     /** Returns what is wrong with member {@code id}, as far as this member knows. */
     public MemberProblem of(final int id) {
-        if (id == state.id && state.isDisplaced()) {
+        if (id == state.id && state.isSurelyDisplaced()) {
             return MemberProblem.DISPLACED;
         }
         if (state.role() == Role.LEADER) {

@@ -24,6 +24,7 @@ final class VoteTally {
     private final long[] askAtNs = new long[MemberSlots.CAPACITY];
     private final VoteRefusal[] refusals = new VoteRefusal[MemberSlots.CAPACITY]; // the newest
     private final long[] answeredNs = new long[MemberSlots.CAPACITY];
+    private final boolean[] hasOtherStorage = new boolean[MemberSlots.CAPACITY];
     private long electionNumber;
     private long transferTerm;            // of the election that a leader asked this member for
 
@@ -67,6 +68,7 @@ final class VoteTally {
         }
         refusals[slot] = reply.isGranted() ? VoteRefusal.NONE : reply.refusal();
         answeredNs[slot] = state.nowNs();
+        hasOtherStorage[slot] = false;
         if (refusals[slot] == VoteRefusal.LOG_BEHIND) {
             afterLoss.onBehind();
         }
@@ -78,6 +80,16 @@ final class VoteTally {
                     ? state.config.electionSlotNs() / RETRIES_PER_SLOT : Long.MAX_VALUE);
         } else {
             answers[slot] = REFUSED;
+        }
+    }
+
+    /** Notes for {@link #ballots} that a voter has answered from a storage that does not count. */
+    void noteOtherStorage(final int id) {
+        final int slot = state.membership.slots.slotOf(id);
+        if (slot > MemberSlots.SELF) {
+            refusals[slot] = VoteRefusal.NONE;
+            answeredNs[slot] = state.nowNs();
+            hasOtherStorage[slot] = true;
         }
     }
 
@@ -115,7 +127,7 @@ final class VoteTally {
             if (slot != MemberSlots.SELF && quorum().includes(slot)) {
                 ballots.add(new Standing.Ballot(voter.id(), answers[slot] == GRANTED,
                         refusals[slot], state.nowNs() - answeredNs[slot],
-                        Math.max(0, askAtNs[slot] - state.nowNs())));
+                        Math.max(0, askAtNs[slot] - state.nowNs()), hasOtherStorage[slot]));
             }
         }
         return ballots;

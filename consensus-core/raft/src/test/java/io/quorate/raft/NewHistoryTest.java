@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.wire.EntryType;
+import io.quorate.wire.MemberProblem;
 import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -196,6 +197,12 @@ class NewHistoryTest {
     }
 
     @Test
+    void aMemberWhoseShortenedLogNamesItsFormerDiskDoesNotReportALostDisk() {
+        assertEquals(MemberProblem.NONE,
+                replacedMemberThatHasForgottenIt().raft().troubles().of(2));
+    }
+
+    @Test
     void aSurvivorWhoseShortenedLogNamesItsFormerDiskFollowsTheMoreCompleteOne() {
         final TestMember replaced = replacedMemberThatHasForgottenIt();
         final long last = first.raft().lastIndex();
@@ -232,6 +239,8 @@ class NewHistoryTest {
 
         assertTrue(wiped.raft().isDisplaced());
         assertEquals(List.of(), cluster.run(50 * TIMEOUT_MAX).leaders());
+        assertEquals(List.of(2), first.raft().election.tally.ballots().stream()
+                .filter(Standing.Ballot::hasOtherStorage).map(Standing.Ballot::id).toList());
     }
 
     @ParameterizedTest(name = "member 1 is {0} entries ahead")

@@ -178,6 +178,10 @@ final class ExplanationBuilder {
     private String ballot(final Standing.Ballot ballot) {
         if (!isRecent(ballot)) {
             return "does not answer";
+        } else if (ballot.hasOtherStorage()) {
+            return "answers, but its vote does not count, because this member's log names another"
+                    + " disk for it; start all other voters, and if there is still no leader, read"
+                    + " docs/operations/LOST-MAJORITY.md";
         } else if (ballot.isGranted() || ballot.refusal() == VoteRefusal.NONE) {
             return "grants its vote";
         }

@@ -88,6 +88,18 @@ class ExplainWordsTest {
                 List.of(), 0), 0).details().get(0).sentence());
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 'answers, but its vote does not count'", "2000, does not answer"})
+    void aVoterOnAnotherDiskIsSilentOnlyIfItsAnswerIsOld(final long agoMs, final String expected) {
+        final Standing.Ballot ballot =
+                new Standing.Ballot(2, false, VoteRefusal.NONE, agoMs * MS, 0, true);
+
+        final String sentence = finding(standing(Role.CANDIDATE, 0, SOUND, List.of(ballot),
+                List.of(), 0), 0).details().get(0).sentence();
+
+        assertTrue(sentence.startsWith(expected), sentence);
+    }
+
     private static final Standing.Member SOUND =
             new Standing.Member(true, false, true, 0, Fitness.FIT, 5 * MS);
 
