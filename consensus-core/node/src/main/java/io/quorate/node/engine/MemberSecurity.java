@@ -75,7 +75,7 @@ public final class MemberSecurity implements AutoCloseable {
         this.log = log;
         access = new AccessControl(keyring, transport, counters, clock, log);
         guard = new KeyListMajorityGuard(self, keyring.own().publicKey(),
-                id -> raft.troubles().of(id) == MemberProblem.DISPLACED, this::isFine);
+                id -> problemOf(id) == MemberProblem.DISPLACED, this::isFine);
         guard.update(raft.configuration(), transport);
         lookDueNs = clock.nanoTime();
         warningDueNs = lookDueNs;
@@ -109,6 +109,11 @@ public final class MemberSecurity implements AutoCloseable {
         }
     }
 
+    /** A member whose own log names another disk does not rely on its vote, even after a loss. */
+    private MemberProblem problemOf(final int id) {
+        return id == self && raft.isDisplaced() ? MemberProblem.DISPLACED : raft.troubles().of(id);
+    }
+
     /** Notes the members for which no leader vouches now. A new leader knows nothing yet. */
     private void noteDoubts(final long nowNs) {
         leaderHeardNs = raft.role() == Role.LEADER ? nowNs : raft.status().leaderHeardNs();
@@ -116,7 +121,7 @@ public final class MemberSecurity implements AutoCloseable {
             final int id = raft.configuration().members().get(i).id();
             if (raft.term() != term || raft.leaderId() == 0 || !doubtedNs.containsKey(id)
                     || id != self && !transport.isReachable(id)
-                    || raft.troubles().of(id) != MemberProblem.NONE) {
+                    || problemOf(id) != MemberProblem.NONE) {
                 doubtedNs.put(id, nowNs);
             }
         }
