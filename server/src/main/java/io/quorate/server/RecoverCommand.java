@@ -121,8 +121,8 @@ public final class RecoverCommand extends Verb {
                     + " and start all together";
         }
         return (members.size() == 1 ? "start this member now"
-                : "start this member and the other survivors, but if you are repeating a recovery,"
-                        + " first run recover on all of them")
+                : "start this member and any stopped survivors, but if you are repeating a"
+                        + " recovery, first run recover on all of them")
                 + "; never start the members that you left out with their old data";
     }
 

@@ -89,6 +89,7 @@ public final class ParallelMemberQuery<T> {
         return new CommandFailedException(CommandFailureCode.MEMBER_DOWN, "no answer from "
                 + ids.stream().map(id -> "member " + id).collect(Collectors.joining(", "))
                 + "; check that " + (ids.size() == 1 ? "it is" : "they are")
-                + " running, or use a longer --timeout");
+                + " running, or use a longer --timeout; if a member has left the cluster, delete"
+                + " its line from the file instead");
     }
 }

@@ -18,11 +18,13 @@ import picocli.CommandLine.Command;
         Read the leader's section first. If there is no leader, read the section of the member with
         the longest log, which lists the last answer of each voter. These phrases describe a member:
 
-          does not answer           it is down, is cut off, or knows this member by another disk
+          does not answer           it is down, is cut off, or is displaced
+          its vote does not count   the log of the member that asks names another disk for it
           has a newer log           it should become the leader: find out why it does not
           still has a leader        this member cannot reach that leader: check the network
           has promised not to vote  a lease is still valid; it expires by itself
-          is displaced              the cluster knows it by another directory: replace the member
+          is displaced              its own log names another disk for it: keep its directory until
+                                    a leader reports that it has lost its disk
           is waiting for its disk   its term and vote are not durable yet: check the disk
           durable up to 2 of 4      its disk is slow
           its window is full        the network or that member is too slow for the load

@@ -73,10 +73,12 @@ class ClusterStatusTest {
     void theAdviceFitsOneSilentMemberOrSeveral() {
         final MemberShardStatuses leader = member(1, 1, Loading.NONE);
 
-        assertEquals("no answer from member 2; check that it is running, or use a longer --timeout",
+        assertEquals("no answer from member 2; check that it is running, or use a longer --timeout"
+                + "; if a member has left the cluster, delete its line from the file instead",
                 thrownBy(leader, down(2)).getMessage());
         assertEquals("no answer from member 2, member 3; check that they are running, or use a"
-                + " longer --timeout", thrownBy(leader, down(2), down(3)).getMessage());
+                + " longer --timeout; if a member has left the cluster, delete its line from the"
+                + " file instead", thrownBy(leader, down(2), down(3)).getMessage());
     }
 
     @Test

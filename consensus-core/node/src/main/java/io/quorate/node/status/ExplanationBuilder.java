@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -39,6 +40,8 @@ final class ExplanationBuilder {
     static final String LONG_DATAGRAMS = "The path probably drops long datagrams: check that every"
             + " link and switch port can carry transport.aeron.mtu plus 28 bytes, or lower that"
             + " setting; with transport = tcp, check the hosts' MTU and any proxy";
+    /** From this age on, a voter's answer is shown with its age, as the voter may have stopped. */
+    private static final long OLD_ANSWER_NS = TimeUnit.SECONDS.toNanos(2);
 
     private final Standing standing;
     private final MemberReport report;
@@ -138,7 +141,7 @@ final class ExplanationBuilder {
     private String whyNoElection() {
         final Standing.Member self = standing.member();
         if (self.isDisplaced()) {
-            return "is displaced: its storage is not the one that the cluster has on record";
+            return "is displaced: its own log names another disk for it, so it cannot lead";
         } else if (!self.isVoter()) {
             return "is not a voter, so it does not start an election";
         } else if (!self.isVoteDurable()) {
@@ -178,8 +181,14 @@ final class ExplanationBuilder {
     private String ballot(final Standing.Ballot ballot) {
         if (!isRecent(ballot)) {
             return "does not answer";
-        } else if (ballot.hasOtherStorage()) {
-            return "answers, but its vote does not count, because this member's log names another"
+        }
+        return ballot.agoNs() < OLD_ANSWER_NS ? answer(ballot)
+                : "last answer " + time(ballot.agoNs()) + " ago: " + answer(ballot);
+    }
+
+    private static String answer(final Standing.Ballot ballot) {
+        if (ballot.hasOtherStorage()) {
+            return "its vote does not count, because this member's log names another"
                     + " disk for it; start all other voters, and if there is still no leader, read"
                     + " docs/operations/LOST-MAJORITY.md";
         } else if (ballot.isGranted() || ballot.refusal() == VoteRefusal.NONE) {

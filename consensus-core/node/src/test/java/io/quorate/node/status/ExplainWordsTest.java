@@ -30,8 +30,8 @@ class ExplainWordsTest {
     @ParameterizedTest
     @CsvSource({
         // voter, displaced, durable, promised ms, fitness, delay ms
-        "true,  true,  true,  0,  FIT,    5, is displaced: its storage is not the one that the"
-                + " cluster has on record",
+        "true,  true,  true,  0,  FIT,    5, 'is displaced: its own log names another disk for it,"
+                + " so it cannot lead'",
         "false, false, true,  0,  FIT,    5, 'is not a voter, so it does not start an election'",
         "true,  false, false, 0,  FIT,    5, is waiting for its disk to store its term and vote",
         "true,  false, true,  70, FIT,    5, has promised not to vote for 70 ms",
@@ -43,7 +43,7 @@ class ExplainWordsTest {
             final long patienceMs, final String expected) {
         final Standing.Member self = new Standing.Member(isVoter, isDisplaced, isDurable,
                 promisedMs * MS, fitness, patienceMs * MS);
-        assertEquals("none known for 900 ms; this member " + expected, finding(
+        assertEquals("none known for 9000 ms; this member " + expected, finding(
                 standing(Role.FOLLOWER, 0, self, List.of(), List.of(), 0), 0).sentence());
     }
 
@@ -53,7 +53,7 @@ class ExplainWordsTest {
                 .members().stream().map(member -> new Configuration.Member(member.id(),
                         member.identity(), member.before(), member.after(),
                         member.id() == 1 ? 0 : 1, member.address())).toList());
-        assertEquals("none known for 900 ms; this member has priority 0, so others start"
+        assertEquals("none known for 9000 ms; this member has priority 0, so others start"
                 + " an election first",
                 finding(standing(Role.FOLLOWER, 0, SOUND, List.of(), List.of(), 0,
                         members), 0).sentence());
@@ -78,7 +78,8 @@ class ExplainWordsTest {
         "false, VOTED,        1,    'refuses: has voted for another member, or knows a newer term'",
         "false, PROMISED,     1,    'refuses: has promised not to vote for others, for 40 ms'",
         "false, HEARS_LEADER, 1,    'refuses: still has a leader, for 40 ms'",
-        "false, HEARS_LEADER, 2000, does not answer",
+        "true,  NONE,         2000, last answer 2000 ms ago: grants its vote",
+        "false, HEARS_LEADER, 9001, does not answer",
         "false, ,             1,    does not answer"})
     void whatAVoterAnswers(final boolean isGranted, final VoteRefusal refusal, final long agoMs,
             final String expected) {
@@ -89,7 +90,7 @@ class ExplainWordsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"1, 'answers, but its vote does not count'", "2000, does not answer"})
+    @CsvSource({"1, its vote does not count", "9001, does not answer"})
     void aVoterOnAnotherDiskIsSilentOnlyIfItsAnswerIsOld(final long agoMs, final String expected) {
         final Standing.Ballot ballot =
                 new Standing.Ballot(2, false, VoteRefusal.NONE, agoMs * MS, 0, true);
@@ -130,7 +131,7 @@ class ExplainWordsTest {
 
     private static Explanation.Finding finding(final Standing standing, final int nth,
             final long afterLossNs) {
-        return new MemberReport(standing, ClusterHealth.RED, 900 * MS, 0, Health.HEALTHY, 0, 7, 0,
+        return new MemberReport(standing, ClusterHealth.RED, 9000 * MS, 0, Health.HEALTHY, 0, 7, 0,
                 false, 2, null, new TreeMap<>(), 0, Map.of(), 0, afterLossNs, List.of(),
                 new MemberReport.Damage("", false, "", false, "")).explain().findings().get(nth);
     }
