@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.client.QuorateClient;
 import io.quorate.node.status.SecurityLines;
+import io.quorate.port.Storage;
 import io.quorate.raft.MemberRole;
 import io.quorate.security.ClearText;
 import io.quorate.security.KeyException;
@@ -15,10 +16,14 @@ import io.quorate.security.Keyring;
 import io.quorate.security.SecurityMode;
 import io.quorate.security.SecurityStatus;
 import io.quorate.security.TrustedKey;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** New lists of keys at a running member, and what it says of clear text. */
 class MemberSecurityTest {
@@ -141,6 +146,64 @@ class MemberSecurityTest {
         cluster.run(Duration.ofSeconds(10));
 
         assertThrows(KeyException.class, () -> keys.replace(without(2)), "nor without a leader");
+    }
+
+    /** Replaces member 3's disk, stops all members, and recovers it without that change. */
+    private static void recoverWithFormerLog(final KeyedCluster stored, final Path home)
+            throws IOException {
+        stored.run(Duration.ofSeconds(1));
+        final RaftNode leader = stored.nodes.get(1);
+        final QuorateClient root = stored.connect("root", 1);
+        final long lastKept = stored.count(1, NodeCounter.COMMIT_INDEX);
+        stored.nodes.get(3).close();
+        stored.join(root.change(leader.membership().change().remove(3)));
+        Files.move(home.resolve("member-3"), home.resolve("former"));
+        stored.launch(3);
+        stored.join(root.change(leader.membership().change().add(3, MemberRole.VOTER, "")));
+        stored.nodes.values().forEach(RaftNode::close);
+
+        final NodeConfig config = stored.config(3).build();
+        try (Storage disk = NodeParts.standard().storageOf(config).open(config.storageSettings())) {
+            disk.log().truncateFrom(lastKept + 1);
+        }
+        Recovery.acceptLoss(config);
+    }
+
+    @Test
+    void aVoterThatIsUnsureOfItsVoteKeepsAMajorityWithoutItself(@TempDir final Path home)
+            throws IOException {
+        try (KeyedCluster stored = new KeyedCluster((id, usual) -> usual, home)) {
+            recoverWithFormerLog(stored, home);
+            stored.launch(3);
+            final Keyring own = stored.keyrings.get(3);
+
+            final String reason =
+                    assertThrows(KeyException.class, () -> own.replace(without(2))).getMessage();
+            assertTrue(reason.contains("members [2] use, while members [3] are down"), reason);
+
+            stored.unreachable = List.of(2);
+            stored.run(Duration.ofSeconds(1));
+            assertThrows(KeyException.class, () -> own.replace(without(2)), "nor in an outage");
+        }
+    }
+
+    @Test
+    void aVoterThatIsUnsureOfItsVoteKeepsAMajorityThatNeedsIt(@TempDir final Path home)
+            throws IOException {
+        try (KeyedCluster stored = new KeyedCluster((id, usual) -> usual, home)) {
+            recoverWithFormerLog(stored, home);
+            stored.unreachable = List.of(2);
+            stored.launch(3);
+            stored.run(Duration.ofSeconds(1));
+            final Keyring own = stored.keyrings.get(3);
+
+            final String reason =
+                    assertThrows(KeyException.class, () -> own.replace(without(1))).getMessage();
+            assertTrue(reason.contains("members [1] use, while members [2] are down"), reason);
+
+            own.replace(without(2));
+            assertEquals(List.of(), own.list().ofMember(2));
+        }
     }
 
     @Test

@@ -44,7 +44,7 @@ public record Standing(int id, Role role, long term, int leaderId, Positions log
      * What keeps a member from starting an election or leading.
      *
      * @param isVoter       whether it is a voter
-     * @param isDisplaced   whether the cluster knows it by another storage
+     * @param isDisplaced   whether its own log names another storage for it
      * @param isVoteDurable whether its term and vote are on disk; it sends nothing before
      * @param promisedNs    how long a promise still keeps it from starting an election; 0 or less
      *                      if none does

@@ -51,7 +51,10 @@ public final class MemberSecurity implements AutoCloseable {
     private final CounterValues counters;
     private final BiConsumer<Level, String> log;
     private final AccessControl access;
-    private final KeyListMajorityGuard guard;
+    // After an accepted loss, a member whose log names another disk cannot tell whether its vote
+    // counts. A list must keep the majority in both cases; for other members the two are the same.
+    private final KeyListMajorityGuard ifVoteCounts;
+    private final KeyListMajorityGuard ifVoteIsLost;
     private final Runnable endWatch;
     private final Long2LongHashMap doubtedNs = new Long2LongHashMap(Long.MIN_VALUE);     // by id
     private long term;
@@ -74,12 +77,24 @@ public final class MemberSecurity implements AutoCloseable {
         this.counters = counters;
         this.log = log;
         access = new AccessControl(keyring, transport, counters, clock, log);
-        guard = new KeyListMajorityGuard(self, keyring.own().publicKey(),
+        ifVoteCounts = new KeyListMajorityGuard(self, keyring.own().publicKey(),
+                id -> raft.troubles().of(id) == MemberProblem.DISPLACED, this::isFine);
+        ifVoteIsLost = new KeyListMajorityGuard(self, keyring.own().publicKey(),
                 id -> problemOf(id) == MemberProblem.DISPLACED, this::isFine);
-        guard.update(raft.configuration(), transport);
+        updateGuards();
         lookDueNs = clock.nanoTime();
         warningDueNs = lookDueNs;
-        endWatch = keyring.watch(guard);
+        endWatch = keyring.watch(this::objection);
+    }
+
+    private void updateGuards() {
+        ifVoteCounts.update(raft.configuration(), transport);
+        ifVoteIsLost.update(raft.configuration(), transport);
+    }
+
+    private String objection(final KeyList current, final KeyList next) {
+        final String objection = ifVoteCounts.objection(current, next);
+        return objection != null ? objection : ifVoteIsLost.objection(current, next);
     }
 
     /** Returns the part that checks the rights of requests. */
@@ -94,7 +109,7 @@ public final class MemberSecurity implements AutoCloseable {
         }
         lookDueNs = nowNs + LOOK_INTERVAL_NS;
         noteDoubts(nowNs);
-        guard.update(raft.configuration(), transport);
+        updateGuards();
         final List<ClearText> clear = transport.clearText();
         counters.set(NodeCounter.CLEAR_TEXT, clear.size());
         counters.set(NodeCounter.KEY_LISTS_REFUSED, keyring.refusals());
@@ -109,7 +124,7 @@ public final class MemberSecurity implements AutoCloseable {
         }
     }
 
-    /** A member whose own log names another disk does not rely on its vote, even after a loss. */
+    /** Returns a member's problem, assuming that this member's log is right about its own disk. */
     private MemberProblem problemOf(final int id) {
         return id == self && raft.isDisplaced() ? MemberProblem.DISPLACED : raft.troubles().of(id);
     }
