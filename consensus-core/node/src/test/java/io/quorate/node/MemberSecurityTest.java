@@ -21,6 +21,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -234,6 +236,13 @@ class MemberSecurityTest {
         cluster.run(Duration.ofMillis(550));
 
         assertThrows(KeyException.class, () -> keys.replace(without(3)));
+
+        reportAsDown(2, 3);
+        assertThrows(KeyException.class, () -> keys.replace(without(3)), "also if it pauses");
+
+        reportAsDown(3);
+        keys.replace(without(3));
+        assertEquals(List.of(), keys.list().ofMember(3));
     }
 
     @Test
@@ -243,6 +252,33 @@ class MemberSecurityTest {
 
         assertThrows(KeyException.class, () -> keys.replace(without(2)));
         keys.replace(without(3).with(nextKey(3)).with(nextKey(2)));
+    }
+
+    @Test
+    void anOutageChangesNoAnswerWhoeverWasDownBeforeIt() {
+        final Random random = new Random(59);
+        final List<List<Integer>> minorities = List.of(List.of(), List.of(2), List.of(3));
+        for (int round = 0; round < 40; round++) {
+            for (int changes = random.nextInt(1, 4); changes > 0; changes--) {
+                cluster.unreachable = minorities.get(random.nextInt(minorities.size()));
+                cluster.run(Duration.ofMillis(random.nextInt(550, 2_500)));
+            }
+            final List<Integer> before = Stream.of(1, 2, 3).filter(this::mayWithdraw).toList();
+            reportAsDown(2, 3);
+
+            assertEquals(before, Stream.of(1, 2, 3).filter(this::mayWithdraw).toList(),
+                    "round " + round);
+        }
+    }
+
+    private boolean mayWithdraw(final int member) {
+        try {
+            keys.replace(without(member));
+        } catch (final KeyException refused) {
+            return false;
+        }
+        keys.replace(KeyedCluster.LIST);
+        return true;
     }
 
     @Test

@@ -51,10 +51,7 @@ public final class MemberSecurity implements AutoCloseable {
     private final CounterValues counters;
     private final BiConsumer<Level, String> log;
     private final AccessControl access;
-    // After an accepted loss, a member whose log names another disk cannot tell whether its vote
-    // counts. A list must keep the majority in both cases; for other members the two are the same.
-    private final KeyListMajorityGuard ifVoteCounts;
-    private final KeyListMajorityGuard ifVoteIsLost;
+    private final List<KeyListMajorityGuard> guards;
     private final Runnable endWatch;
     private final Long2LongHashMap doubtedNs = new Long2LongHashMap(Long.MIN_VALUE);     // by id
     private long term;
@@ -77,24 +74,38 @@ public final class MemberSecurity implements AutoCloseable {
         this.counters = counters;
         this.log = log;
         access = new AccessControl(keyring, transport, counters, clock, log);
-        ifVoteCounts = new KeyListMajorityGuard(self, keyring.own().publicKey(),
-                id -> raft.troubles().of(id) == MemberProblem.DISPLACED, this::isFine);
-        ifVoteIsLost = new KeyListMajorityGuard(self, keyring.own().publicKey(),
-                id -> problemOf(id) == MemberProblem.DISPLACED, this::isFine);
+        guards = createGuards();
         updateGuards();
         lookDueNs = clock.nanoTime();
         warningDueNs = lookDueNs;
         endWatch = keyring.watch(this::objection);
     }
 
+    /**
+     * Only a leader can settle two doubts: whether a voter that has just returned still has its
+     * disk, and whether this member's vote counts if its recovered log names another disk. There is
+     * one guard for each combination of answers, and a list must satisfy them all.
+     */
+    private List<KeyListMajorityGuard> createGuards() {
+        final PeerKey own = keyring.own().publicKey();
+        final IntPredicate surelyLost = id -> raft.troubles().of(id) == MemberProblem.DISPLACED;
+        final IntPredicate possiblyLost = id -> problemOf(id) == MemberProblem.DISPLACED;
+        final IntPredicate atOnce = id -> true;
+        return List.of(new KeyListMajorityGuard(self, own, surelyLost, this::isFine),
+                new KeyListMajorityGuard(self, own, surelyLost, atOnce),
+                new KeyListMajorityGuard(self, own, possiblyLost, this::isFine),
+                new KeyListMajorityGuard(self, own, possiblyLost, atOnce));
+    }
+
     private void updateGuards() {
-        ifVoteCounts.update(raft.configuration(), transport);
-        ifVoteIsLost.update(raft.configuration(), transport);
+        for (int i = 0; i < guards.size(); i++) {            // an iterator would be allocated
+            guards.get(i).update(raft.configuration(), transport);
+        }
     }
 
     private String objection(final KeyList current, final KeyList next) {
-        final String objection = ifVoteCounts.objection(current, next);
-        return objection != null ? objection : ifVoteIsLost.objection(current, next);
+        return guards.stream().map(guard -> guard.objection(current, next))
+                .filter(Objects::nonNull).findFirst().orElse(null);
     }
 
     /** Returns the part that checks the rights of requests. */
@@ -186,10 +197,9 @@ public final class MemberSecurity implements AutoCloseable {
         private final int self;
         private final PeerKey own;
         private final IntPredicate hasLostItsDisk;
-        private final IntPredicate isFineForLeader;
+        private final IntPredicate countsAgain;
         private volatile View view =
                 new View(Configuration.EMPTY, new Int2ObjectHashMap<>(), Set.of());
-        private volatile View hopeful = view;        // counts members that have only just returned
         private final IntHashSet unreachable = new IntHashSet();     // at the last update
 
         /** The members, the key that each one has last proved, and those that count as down. */
@@ -198,8 +208,8 @@ public final class MemberSecurity implements AutoCloseable {
         }
 
         KeyListMajorityGuard(final int self, final PeerKey own, final IntPredicate hasLostItsDisk,
-                final IntPredicate isFineForLeader) {
-            this.isFineForLeader = isFineForLeader;
+                final IntPredicate countsAgain) {
+            this.countsAgain = countsAgain;
             this.hasLostItsDisk = hasLostItsDisk;
             this.self = self;
             this.own = own;
@@ -221,18 +231,12 @@ public final class MemberSecurity implements AutoCloseable {
                 }
                 final boolean isMajorityUp = isMajority(members, id -> !unreachable.contains(id));
                 view = new View(members, inUse, isMajorityUp ? Set.copyOf(unreachable) : view.down);
-                hopeful = new View(members, inUse, unreachable.stream()
-                        .filter(id -> isAway(id, transport)).collect(Collectors.toSet()));
             }
         }
 
-        /** A member may return without its disk, which only a leader can tell. */
         private boolean isDown(final int id, final Transport transport) {
-            return isAway(id, transport) || view.down.contains(id) && !isFineForLeader.test(id);
-        }
-
-        private boolean isAway(final int id, final Transport transport) {
-            return id != self && !transport.isReachable(id) || hasLostItsDisk.test(id);
+            return id != self && !transport.isReachable(id) || hasLostItsDisk.test(id)
+                    || view.down.contains(id) && !countsAgain.test(id);
         }
 
         private boolean isCurrent(final Configuration members, final Transport transport) {
@@ -241,19 +245,14 @@ public final class MemberSecurity implements AutoCloseable {
             for (int i = 0; isCurrent && i < members.members().size(); i++) {
                 final int id = members.members().get(i).id();
                 isCurrent = Objects.equals(transport.memberKey(id), known.inUse.get(id))
-                        && isDown(id, transport) == unreachable.contains(id)
-                        && isAway(id, transport) == hopeful.down.contains(id);
+                        && isDown(id, transport) == unreachable.contains(id);
             }
             return isCurrent;
         }
 
         @Override
         public String objection(final KeyList current, final KeyList next) {
-            final String objection = objection(view, current, next);
-            return objection != null ? objection : objection(hopeful, current, next);
-        }
-
-        private String objection(final View known, final KeyList current, final KeyList next) {
+            final View known = view;
             if (hasMajority(known, next) || !hasMajority(known, current)) {
                 return null;
             }
