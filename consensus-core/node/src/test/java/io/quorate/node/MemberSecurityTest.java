@@ -240,7 +240,12 @@ class MemberSecurityTest {
         reportAsDown(2, 3);
         assertThrows(KeyException.class, () -> keys.replace(without(3)), "also if it pauses");
 
-        reportAsDown(3);
+        cluster.unreachable = List.of(3);
+        cluster.run(Duration.ofMillis(550));
+        assertThrows(KeyException.class, () -> keys.replace(without(3)),
+                "member 2 may have returned without its disk");
+
+        cluster.run(Duration.ofSeconds(3));
         keys.replace(without(3));
         assertEquals(List.of(), keys.list().ofMember(3));
     }
@@ -267,6 +272,24 @@ class MemberSecurityTest {
             reportAsDown(2, 3);
 
             assertEquals(before, Stream.of(1, 2, 3).filter(this::mayWithdraw).toList(),
+                    "round " + round);
+        }
+    }
+
+    @Test
+    void withoutALeaderNoVoterThatComesOrGoesLetsARefusedListIn() {
+        reportAsDown(3);
+        cluster.nodes.get(2).close();
+        cluster.nodes.get(3).close();
+        reportAsDown(2, 3);
+        cluster.runUntil(() -> cluster.nodes.get(1).leaderId() == 0);
+        reportAsDown(2);
+        final Random random = new Random(59);
+        for (int round = 0; round < 20; round++) {
+            reportAsDown(Stream.of(2, 3).filter(id -> random.nextBoolean())
+                    .toArray(Integer[]::new));
+
+            assertEquals(List.of(), Stream.of(1, 2, 3).filter(this::mayWithdraw).toList(),
                     "round " + round);
         }
     }

@@ -18,6 +18,7 @@ import io.quorate.security.TrustedKey;
 import io.quorate.wire.MemberProblem;
 import java.lang.System.Logger.Level;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -82,19 +83,15 @@ public final class MemberSecurity implements AutoCloseable {
     }
 
     /**
-     * Only a leader can settle two doubts: whether a voter that has just returned still has its
-     * disk, and whether this member's vote counts if its recovered log names another disk. There is
-     * one guard for each combination of answers, and a list must satisfy them all.
+     * After an accepted loss, a member whose log names another disk cannot tell whether its vote
+     * counts. One guard assumes that it does, and one that it does not. A list must satisfy both.
      */
     private List<KeyListMajorityGuard> createGuards() {
         final PeerKey own = keyring.own().publicKey();
         final IntPredicate surelyLost = id -> raft.troubles().of(id) == MemberProblem.DISPLACED;
         final IntPredicate possiblyLost = id -> problemOf(id) == MemberProblem.DISPLACED;
-        final IntPredicate atOnce = id -> true;
         return List.of(new KeyListMajorityGuard(self, own, surelyLost, this::isFine),
-                new KeyListMajorityGuard(self, own, surelyLost, atOnce),
-                new KeyListMajorityGuard(self, own, possiblyLost, this::isFine),
-                new KeyListMajorityGuard(self, own, possiblyLost, atOnce));
+                new KeyListMajorityGuard(self, own, possiblyLost, this::isFine));
     }
 
     private void updateGuards() {
@@ -189,27 +186,32 @@ public final class MemberSecurity implements AutoCloseable {
      * the list has the key that it uses: a list with a voter's next key alone would cut it off as
      * well. Where that key is not known, any key of the voter counts.
      *
-     * <p>While no majority is up, the voters of the last one count. Otherwise a short outage would
-     * let a refused list in, and so become a lasting one. The node's thread calls {@link #update};
-     * any thread may ask.
+     * <p>A voter may return without its disk, which only a leader can tell. So the guard protects
+     * the last confirmed majority, and each one that it has seen since. Otherwise a short outage
+     * would let a refused list in, and so become a lasting one. The node's thread calls
+     * {@link #update}; any thread may ask.
      */
     private static final class KeyListMajorityGuard implements KeyListChangeGuard {
         private final int self;
         private final PeerKey own;
         private final IntPredicate hasLostItsDisk;
-        private final IntPredicate countsAgain;
+        private final IntPredicate isFineForLeader;
         private volatile View view =
-                new View(Configuration.EMPTY, new Int2ObjectHashMap<>(), Set.of());
-        private final IntHashSet unreachable = new IntHashSet();     // at the last update
+                new View(Configuration.EMPTY, new Int2ObjectHashMap<>(), List.of(Set.of()));
+        private final IntHashSet away = new IntHashSet();            // at the last update
+        private final IntHashSet unconfirmed = new IntHashSet();     // away, or only just back
 
-        /** The members, the key that each one has last proved, and those that count as down. */
+        /**
+         * The members, the key that each one has last proved, and for each protected majority the
+         * members that were down.
+         */
         private record View(Configuration members, Int2ObjectHashMap<TrustedKey> inUse,
-                Set<Integer> down) {
+                List<Set<Integer>> absences) {
         }
 
         KeyListMajorityGuard(final int self, final PeerKey own, final IntPredicate hasLostItsDisk,
-                final IntPredicate countsAgain) {
-            this.countsAgain = countsAgain;
+                final IntPredicate isFineForLeader) {
+            this.isFineForLeader = isFineForLeader;
             this.hasLostItsDisk = hasLostItsDisk;
             this.self = self;
             this.own = own;
@@ -217,26 +219,41 @@ public final class MemberSecurity implements AutoCloseable {
 
         /** Notes the members, their keys and who is down. Allocates only if that has changed. */
         void update(final Configuration members, final Transport transport) {
-            if (!isCurrent(members, transport)) {
-                final Int2ObjectHashMap<TrustedKey> inUse = new Int2ObjectHashMap<>();
-                unreachable.clear();
-                for (final Member member : members.members()) {
-                    if (isDown(member.id(), transport)) {
-                        unreachable.add(member.id());
-                    }
-                    final TrustedKey key = transport.memberKey(member.id());
-                    if (key != null) {
-                        inUse.put(member.id(), key);
-                    }
-                }
-                final boolean isMajorityUp = isMajority(members, id -> !unreachable.contains(id));
-                view = new View(members, inUse, isMajorityUp ? Set.copyOf(unreachable) : view.down);
+            if (isCurrent(members, transport)) {
+                return;
             }
+            final Int2ObjectHashMap<TrustedKey> inUse = new Int2ObjectHashMap<>();
+            for (final Member member : members.members()) {
+                final TrustedKey key = transport.memberKey(member.id());
+                if (key != null) {
+                    inUse.put(member.id(), key);
+                }
+            }
+            refill(away, members, id -> isAway(id, transport));
+            refill(unconfirmed, members, this::isUnconfirmed);
+            final Set<Set<Integer>> absences = new LinkedHashSet<>(
+                    isMajority(members, id -> !unconfirmed.contains(id))
+                            ? List.of(Set.copyOf(unconfirmed)) : view.absences);
+            if (isMajority(members, id -> !away.contains(id))) {
+                absences.add(Set.copyOf(away));
+            }
+            view = new View(members, inUse, List.copyOf(absences));
         }
 
-        private boolean isDown(final int id, final Transport transport) {
-            return id != self && !transport.isReachable(id) || hasLostItsDisk.test(id)
-                    || view.down.contains(id) && !countsAgain.test(id);
+        private static void refill(final IntHashSet ids, final Configuration members,
+                final IntPredicate filter) {
+            final List<Integer> chosen =
+                    members.members().stream().map(Member::id).filter(filter::test).toList();
+            ids.clear();
+            ids.addAll(chosen);
+        }
+
+        private boolean isAway(final int id, final Transport transport) {
+            return id != self && !transport.isReachable(id) || hasLostItsDisk.test(id);
+        }
+
+        private boolean isUnconfirmed(final int id) {
+            return away.contains(id) || unconfirmed.contains(id) && !isFineForLeader.test(id);
         }
 
         private boolean isCurrent(final Configuration members, final Transport transport) {
@@ -245,7 +262,8 @@ public final class MemberSecurity implements AutoCloseable {
             for (int i = 0; isCurrent && i < members.members().size(); i++) {
                 final int id = members.members().get(i).id();
                 isCurrent = Objects.equals(transport.memberKey(id), known.inUse.get(id))
-                        && isDown(id, transport) == unreachable.contains(id);
+                        && isAway(id, transport) == away.contains(id)
+                        && isUnconfirmed(id) == unconfirmed.contains(id);
             }
             return isCurrent;
         }
@@ -253,10 +271,14 @@ public final class MemberSecurity implements AutoCloseable {
         @Override
         public String objection(final KeyList current, final KeyList next) {
             final View known = view;
-            if (hasMajority(known, next) || !hasMajority(known, current)) {
-                return null;
-            }
-            final List<Integer> down = voters(known, known.down::contains);
+            return known.absences.stream()
+                    .filter(down -> hasMajority(known, down, current)
+                            && !hasMajority(known, down, next))
+                    .findFirst().map(down -> reason(known, voters(known, down::contains), next))
+                    .orElse(null);
+        }
+
+        private String reason(final View known, final List<Integer> down, final KeyList next) {
             return "would cost member " + self + " its majority, because the list lacks the keys"
                     + " that members " + voters(known, id -> !isListed(known, id, next)) + " use"
                     + (down.isEmpty() ? "; "
@@ -270,9 +292,8 @@ public final class MemberSecurity implements AutoCloseable {
                     .filter(filter::test).toList();
         }
 
-        private boolean hasMajority(final View known, final KeyList list) {
-            return isMajority(known.members,
-                    id -> !known.down.contains(id) && isListed(known, id, list));
+        private boolean hasMajority(final View known, final Set<Integer> down, final KeyList list) {
+            return isMajority(known.members, id -> !down.contains(id) && isListed(known, id, list));
         }
 
         /**
