@@ -38,6 +38,7 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,7 @@ public abstract class NetworkedClientContract {
     private static final int COMMANDS = 1_000;
     private static final int WINDOW = 64;
     private static final int ROUNDS = 5;
+    private static final int ROUNDS_UNTIL_COMPILED = 40;
     private static final int OFFERED = 30_000;
     // For each command, if a frame and its reply carried only four: the JDK's cipher allocates.
     private static final int CIPHER_BYTES = 512;
@@ -220,7 +222,12 @@ public abstract class NetworkedClientContract {
         return nodes.indexOf(node) + 1;
     }
 
+    /**
+     * Aeron's driver creates two iterators in each cycle until the optimizing compiler removes
+     * them. That takes longer on a busy host, and it depends on what else the JVM has run.
+     */
     @Test
+    @Tag("own-jvm")
     void offeredCommandsAreExecutedInOrderAndAllocateNothing() {
         final long[] answered = new long[1];
         final ClientBuilder builder = builder()
@@ -233,14 +240,17 @@ public abstract class NetworkedClientContract {
                 });
         members.forEach(builder::member);
         try (QuorateClient client = builder.connect()) {
+            final long allowed = keyringOf(0).isOn() ? CIPHER_BYTES : 0;
             long least = Long.MAX_VALUE;                 // a new connection allocates, in one round
-            for (int round = 1; round <= ROUNDS; round++) {
+            for (int round = 1; round <= ROUNDS_UNTIL_COMPILED; round++) {
                 final long before = THREADS.getCurrentThreadAllocatedBytes();
                 offer(client, answered, (long) round * OFFERED);
                 least = Math.min(least, THREADS.getCurrentThreadAllocatedBytes() - before);
+                if (round >= ROUNDS && least / OFFERED <= allowed) {
+                    break;
+                }
             }
-            assertTrue(least / OFFERED <= (keyringOf(0).isOn() ? CIPHER_BYTES : 0),
-                    least / OFFERED + " bytes a command");
+            assertTrue(least / OFFERED <= allowed, least / OFFERED + " bytes a command");
         }
     }
 
