@@ -30,6 +30,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -105,6 +106,17 @@ final class KeyedCluster implements TransportFactory, AutoCloseable {
                     change.apply(id, Keyring.of(SecurityMode.REQUIRED, key("m" + id), LIST)));
         }
         launch();
+        if (home != null) {
+            runUntil(() -> nodes.values().stream().allMatch(KeyedCluster::hasRecordedAllDisks));
+        }
+    }
+
+    /** Whether the identities of the cluster and of each member's disk are committed. */
+    private static boolean hasRecordedAllDisks(final RaftNode node) {
+        final MembershipView view = node.membership();
+        return view.configuration().isClusterIdentityCommitted()
+                && view.configuration().members().stream().allMatch(one -> one.identity() != 0)
+                && node.counters().get(NodeCounter.COMMIT_INDEX) >= view.index();
     }
 
     /** Stops all members, accepts a loss on each, and starts them in a new history. */
@@ -133,8 +145,7 @@ final class KeyedCluster implements TransportFactory, AutoCloseable {
     /** Runs members and clients, in virtual time for the members. */
     void runUntil(final BooleanSupplier condition) {
         Await.until("the cluster", () -> {
-            nowNs += STEP_NS;
-            nodes.values().forEach(RaftNode::doWork);
+            step();
             clients.forEach(QuorateClient::doWork);
             return condition.getAsBoolean();
         });
@@ -144,9 +155,17 @@ final class KeyedCluster implements TransportFactory, AutoCloseable {
     void run(final Duration time) {
         final long endNs = nowNs + time.toNanos();
         while (nowNs < endNs) {
-            nowNs += STEP_NS;
-            nodes.values().forEach(RaftNode::doWork);
+            step();
         }
+    }
+
+    /** Files are synced in real time, so the members' timeouts must then run no faster. */
+    private void step() {
+        if (home != null) {
+            LockSupport.parkNanos(STEP_NS);
+        }
+        nowNs += STEP_NS;
+        nodes.values().forEach(RaftNode::doWork);
     }
 
     /** The result of a call. */

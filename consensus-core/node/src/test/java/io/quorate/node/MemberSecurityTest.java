@@ -153,7 +153,6 @@ class MemberSecurityTest {
     /** Replaces member 3's disk, stops all members, and recovers it without that change. */
     private static void recoverWithFormerLog(final KeyedCluster stored, final Path home)
             throws IOException {
-        stored.run(Duration.ofSeconds(1));
         final RaftNode leader = stored.nodes.get(1);
         final QuorateClient root = stored.connect("root", 1);
         final long lastKept = stored.count(1, NodeCounter.COMMIT_INDEX);
