@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.Await;
 import io.quorate.port.LogStorage;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Storage;
@@ -10,6 +11,7 @@ import io.quorate.session.SessionLimits;
 import io.quorate.storage.memory.MemoryLog;
 import io.quorate.storage.memory.MemorySnapshotStore;
 import io.quorate.storage.memory.MemoryVoteStore;
+import io.quorate.storage.segment.SegmentedLog;
 import io.quorate.transport.loopback.LoopbackNetwork;
 import io.quorate.wire.SessionEntry;
 import java.util.ArrayList;
@@ -151,7 +153,16 @@ public final class InlineCluster implements AutoCloseable {
         return nowNs;
     }
 
+    /** Moves the clock. A sync of real files takes no simulated time, however slow the disk is. */
     void pass(final long ns) {
+        for (int id = 1; id <= disks.size(); id++) {
+            if (log(id) instanceof SegmentedLog files && files.durableIndex() < files.lastIndex()) {
+                Await.until("the sync of member " + id, () -> {
+                    cycle();
+                    return files.durableIndex() == files.lastIndex();
+                });
+            }
+        }
         nowNs += ns;
     }
 
