@@ -7,28 +7,32 @@ import io.quorate.port.TransportFactory.Peer;
 import io.quorate.server.RemoteCluster;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Requests the status of a member elsewhere, again and again. What is known of it is late by the
  * time between two requests and a round trip. One thread.
+ *
+ * <p>An unanswered request is soon followed by another, in case it was lost, but its own answer
+ * still counts. A short response timeout cannot do that: the client drops the reply to a request
+ * that it has resent, so a distant or busy member would never be heard.
  */
 public final class RemoteStatusPoller implements AutoCloseable {
-    private static final Duration TIMEOUT = Duration.ofMillis(200);
-    private static final long SILENCE_NS = TimeUnit.SECONDS.toNanos(1);
+    private static final Duration SILENCE = Duration.ofSeconds(1);
+    private static final Duration REPEAT = Duration.ofMillis(100);
 
     private final QuorateClient client;
-    private CompletableFuture<MemberStatus> asked;       // null while nothing is
-    private long answeredNs = System.nanoTime();
+    private long requests;
+    private long forgottenRequests;                      // their answers no longer count
+    private boolean isWaiting;                           // no answer since the last request
+    private long askedNs;
+    private long heardNs = System.nanoTime();
     private MemberStatus status;                         // null while nothing is known
-    private long heardNs;
 
     /** A member whose status is not known yet. */
     public RemoteStatusPoller(final RemoteCluster cluster, final Peer member) {
-        client = RemoteCluster.connect(cluster.client().inline().callTimeout(TIMEOUT)
-                .responseTimeout(TIMEOUT.dividedBy(2)).pause(Duration.ofMillis(1))
-                .deadTimeout(TIMEOUT, TIMEOUT).onlyListedMembers(), List.of(member));
+        client = RemoteCluster.connect(cluster.client().inline().callTimeout(SILENCE)
+                .responseTimeout(SILENCE).pause(Duration.ofMillis(1))
+                .deadTimeout(REPEAT, REPEAT).onlyListedMembers(), List.of(member));
     }
 
     /**
@@ -39,32 +43,33 @@ public final class RemoteStatusPoller implements AutoCloseable {
     public int turn(final long everyNs) {
         final int work = client.doWork();
         final long nowNs = System.nanoTime();
-        if (asked != null && asked.isDone()) {
-            hear(nowNs);
-        } else if (asked == null && nowNs - answeredNs >= everyNs) {
-            asked = client.status();
+        if (isWaiting ? nowNs - askedNs >= REPEAT.toNanos() : nowNs - heardNs >= everyNs) {
+            final long request = ++requests;
+            isWaiting = true;
+            askedNs = nowNs;
+            final var unused = client.status().thenAccept(answer -> hear(request, answer));
         }
         return work;
     }
 
-    private void hear(final long nowNs) {
-        if (!asked.isCompletedExceptionally()) {
-            status = asked.join();
-            heardNs = nowNs;
+    private void hear(final long request, final MemberStatus answer) {
+        if (request > forgottenRequests) {
+            status = answer;
+            heardNs = System.nanoTime();
+            isWaiting = false;
         }
-        asked = null;
-        answeredNs = nowNs;
     }
 
     /** Discards the known status, and the answers to earlier requests. */
     public void forget() {
         status = null;
-        asked = null;
+        forgottenRequests = requests;
+        isWaiting = false;
     }
 
     /** Whether the member has sent its status within the last second. */
     public boolean isHeard() {
-        if (status != null && System.nanoTime() - heardNs > SILENCE_NS) {
+        if (status != null && System.nanoTime() - heardNs > SILENCE.toNanos()) {
             status = null;
         }
         return status != null;
