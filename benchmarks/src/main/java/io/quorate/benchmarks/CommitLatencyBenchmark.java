@@ -37,7 +37,7 @@ import org.openjdk.jmh.infra.IterationParams;
 @BenchmarkMode(Mode.SampleTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
 @Fork(2)
-@Warmup(iterations = 5, time = 2)
+@Warmup(iterations = LoadParams.WARMUP_SECONDS / 2, time = 2)
 @Measurement(iterations = 5, time = 2)
 public class CommitLatencyBenchmark extends LoadParams {
     private static final int OUTSTANDING = 1 << 14;

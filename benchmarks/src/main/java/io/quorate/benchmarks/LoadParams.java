@@ -10,6 +10,12 @@ import org.openjdk.jmh.annotations.State;
  */
 @State(Scope.Benchmark)
 public abstract class LoadParams extends ClusterParams {
+    /**
+     * How long a load runs before it is measured, whichever command starts it. On two slow cores,
+     * commits to Chronicle Queue need 12 s to reach their speed, and have half of it after 7 s.
+     */
+    public static final int WARMUP_SECONDS = 16;
+
     @Param({"50"})
     public int heartbeatMs;
 

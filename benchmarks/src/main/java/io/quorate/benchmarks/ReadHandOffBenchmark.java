@@ -30,7 +30,7 @@ import org.openjdk.jmh.infra.IterationParams;
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Fork(2)
-@Warmup(iterations = 5, time = 2)
+@Warmup(iterations = LoadParams.WARMUP_SECONDS / 2, time = 2)
 @Measurement(iterations = 5, time = 2)
 public class ReadHandOffBenchmark {
     private static final int READS = 1024;

@@ -51,7 +51,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Fork(2)
-@Warmup(iterations = 5, time = 2)
+@Warmup(iterations = LoadParams.WARMUP_SECONDS / 2, time = 2)
 @Measurement(iterations = 5, time = 2)
 public class ShardsBenchmark {
     private static final int WRITES = 1024;

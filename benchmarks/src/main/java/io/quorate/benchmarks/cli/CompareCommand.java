@@ -65,7 +65,7 @@ import picocli.CommandLine.Parameters;
           quorate compare heartbeatMs=10 heartbeatMs=25 --ab-forks 4 --md
           quorate compare raft-default raft-fast --resume
           quorate compare main HEAD --benchmark ReadBenchmark
-          quorate compare main HEAD --benchmark CommitThroughput -p window=1,1024 -wi 3 -i 3 -r 1s
+          quorate compare main HEAD --benchmark CommitThroughput -p window=1,1024 -i 3 -r 1s
           quorate compare security=off security=required --benchmark DeployedCommits --hosts a,b,c
           quorate compare main HEAD --headline 'failover p50,throughput'
           quorate compare results/runs/A results/runs/latest --fail-on slower""")
@@ -117,7 +117,7 @@ final class CompareCommand extends Verb {
             description = "The number of forks for each side; default: ${DEFAULT-VALUE}.")
     private int forks;
 
-    @Option(names = "--budget", paramLabel = "TIME", defaultValue = "14m",
+    @Option(names = "--budget", paramLabel = "TIME", defaultValue = "17m",
             description = "The time limit; default: ${DEFAULT-VALUE}. A round of forks that would"
             + " exceed it is not started, but the first two rounds always run.")
     private String budget;

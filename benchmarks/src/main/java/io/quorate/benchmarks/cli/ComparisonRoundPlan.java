@@ -2,6 +2,7 @@ package io.quorate.benchmarks.cli;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.quorate.benchmarks.LoadParams;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.server.BadInputException;
 import java.util.ArrayList;
@@ -194,7 +195,7 @@ record ComparisonRoundPlan(String benchmark, Map<String, List<String>> typed,
                                 TRIAL_SECONDS + detectionSeconds(side, one)), true, forks)),
                 singles(BenchmarkCatalogue.known(commit, commits)).map(one -> iterations.applyTo(
                         new JmhStage("commits with " + side, commits, one, 1,
-                                JmhStage.COMMIT_WARMUP_SECONDS, 3, 1), false, forks)))
+                                LoadParams.WARMUP_SECONDS, 3, 1), false, forks)))
                 .toList();
     }
 

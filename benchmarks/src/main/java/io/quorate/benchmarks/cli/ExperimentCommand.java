@@ -2,6 +2,7 @@ package io.quorate.benchmarks.cli;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.quorate.benchmarks.LoadParams;
 import io.quorate.results.compare.RunNotes;
 import io.quorate.results.network.Network;
 import io.quorate.results.page.HtmlReport;
@@ -54,7 +55,7 @@ final class ExperimentCommand extends Verb {
     private static final double ROUND_TRIP_MS_PER_SCALE = 35;
     private static final int SCALE_MAX = 10;
 
-    @Option(names = "--short", description = "Runs a small grid with few trials, in about five"
+    @Option(names = "--short", description = "Runs a small grid with few trials, in about ten"
             + " minutes: heartbeats 5,15,40, checks 0,10, 3 forks of 5 trials, storage=mapped.")
     private boolean isShort;
 
@@ -252,7 +253,7 @@ final class ExperimentCommand extends Verb {
                 params.put("checkIntervalMs", List.of(Integer.toString(checkMs)));
             }
             return new JmhStage(title("commits", heartbeatMs, checkMs), benchmark + "Benchmark",
-                    params, forks, JmhStage.COMMIT_WARMUP_SECONDS, seconds, 1);
+                    params, forks, LoadParams.WARMUP_SECONDS, seconds, 1);
         }
 
         private Map<String, List<String>> params(final String benchmark, final int heartbeatMs,

@@ -23,9 +23,6 @@ import org.openjdk.jmh.runner.options.TimeValue;
  */
 public record JmhStage(String title, String benchmark, Map<String, List<String>> params, int forks,
         int warmups, int iterations, double seconds, double warmupSeconds) {
-    /** Commits in one JVM reach their speed in this time, while the JIT shares two cores. */
-    static final int COMMIT_WARMUP_SECONDS = 5;
-
     /** A stage whose iterations all have one length. */
     public JmhStage(final String title, final String benchmark,
             final Map<String, List<String>> params, final int forks, final int warmups,

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.benchmarks.LoadParams;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
 import java.io.IOException;
@@ -13,7 +14,7 @@ import picocli.CommandLine.Option;
 
 /** {@code quorate quick}: measures elections, failovers, commits and the floor in minutes. */
 @Command(name = "quick",
-        header = "Runs the main benchmarks in three to five minutes, and records the results.",
+        header = "Runs the main benchmarks in four to six minutes, and records the results.",
         synopsisHeading = "%nUsage: ",
         description = """
 
@@ -73,7 +74,7 @@ final class QuickCommand extends Verb {
     private List<JmhStage> stages() {
         final int forks = isSmoke ? 1 : 3;
         final int trials = isSmoke ? 5 : 20;
-        final int warmups = isSmoke ? 2 : JmhStage.COMMIT_WARMUP_SECONDS;
+        final int warmups = isSmoke ? 2 : LoadParams.WARMUP_SECONDS;
         final int iterations = isSmoke ? 1 : 3;
         final Map<String, List<String>> windows = Map.of("window", List.of("1", "1024"));
         return List.of(

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.remote;
 
+import io.quorate.benchmarks.LoadParams;
 import io.quorate.benchmarks.load.ClientTarget;
 import io.quorate.benchmarks.load.RecordedClosedLoop;
 import io.quorate.server.BadInputException;
@@ -29,7 +30,7 @@ import org.openjdk.jmh.runner.IterationType;
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
 @Fork(2)
-@Warmup(iterations = 5, time = 2)
+@Warmup(iterations = LoadParams.WARMUP_SECONDS / 2, time = 2)
 @Measurement(iterations = 5, time = 2)
 public abstract class ClientBenchmarkBase {
     static final int REQUESTS = 1024;                    // of one invocation of a closed loop

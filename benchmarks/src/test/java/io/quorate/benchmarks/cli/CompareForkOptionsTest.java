@@ -42,6 +42,15 @@ class CompareForkOptionsTest {
     }
 
     @Test
+    void commitsWarmUpEquallyLongWhetherOrNotTheirBenchmarkIsNamed() {
+        final JmhStage usual = stages("-p window=64").get(1);
+        final JmhStage named = stages("-p window=64 --benchmark CommitThroughput").get(0);
+
+        assertEquals(16, usual.warmups() * usual.warmupSeconds());
+        assertEquals(16, named.warmups() * named.warmupSeconds());
+    }
+
+    @Test
     void aParameterThatTakesAwayADifferenceOfTwoPresetsIsNamed() {
         final CompareForkOptions options = new CompareForkOptions();
         new CommandLine(options).parseArgs("-p", "heartbeatMs=5", "-p", "window=1");
