@@ -95,11 +95,19 @@ public final class ScenarioRun {
         }
     }
 
+    private void warmUp() {
+        if (!until(PATIENCE_NS, () -> log.isReady() && traffic.warmUp())) {
+            throw new IllegalStateException("the cluster was healthy, but its warm-up writes did"
+                    + " not finish within 3 min, so the scenario was not run; if it is still"
+                    + " healthy, raise response-timeout in [load] above the time of a write");
+        }
+    }
+
     private ScenarioOutcome play(final Runnable prelude) {
         try (traffic) {
             awaitReady(() -> true);
             prelude.run();
-            awaitReady(traffic::warmUp);
+            warmUp();
             log.start();
             traffic.start();
             while (cluster.nowNs() - log.startNs() < scenario.lengthNs()) {

@@ -63,6 +63,21 @@ class VirtualScenarioTest {
     }
 
     @Test
+    void aResponseTimeoutBelowTheTimeOfAWriteIsNamedAsTheCause() {
+        final Scenario scenario = ScenarioFileParser.parse("hasty", "hasty", """
+                version = 1
+                length = "1s"
+                [load]
+                response-timeout = "20ms"
+                """).over(NetworkFiles.find("three-regions"));
+
+        final String message =
+                assertThrows(IllegalStateException.class, () -> run(scenario, 1)).getMessage();
+
+        assertTrue(message.contains("raise response-timeout in [load]"), message);
+    }
+
+    @Test
     void oneSeedIsOnePerformance() {
         final Scenario scenario = ScenarioFinder.of("leader-lost");
 
