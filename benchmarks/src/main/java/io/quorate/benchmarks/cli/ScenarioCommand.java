@@ -21,6 +21,7 @@ import io.quorate.server.RemoteCluster;
 import io.quorate.server.Verb;
 import io.quorate.sim.SimulationFailure;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -31,6 +32,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -81,6 +86,8 @@ import picocli.CommandLine.Parameters;
 
         examples/scenario.toml describes the file format.""")
 final class ScenarioCommand extends Verb {
+    private static final int PROGRESS_SECONDS = 5;
+
     @Parameters(arity = "0..1", paramLabel = "SCENARIO",
             description = "The name of a built-in scenario, or a TOML file.")
     private String word;
@@ -292,8 +299,8 @@ final class ScenarioCommand extends Verb {
             if (where.cluster != null && time == 0) {
                 requireHealth(run);
             }
-            final ScenarioOutcome outcome =
-                    times == 1 ? run.run() : run.runAsTrial(random, where.cluster == null);
+            final ScenarioOutcome outcome = withProgress(run,
+                    times == 1 ? run::run : () -> run.runAsTrial(random, where.cluster == null));
             all.add(outcome);
             if (times == 1 || !outcome.isGood()) {
                 outcome.lines().forEach(this::say);
@@ -310,6 +317,24 @@ final class ScenarioCommand extends Verb {
             say(FailoverTimesReport.table(all));
         }
         return all.stream().allMatch(ScenarioOutcome::isGood) ? ExitCode.OK : ExitCode.FAILED;
+    }
+
+    /** Prints from another thread, so that a slow terminal cannot delay the measured client. */
+    private ScenarioOutcome withProgress(final ScenarioRun run,
+            final Supplier<ScenarioOutcome> work) {
+        final long startNs = System.nanoTime();
+        final ScheduledExecutorService progress = Executors.newSingleThreadScheduledExecutor();
+        final var unused = progress.scheduleWithFixedDelay(() -> {
+            final PrintWriter err = spec.commandLine().getErr();
+            err.println("after " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs)
+                    + " s: " + run.activity());
+            err.flush();
+        }, PROGRESS_SECONDS, PROGRESS_SECONDS, TimeUnit.SECONDS);
+        try {
+            return work.get();
+        } finally {
+            progress.shutdown();
+        }
     }
 
     private static String failoverOf(final ScenarioOutcome outcome) {

@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -50,12 +51,14 @@ final class OpenLoopWriter implements AutoCloseable {
     private final int[] leaders;                         // by shard, as its last commit named it
     private final List<Long> firstOfLeaders = new ArrayList<>();     // numbers of requests
     private final List<String> lost = new ArrayList<>();
+    private final AtomicInteger committedFirstPuts = new AtomicInteger();
     private int open;                                    // first puts or reads without an answer
     private long earlierNs;
     private int keyOffset;
     private int firstPuts;
     private int refusedFirstPuts;
     private Reply refusal;                               // of the last of those
+
     OpenLoopWriter(final ClusterUnderTest cluster, final Scenario scenario) {
         this.cluster = cluster;
         final LoadPlan plan = scenario.load();
@@ -99,15 +102,24 @@ final class OpenLoopWriter implements AutoCloseable {
         return isOver;
     }
 
+    /** Describes how far the warm-up has come. Any thread may call this. */
+    String describeWarmUp() {
+        final int committed = committedFirstPuts.get();
+        return "warming up, " + committed + " of " + FIRST_PUTS + " writes acknowledged"
+                + (committed > 0 ? "" : "; if this stays at 0, raise response-timeout in [load]");
+    }
+
     private void onFirstReply(final int shard, final Reply reply) {
         open--;
         if (reply.outcome() == Outcome.COMMITTED) {
+            committedFirstPuts.incrementAndGet();
             leaders[shard] = reply.leaderId();
         } else {
             refusedFirstPuts++;
             refusal = reply;
         }
     }
+
     /** Draws the first key and its time. Call it before {@link #start}. */
     void shift(final SplittableRandom random) {
         earlierNs = random.nextLong(SECOND_NS / perSecond);

@@ -9,6 +9,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Runs a scenario on a cluster, from the first healthy moment to the verdict. */
 public final class ScenarioRun {
@@ -24,6 +25,7 @@ public final class ScenarioRun {
     private final ScenarioEventLog log;
     private final ScenarioStepExecutor script;
     private final OpenLoopWriter traffic;
+    private volatile Supplier<String> activity = () -> "waiting for all members to be healthy";
 
     /** Prepares a run; the caller closes the cluster. */
     public ScenarioRun(final Scenario scenario, final ClusterUnderTest cluster) {
@@ -65,6 +67,7 @@ public final class ScenarioRun {
                 cluster.strike(log.leader(), Fault.TRANSFER);
                 awaitReady(() -> log.groups.get(0).term() > term);
             }
+            activity = () -> "waiting for a random moment to begin";
             traffic.shift(random);
             until(schedule.drawWaitNs(random), () -> false);
         });
@@ -88,6 +91,11 @@ public final class ScenarioRun {
         return false;
     }
 
+    /** Describes what the run is doing, for a line of progress. Any thread may call this. */
+    public String activity() {
+        return activity.get();
+    }
+
     private void awaitReady(final BooleanSupplier also) {
         if (!until(PATIENCE_NS, () -> log.isReady() && also.getAsBoolean())) {
             throw new IllegalStateException("the cluster did not become ready within 3 min, so the"
@@ -96,6 +104,7 @@ public final class ScenarioRun {
     }
 
     private void warmUp() {
+        activity = traffic::describeWarmUp;
         if (!until(PATIENCE_NS, () -> log.isReady() && traffic.warmUp())) {
             throw new IllegalStateException("the cluster was healthy, but its warm-up writes did"
                     + " not finish within 3 min, so the scenario was not run; if it is still"
@@ -108,6 +117,7 @@ public final class ScenarioRun {
             awaitReady(() -> true);
             prelude.run();
             warmUp();
+            activity = () -> "running the scenario's load and steps";
             log.start();
             traffic.start();
             while (cluster.nowNs() - log.startNs() < scenario.lengthNs()) {
@@ -126,6 +136,7 @@ public final class ScenarioRun {
             final long endNs = cluster.nowNs();
             log.end();
             script.mend(ScenarioStep.Mend.ALL);
+            activity = () -> "waiting for the last replies, and reading back every key";
             until(DRAIN_NS, () -> traffic.loop().unanswered() == 0);
             until(DRAIN_NS, traffic.readBack());
             cluster.verify();

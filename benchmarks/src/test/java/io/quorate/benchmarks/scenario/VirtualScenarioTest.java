@@ -71,10 +71,15 @@ class VirtualScenarioTest {
                 response-timeout = "20ms"
                 """).over(NetworkFiles.find("three-regions"));
 
-        final String message =
-                assertThrows(IllegalStateException.class, () -> run(scenario, 1)).getMessage();
+        try (ClusterUnderTest target = ScenarioClusterFactory.virtual(scenario, 1)) {
+            final ScenarioRun run = new ScenarioRun(scenario, target);
 
-        assertTrue(message.contains("raise response-timeout in [load]"), message);
+            final String message = assertThrows(IllegalStateException.class, run::run).getMessage();
+
+            assertTrue(message.contains("raise response-timeout in [load]"), message);
+            assertEquals("warming up, 0 of 2000 writes acknowledged; if this stays at 0, raise"
+                    + " response-timeout in [load]", run.activity());
+        }
     }
 
     @Test
