@@ -134,6 +134,7 @@ final class ScenarioCommand extends Verb {
     @Mixin
     private NetworkOptions networkOptions = new NetworkOptions();
 
+    private final long startNs = System.nanoTime();
     private final StringBuilder told = new StringBuilder();
     private RunPart part;                                // null where nothing is recorded
 
@@ -284,8 +285,8 @@ final class ScenarioCommand extends Verb {
 
     private void requireHealth(final ScenarioRun run) {
         final String advice = "\"quorate status " + where.cluster + "\" shows which are unhealthy";
-        if (!run.awaitHealth(
-                () -> say("waiting up to 3 min for all members to be healthy; " + advice))) {
+        if (!withProgress(run, () -> run.awaitHealth(
+                () -> say("waiting up to 3 min for all members to be healthy; " + advice)))) {
             throw new BadInputException("nothing was done, because not all members of "
                     + where.cluster + " are healthy; " + advice);
         }
@@ -320,9 +321,7 @@ final class ScenarioCommand extends Verb {
     }
 
     /** Prints from another thread, so that a slow terminal cannot delay the measured client. */
-    private ScenarioOutcome withProgress(final ScenarioRun run,
-            final Supplier<ScenarioOutcome> work) {
-        final long startNs = System.nanoTime();
+    private <T> T withProgress(final ScenarioRun run, final Supplier<T> work) {
         final ScheduledExecutorService progress = Executors.newSingleThreadScheduledExecutor();
         final var unused = progress.scheduleWithFixedDelay(() -> {
             final PrintWriter err = spec.commandLine().getErr();

@@ -36,6 +36,8 @@ final class OpenLoopWriter implements AutoCloseable {
     private static final int FIRST_PUTS = 2_000;
     private static final int FIRST_PUTS_OPEN = 32;       // at a time
     private static final long SECOND_NS = 1_000_000_000L;
+    private static final String TIMEOUT_ADVICE =
+            "; response-timeout and call-timeout in [load] must exceed the time of a write";
 
     private final ClusterUnderTest cluster;
     private final ShardRoutingClient clients;
@@ -96,8 +98,10 @@ final class OpenLoopWriter implements AutoCloseable {
         }
         final boolean isOver = firstPuts == FIRST_PUTS && open == 0;
         if (isOver && refusedFirstPuts == FIRST_PUTS) {
-            throw new BadInputException("the cluster does not accept writes, so no fault was"
-                    + " injected: " + refusal.outcome() + " " + refusal.text());
+            final boolean mayBeLate = refusal.outcome() == Outcome.INDETERMINATE
+                    || refusal.outcome() == Outcome.NOT_LEADER;
+            throw new BadInputException("no write was acknowledged, so no fault was injected: "
+                    + refusal.outcome() + (mayBeLate ? TIMEOUT_ADVICE : " " + refusal.text()));
         }
         return isOver;
     }
@@ -106,7 +110,7 @@ final class OpenLoopWriter implements AutoCloseable {
     String describeWarmUp() {
         final int committed = committedFirstPuts.get();
         return "warming up, " + committed + " of " + FIRST_PUTS + " writes acknowledged"
-                + (committed > 0 ? "" : "; if this stays at 0, raise response-timeout in [load]");
+                + (committed > 0 ? "" : TIMEOUT_ADVICE);
     }
 
     private void onFirstReply(final int shard, final Reply reply) {

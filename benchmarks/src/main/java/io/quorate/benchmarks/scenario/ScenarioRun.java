@@ -19,13 +19,15 @@ public final class ScenarioRun {
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(3);
     private static final long PROGRESS_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long DRAIN_NS = 30_000_000_000L;
+    private static final Supplier<String> AWAITING_HEALTH =
+            () -> "waiting for all members to be healthy";
 
     private final Scenario scenario;
     private final ClusterUnderTest cluster;
     private final ScenarioEventLog log;
     private final ScenarioStepExecutor script;
     private final OpenLoopWriter traffic;
-    private volatile Supplier<String> activity = () -> "waiting for all members to be healthy";
+    private volatile Supplier<String> activity = AWAITING_HEALTH;
 
     /** Prepares a run; the caller closes the cluster. */
     public ScenarioRun(final Scenario scenario, final ClusterUnderTest cluster) {
@@ -65,7 +67,7 @@ public final class ScenarioRun {
                     && scenario.shards() == 1 && config.roles().priorities().isEmpty()) {
                 final long term = log.groups.get(0).term();
                 cluster.strike(log.leader(), Fault.TRANSFER);
-                awaitReady(() -> log.groups.get(0).term() > term);
+                prepare(() -> "transferring the leadership", () -> log.groups.get(0).term() > term);
             }
             activity = () -> "waiting for a random moment to begin";
             traffic.shift(random);
@@ -96,27 +98,24 @@ public final class ScenarioRun {
         return activity.get();
     }
 
-    private void awaitReady(final BooleanSupplier also) {
-        if (!until(PATIENCE_NS, () -> log.isReady() && also.getAsBoolean())) {
-            throw new IllegalStateException("the cluster did not become ready within 3 min, so the"
-                    + " scenario was not run");
-        }
-    }
-
-    private void warmUp() {
-        activity = traffic::describeWarmUp;
-        if (!until(PATIENCE_NS, () -> log.isReady() && traffic.warmUp())) {
-            throw new IllegalStateException("the cluster was healthy, but its warm-up writes did"
-                    + " not finish within 3 min, so the scenario was not run; if it is still"
-                    + " healthy, raise response-timeout in [load] above the time of a write");
+    /** Polls {@code isDone} whenever the cluster is ready, until it returns true. */
+    private void prepare(final Supplier<String> what, final BooleanSupplier isDone) {
+        final boolean isInTime = until(PATIENCE_NS, () -> {
+            final boolean isReady = log.isReady();
+            activity = isReady ? what : AWAITING_HEALTH;
+            return isReady && isDone.getAsBoolean();
+        });
+        if (!isInTime) {
+            throw new IllegalStateException("the scenario was not run, because after 3 min it was"
+                    + " still " + activity());
         }
     }
 
     private ScenarioOutcome play(final Runnable prelude) {
         try (traffic) {
-            awaitReady(() -> true);
+            prepare(AWAITING_HEALTH, () -> true);
             prelude.run();
-            warmUp();
+            prepare(traffic::describeWarmUp, traffic::warmUp);
             activity = () -> "running the scenario's load and steps";
             log.start();
             traffic.start();

@@ -62,23 +62,34 @@ class VirtualScenarioTest {
                 near.failoverNs() + " and " + far.failoverNs());
     }
 
+    @ParameterizedTest
+    @CsvSource({"response-timeout, java.lang.IllegalStateException",
+        "call-timeout, io.quorate.server.BadInputException"})
+    void aTimeoutBelowTheTimeOfAWriteIsNamedAsTheCause(final String key,
+            final Class<? extends Exception> thrown) {
+        final Scenario scenario = ScenarioFileParser
+                .parse("hasty", "hasty", "version = 1\n[load]\n" + key + " = '20ms'\n")
+                .over(NetworkFiles.find("three-regions"));
+
+        final String message = assertThrows(thrown, () -> run(scenario, 1)).getMessage();
+
+        assertTrue(message.endsWith("response-timeout and call-timeout in [load] must exceed the"
+                + " time of a write"), message);
+    }
+
     @Test
-    void aResponseTimeoutBelowTheTimeOfAWriteIsNamedAsTheCause() {
-        final Scenario scenario = ScenarioFileParser.parse("hasty", "hasty", """
-                version = 1
-                length = "1s"
-                [load]
-                response-timeout = "20ms"
-                """).over(NetworkFiles.find("three-regions"));
-
+    void aMemberThatFailsDuringTheWarmUpIsNotMistakenForAShortTimeout() {
+        final Scenario scenario = ScenarioFileParser.parse("calm", "calm", "version = 1\n")
+                .over(NetworkFiles.find("three-regions"));
         try (ClusterUnderTest target = ScenarioClusterFactory.virtual(scenario, 1)) {
-            final ScenarioRun run = new ScenarioRun(scenario, target);
+            final ClusterUnderTest cluster = crashingLate(target);
+            final ScenarioRun run = new ScenarioRun(scenario, cluster);
+            assertTrue(run.awaitHealth(() -> {}));
+            cluster.strike(3, Fault.CRASH);
 
-            final String message = assertThrows(IllegalStateException.class, run::run).getMessage();
-
-            assertTrue(message.contains("raise response-timeout in [load]"), message);
-            assertEquals("warming up, 0 of 2000 writes acknowledged; if this stays at 0, raise"
-                    + " response-timeout in [load]", run.activity());
+            assertEquals("the scenario was not run, because after 3 min it was still waiting for"
+                    + " all members to be healthy",
+                    assertThrows(IllegalStateException.class, run::run).getMessage());
         }
     }
 
