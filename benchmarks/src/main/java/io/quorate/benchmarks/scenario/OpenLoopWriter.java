@@ -36,8 +36,6 @@ final class OpenLoopWriter implements AutoCloseable {
     private static final int FIRST_PUTS = 2_000;
     private static final int FIRST_PUTS_OPEN = 32;       // at a time
     private static final long SECOND_NS = 1_000_000_000L;
-    private static final String TIMEOUT_ADVICE =
-            "; response-timeout and call-timeout in [load] must exceed the time of a write";
 
     private final ClusterUnderTest cluster;
     private final ShardRoutingClient clients;
@@ -58,8 +56,7 @@ final class OpenLoopWriter implements AutoCloseable {
     private long earlierNs;
     private int keyOffset;
     private int firstPuts;
-    private int refusedFirstPuts;
-    private Reply refusal;                               // of the last of those
+    private volatile Reply refusal;                      // of the last first put that failed
 
     OpenLoopWriter(final ClusterUnderTest cluster, final Scenario scenario) {
         this.cluster = cluster;
@@ -97,20 +94,27 @@ final class OpenLoopWriter implements AutoCloseable {
                     reply -> onFirstReply(shard, reply));
         }
         final boolean isOver = firstPuts == FIRST_PUTS && open == 0;
-        if (isOver && refusedFirstPuts == FIRST_PUTS) {
-            final boolean mayBeLate = refusal.outcome() == Outcome.INDETERMINATE
-                    || refusal.outcome() == Outcome.NOT_LEADER;
-            throw new BadInputException("no write was acknowledged, so no fault was injected: "
-                    + refusal.outcome() + (mayBeLate ? TIMEOUT_ADVICE : " " + refusal.text()));
+        if (isOver && committedFirstPuts.get() == 0) {
+            throw new BadInputException("this run injected no fault, because all its warm-up"
+                    + " writes failed: " + describeRefusal());
         }
         return isOver;
     }
 
     /** Describes how far the warm-up has come. Any thread may call this. */
     String describeWarmUp() {
-        final int committed = committedFirstPuts.get();
-        return "warming up, " + committed + " of " + FIRST_PUTS + " writes acknowledged"
-                + (committed > 0 ? "" : TIMEOUT_ADVICE);
+        return "warming up, " + committedFirstPuts.get() + " of " + FIRST_PUTS
+                + " writes acknowledged"
+                + (refusal == null ? "" : "; some have failed: " + describeRefusal());
+    }
+
+    private String describeRefusal() {
+        final Reply last = refusal;
+        return last.outcome() + switch (last.outcome()) {
+            case INDETERMINATE, NOT_LEADER ->
+                "; response-timeout and call-timeout in [load] must exceed the time of a write";
+            default -> " " + last.text();
+        };
     }
 
     private void onFirstReply(final int shard, final Reply reply) {
@@ -119,7 +123,6 @@ final class OpenLoopWriter implements AutoCloseable {
             committedFirstPuts.incrementAndGet();
             leaders[shard] = reply.leaderId();
         } else {
-            refusedFirstPuts++;
             refusal = reply;
         }
     }

@@ -106,8 +106,8 @@ public final class ScenarioRun {
             return isReady && isDone.getAsBoolean();
         });
         if (!isInTime) {
-            throw new IllegalStateException("the scenario was not run, because after 3 min it was"
-                    + " still " + activity());
+            throw new IllegalStateException("this run injected no fault, because after 3 min it"
+                    + " was still " + activity());
         }
     }
 

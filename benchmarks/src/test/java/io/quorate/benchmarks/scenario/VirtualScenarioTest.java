@@ -87,8 +87,8 @@ class VirtualScenarioTest {
             assertTrue(run.awaitHealth(() -> {}));
             cluster.strike(3, Fault.CRASH);
 
-            assertEquals("the scenario was not run, because after 3 min it was still waiting for"
-                    + " all members to be healthy",
+            assertEquals("this run injected no fault, because after 3 min it was still waiting"
+                    + " for all members to be healthy",
                     assertThrows(IllegalStateException.class, run::run).getMessage());
         }
     }
