@@ -202,8 +202,12 @@ public final class ClusterRig extends RigMembersView implements ClusterUnderTest
      * their TCP links if the configuration asks for them. Returns the leader.
      */
     public Member awaitLeader() {
-        await("a leader that all members follow", this::isSettled);
-        return leader();
+        final Member[] leader = {null};                  // a second look might find none
+        await("a leader that all members follow", () -> {
+            leader[0] = leader();
+            return isSettledUnder(leader[0]);
+        });
+        return leader[0];
     }
 
     /**

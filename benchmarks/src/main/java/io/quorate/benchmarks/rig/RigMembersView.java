@@ -69,11 +69,10 @@ public abstract class RigMembersView implements RaftGroupView {
     }
 
     /**
-     * Whether the cluster is at rest: all live members follow one leader and have applied its whole
+     * Whether the cluster is at rest: all live members follow the leader and have applied its whole
      * log. Configured TCP links must be open too. Allocates nothing if there are no such links.
      */
-    final boolean isSettled() {
-        final Member leader = leader();
+    final boolean isSettledUnder(final Member leader) {
         if (leader == null || leader.commitIndex() != leader.lastIndex()) {
             return false;
         }

@@ -70,7 +70,8 @@ public final class VoterReplacementTrial implements RepeatableTrial {
         client.sufferOutage(() -> 0);
         rig.await("a leader among the new members", () -> {
             client.step();
-            return rig.leader() != null && rig.leader() != leader;
+            final Member successor = rig.leader();
+            return successor != null && successor != leader;
         });
         gapNs = client.widestGapNs(System.nanoTime());
     }

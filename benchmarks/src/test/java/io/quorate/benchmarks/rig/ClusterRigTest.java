@@ -2,6 +2,7 @@ package io.quorate.benchmarks.rig;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,7 +12,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,6 +56,20 @@ class ClusterRigTest {
 
                 rig.verify();
             }
+        }
+    }
+
+    /** Repeated, because the crash has to fall inside a call. */
+    @RepeatedTest(10)
+    void awaitingALeaderReturnsOneEvenIfItIsLostAtThatMoment() {
+        try (ClusterRig rig = Rigs.launch()) {
+            final Member first = rig.awaitLeader();
+            final CompletableFuture<Void> crash = CompletableFuture.runAsync(first::crash);
+
+            while (!crash.isDone()) {
+                assertNotNull(rig.awaitLeader());
+            }
+            assertNotSame(first, rig.awaitLeader());
         }
     }
 
@@ -241,11 +258,11 @@ class ClusterRigTest {
                 assertTrue(System.nanoTime() - startNs < rig.timeoutNs(), rig::toString);
                 rig.members().forEach(member -> member.node().doWork());
             }
-            assertFalse(rig.isSettled());
+            assertFalse(rig.isSettledUnder(rig.leader()));
             assertFalse(rig.isOfLaterTerm(1, 0));
 
             rig.members().forEach(member -> member.events.look(member.node().raft()));
-            assertTrue(rig.isSettled());
+            assertTrue(rig.isSettledUnder(rig.leader()));
         }
     }
 }

@@ -32,10 +32,11 @@ public final class SofaJRaftPeer extends LocallyStartedPeer<JRaftMember> {
 
     @Override
     public boolean send(final DirectBuffer command, final int offset, final int length) {
-        if (leader() < 0) {
+        final int leader = leader();
+        if (leader < 0) {
             return false;
         }
-        nodes.get(leader()).apply(task(command, offset, length, inbox));
+        nodes.get(leader).apply(task(command, offset, length, inbox));
         return true;
     }
 

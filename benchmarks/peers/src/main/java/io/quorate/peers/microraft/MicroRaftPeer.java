@@ -36,13 +36,13 @@ public final class MicroRaftPeer extends LocallyStartedPeer<MicroRaftMember> {
         }
         settings = timing(config) + "\nspeed of the clock = " + speed(config);
         names.forEach(name -> start(all.get(name)));
-        awaitLeader("MicroRaft");
         ConditionWaiter.await("MicroRaft's leader to accept commands", this::isReady);
     }
 
     /** Whether the leader accepts commands, which it does once its first entry is committed. */
     private boolean isReady() {
-        final CompletableFuture<?> asked = nodes.get(leader()).replicate("are you ready?");
+        final int leader = awaitLeader("MicroRaft");
+        final CompletableFuture<?> asked = nodes.get(leader).replicate("are you ready?");
         return asked.handle((done, failure) -> failure == null).join();
     }
 
@@ -67,11 +67,12 @@ public final class MicroRaftPeer extends LocallyStartedPeer<MicroRaftMember> {
     @Override
     @SuppressWarnings("FutureReturnValueIgnored")       // what completes it is told everything
     public boolean send(final DirectBuffer command, final int offset, final int length) {
-        if (leader() < 0) {
+        final int leader = leader();
+        if (leader < 0) {
             return false;
         }
         final long number = command.getLong(offset);
-        nodes.get(leader()).replicate(bytes(command, offset, length))
+        nodes.get(leader).replicate(bytes(command, offset, length))
                 .whenComplete((done, failure) -> {
                     if (failure == null) {
                         inbox.put(number);

@@ -40,11 +40,11 @@ public final class RatisPeer extends LocallyStartedPeer<RatisMember> {
         for (int node = 0; node < NODES; node++) {
             start(new RatisMember(config, group, peers.get(node), node));
         }
-        awaitLeader("Ratis");
+        final int leader = awaitLeader("Ratis");
         final RaftProperties properties = new RaftProperties();
         RaftClientConfigKeys.Async.setOutstandingRequestsMax(properties, OUTSTANDING);
         client = RaftClient.newBuilder().setProperties(properties).setRaftGroup(group)
-                .setLeaderId(peers.get(leader()).getId())
+                .setLeaderId(peers.get(leader).getId())
                 .setRetryPolicy(RetryPolicies.retryForeverWithSleep(
                         TimeDuration.valueOf(RETRY_MS, TimeUnit.MILLISECONDS)))
                 .build();
