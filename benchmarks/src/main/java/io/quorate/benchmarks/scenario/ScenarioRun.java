@@ -19,15 +19,14 @@ public final class ScenarioRun {
     private static final long PATIENCE_NS = TimeUnit.MINUTES.toNanos(3);
     private static final long PROGRESS_NS = TimeUnit.SECONDS.toNanos(5);
     private static final long DRAIN_NS = 30_000_000_000L;
-    private static final Supplier<String> AWAITING_HEALTH =
-            () -> "waiting for all members to be healthy";
+    private static final String AWAITING_HEALTH = "waiting for all members to be healthy";
 
     private final Scenario scenario;
     private final ClusterUnderTest cluster;
     private final ScenarioEventLog log;
     private final ScenarioStepExecutor script;
     private final OpenLoopWriter traffic;
-    private volatile Supplier<String> activity = AWAITING_HEALTH;
+    private volatile Supplier<String> activity = () -> AWAITING_HEALTH;
 
     /** Prepares a run; the caller closes the cluster. */
     public ScenarioRun(final Scenario scenario, final ClusterUnderTest cluster) {
@@ -102,7 +101,7 @@ public final class ScenarioRun {
     private void prepare(final Supplier<String> what, final BooleanSupplier isDone) {
         final boolean isInTime = until(PATIENCE_NS, () -> {
             final boolean isReady = log.isReady();
-            activity = isReady ? what : AWAITING_HEALTH;
+            activity = isReady ? what : () -> AWAITING_HEALTH;
             return isReady && isDone.getAsBoolean();
         });
         if (!isInTime) {
@@ -113,7 +112,7 @@ public final class ScenarioRun {
 
     private ScenarioOutcome play(final Runnable prelude) {
         try (traffic) {
-            prepare(AWAITING_HEALTH, () -> true);
+            prepare(() -> AWAITING_HEALTH, () -> true);
             prelude.run();
             prepare(traffic::describeWarmUp, traffic::warmUp);
             activity = () -> "running the scenario's load and steps";
