@@ -275,7 +275,7 @@ public final class Member implements Agent {
     }
 
     /** Returns whether this member's configuration includes the id {@code member}. */
-    boolean isInConfiguration(final int member) {
+    public boolean isInConfiguration(final int member) {
         final NodeAgent alive = node;
         return alive != null && alive.membership().configuration().member(member) != null;
     }

@@ -106,12 +106,6 @@ public abstract class RigMembersView implements RaftGroupView {
         return members.stream().filter(member -> isActiveMember(member, leader)).toList();
     }
 
-    /** Whether the newest leader's configuration has this member. */
-    public boolean isMember(final Member member) {
-        final Member leader = leader();
-        return leader != null && leader.isInConfiguration(member.id());
-    }
-
     /**
      * All changes of role, term and leader since that time, in the order in which they happened.
      */

@@ -193,13 +193,18 @@ public final class OpenLoopClient implements FailoverTimer.Load {
     }
 
     /**
-     * Checks that every member has applied all commands acknowledged since the last call.
+     * Waits for a leader, and checks that every member of its configuration has applied all
+     * commands acknowledged since the last call.
      *
      * @throws io.quorate.benchmarks.rig.SafetyViolation if an acknowledged command was lost
      */
     public void verify() {
+        final Member settled = rig.awaitLeader();
         for (final Member member : rig.members()) {
-            for (int i = 0; rig.isMember(member) && i < acknowledged.size(); i += 2) {
+            if (!settled.isInConfiguration(member.id())) {
+                continue;
+            }
+            for (int i = 0; i < acknowledged.size(); i += 2) {
                 member.history().requireHolds(acknowledged.getLong(i + 1),
                         acknowledged.getLong(i));
             }

@@ -77,7 +77,7 @@ public final class VoterReplacementTrial implements RepeatableTrial {
     }
 
     private List<Wanted> others() {
-        return rig.members().stream().filter(member -> !rig.isMember(member))
+        return rig.members().stream().filter(member -> !leader.isInConfiguration(member.id()))
                 .map(member -> new Wanted(member.id(), MemberRole.VOTER,
                         Configuration.DEFAULT_PRIORITY, "")).toList();
     }

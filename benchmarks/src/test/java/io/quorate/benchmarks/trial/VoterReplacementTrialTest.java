@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.rig.ClusterRig;
+import io.quorate.benchmarks.rig.Member;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.results.run.Measure;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ class VoterReplacementTrialTest {
                 replacement.perform();
                 assertTrue(replacement.recover().times().containsKey(Measure.CHANGE_NS));
                 assertEquals(i % 2 == 0 ? 0 : 3, rig.members().stream().limit(3)
-                        .filter(rig::isMember).count());
+                        .map(Member::id).filter(rig.awaitLeader()::isInConfiguration).count());
             }
         }
     }
