@@ -72,8 +72,14 @@ public final class RecordingStateMachine implements StateMachine {
         }
     }
 
-    private boolean remembers(final long index) {
+    /** Whether the command at that index is known: it is recent, and came in no snapshot. */
+    boolean remembers(final long index) {
         return index > lastIndex - REMEMBERED && index >= knownFrom && index <= lastIndex;
+    }
+
+    /** A snapshot brings the hash at its last index, though not the command there. */
+    private boolean hasHashAt(final long index) {
+        return index > lastIndex - REMEMBERED && index >= knownFrom - 1;
     }
 
     @Override
@@ -123,11 +129,11 @@ public final class RecordingStateMachine implements StateMachine {
 
     /**
      * Checks that the member applied command {@code number} at {@code index}, as the client was
-     * told.
+     * told. If it no longer {@link #remembers} that index, checks only that it has got that far.
      *
      * @throws SafetyViolation if it applied another command there, or none
      */
-    public void requireHolds(final long index, final long number) {
+    void requireHolds(final long index, final long number) {
         if (index > lastIndex) {
             throw new SafetyViolation("lost: command " + number + " was acknowledged at index "
                     + index + ", but member " + member + " has only applied up to index "
@@ -147,7 +153,7 @@ public final class RecordingStateMachine implements StateMachine {
      */
     void requireAgrees(final RecordingStateMachine other) {
         final long common = Math.min(lastIndex, other.lastIndex);
-        if (remembers(common) && other.remembers(common)
+        if (hasHashAt(common) && other.hasHashAt(common)
                 && histories[(int) common & MASK] != other.histories[(int) common & MASK]) {
             throw new SafetyViolation("members " + member + " and " + other.member
                     + " applied different commands up to index " + common);

@@ -150,8 +150,7 @@ public final class FailoverTrial implements RepeatableTrial {
     public Result recover() {
         if (!isStruck) {
             client.drain();
-            rig.verify();
-            client.verify();
+            client.acknowledged().verify();
             return Result.MISSED;
         }
         awaitUsualLatency();
@@ -167,8 +166,7 @@ public final class FailoverTrial implements RepeatableTrial {
         if (fault.endsProcess()) {
             rig.mend(victim.id(), fault);
         }
-        rig.verify();
-        client.verify();
+        client.acknowledged().verify();
         // Only a cluster at rest has surely recorded all of its election.
         return new Result(ElectionPhases.of(rig.eventsSince(faultNs), faultNs, outage.recoveredNs())
                 .filter(phases -> !rig.wasElectingAt(faultNs))

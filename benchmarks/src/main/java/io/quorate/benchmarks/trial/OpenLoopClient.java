@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.trial;
 
 import io.quorate.benchmarks.load.OpenLoop;
+import io.quorate.benchmarks.rig.AcknowledgedCommands;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.Member;
 import io.quorate.client.QuorateClient;
@@ -10,7 +11,6 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
-import org.agrona.collections.LongArrayList;
 import org.agrona.collections.LongLongConsumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -37,7 +37,7 @@ public final class OpenLoopClient implements FailoverTimer.Load {
     private final UnsafeBuffer command;
     private final QuorateClient client;
     private final RecoveryTimeMeter brownout = new RecoveryTimeMeter(this::isAnyDueBefore);
-    private final LongArrayList acknowledged = new LongArrayList();      // number, index, ...
+    private final AcknowledgedCommands acknowledged;
     private long oldest;                                     // all before it were committed
     private Member leader;
     private FailoverTimer outage;                            // a new one with each start
@@ -56,6 +56,7 @@ public final class OpenLoopClient implements FailoverTimer.Load {
                     "rate must be 1 to " + RATE_MAX + " requests per second, not " + ratePerSecond);
         }
         this.rig = rig;
+        acknowledged = new AcknowledgedCommands(rig);
         this.ratePerSecond = ratePerSecond;
         this.command = new UnsafeBuffer(ByteBuffer.allocateDirect(rig.config().payload()));
         client = rig.client().window(WINDOW).callTimeout(GIVE_UP)
@@ -113,6 +114,7 @@ public final class OpenLoopClient implements FailoverTimer.Load {
             leader = rig.leader();
             brownout.upset();
         }
+        acknowledged.checkOld();
         return client.doWork();
     }
 
@@ -128,7 +130,7 @@ public final class OpenLoopClient implements FailoverTimer.Load {
         if (outcome != Outcome.COMMITTED) {
             return;                                          // given up, or in doubt for good
         }
-        acknowledge(FIRST_NUMBER + number, index);
+        acknowledged.add(FIRST_NUMBER + number, index);
         widestGapNs = Math.max(widestGapNs, nowNs - committedNs);
         committedNs = nowNs;
         final long due = loop.dueNs(number);
@@ -186,30 +188,9 @@ public final class OpenLoopClient implements FailoverTimer.Load {
         });
     }
 
-    /** Notes that a command was acknowledged at an index. */
-    void acknowledge(final long number, final long index) {
-        acknowledged.addLong(number);
-        acknowledged.addLong(index);
-    }
-
-    /**
-     * Waits for a leader, and checks that every member of its configuration has applied all
-     * commands acknowledged since the last call.
-     *
-     * @throws io.quorate.benchmarks.rig.SafetyViolation if an acknowledged command was lost
-     */
-    public void verify() {
-        final Member settled = rig.awaitLeader();
-        for (final Member member : rig.members()) {
-            if (!settled.isInConfiguration(member.id())) {
-                continue;
-            }
-            for (int i = 0; i < acknowledged.size(); i += 2) {
-                member.history().requireHolds(acknowledged.getLong(i + 1),
-                        acknowledged.getLong(i));
-            }
-        }
-        acknowledged.clear();
+    /** Returns the commands that were acknowledged to this client, to check that none is lost. */
+    AcknowledgedCommands acknowledged() {
+        return acknowledged;
     }
 
     @Override

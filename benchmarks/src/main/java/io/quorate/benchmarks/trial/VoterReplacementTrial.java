@@ -3,10 +3,12 @@ package io.quorate.benchmarks.trial;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.Member;
 import io.quorate.node.ChangeAnswer;
+import io.quorate.raft.ChangeState;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange.Wanted;
 import io.quorate.raft.MembershipChange;
+import io.quorate.raft.Refusal;
 import io.quorate.results.run.Measure;
 import java.util.List;
 import java.util.Map;
@@ -64,9 +66,7 @@ public final class VoterReplacementTrial implements RepeatableTrial {
             return answer.isDone();
         });
         changeNs = System.nanoTime() - fromNs;
-        if (!answer.join().isDone()) {
-            throw new IllegalStateException("the members were not replaced: " + answer.join());
-        }
+        requireDone(answer.join());
         client.sufferOutage(() -> 0);
         rig.await("a leader among the new members", () -> {
             client.step();
@@ -74,6 +74,16 @@ public final class VoterReplacementTrial implements RepeatableTrial {
             return successor != null && successor != leader;
         });
         gapNs = client.widestGapNs(System.nanoTime());
+    }
+
+    private static void requireDone(final ChangeAnswer answer) {
+        if (answer.state() == ChangeState.LOST || answer.code() == Refusal.NOT_LEADER) {
+            throw new IllegalStateException("the leader lost its leadership before it had replaced"
+                    + " the members, so the change cannot be timed: raise electionTimeoutMinMs and"
+                    + " electionTimeoutMaxMs, or run on a quieter machine");
+        } else if (!answer.isDone()) {
+            throw new IllegalStateException("the members were not replaced: " + answer);
+        }
     }
 
     private List<Wanted> others() {
@@ -90,8 +100,7 @@ public final class VoterReplacementTrial implements RepeatableTrial {
     @Override
     public Result recover() {
         client.drain();
-        rig.verify();
-        client.verify();
+        client.acknowledged().verify();
         return new Result(Map.of(Measure.CHANGE_NS, changeNs, Measure.COMMIT_GAP_NS, gapNs),
                 List.of());
     }

@@ -45,6 +45,17 @@ class RecordingStateMachineTest {
     }
 
     @Test
+    void aMemberThatHasOnlyASnapshotIsComparedToo() {
+        final RecordingStateMachine restored = new RecordingStateMachine(3);
+        apply(one, 1, 10);
+        apply(two, 1, 99);
+        restored.restore(two.encode(), 0);
+
+        assertDoesNotThrow(() -> two.requireAgrees(restored));
+        assertThrows(SafetyViolation.class, () -> one.requireAgrees(restored));
+    }
+
+    @Test
     void whatIsFedAgainCountsOnceAndMustBeTheSame() {
         apply(one, 1, 10);
         apply(one, 2, 11);

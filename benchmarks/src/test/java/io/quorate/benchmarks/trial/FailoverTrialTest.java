@@ -181,7 +181,7 @@ class FailoverTrialTest {
             final FailoverTrial failover = new FailoverTrial(rig, Fault.CRASH, 1000, 42);
             failover.prepare();
             failover.perform();
-            failover.client().acknowledge(4711, 1);      // which nobody ever took
+            failover.client().acknowledged().add(4711, 1);      // which nobody ever took
 
             final String message =
                     assertThrows(SafetyViolation.class, failover::recover).getMessage();
