@@ -147,12 +147,12 @@ public final class RecordingStateMachine implements StateMachine {
     }
 
     /**
-     * Checks that both members applied the same commands, up to the lower of their last indexes.
+     * Checks that both members applied the same commands, up to an index that both have published.
      *
      * @throws SafetyViolation if they did not
      */
-    void requireAgrees(final RecordingStateMachine other) {
-        final long common = Math.min(lastIndex, other.lastIndex);
+    void requireAgrees(final RecordingStateMachine other, final long upTo) {
+        final long common = Math.min(upTo, Math.min(lastIndex, other.lastIndex));
         if (hasHashAt(common) && other.hasHashAt(common)
                 && histories[(int) common & MASK] != other.histories[(int) common & MASK]) {
             throw new SafetyViolation("members " + member + " and " + other.member

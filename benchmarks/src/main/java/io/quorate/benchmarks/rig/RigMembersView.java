@@ -119,11 +119,15 @@ public abstract class RigMembersView implements RaftGroupView {
         return members.stream().anyMatch(member -> member.events.wasElectingAt(atNs));
     }
 
-    /** Throws a {@link SafetyViolation} if two live members applied different commands. */
+    /**
+     * Throws a {@link SafetyViolation} if two members applied different commands. Crashed and
+     * removed members count too, as all the others may have restored one faulty snapshot.
+     */
     final void requireAgreement() {
-        for (final Member a : alive()) {
-            for (final Member b : alive()) {
-                a.history().requireAgrees(b.history());
+        for (final Member a : members) {
+            for (final Member b : members) {
+                a.history().requireAgrees(b.history(),
+                        Math.min(a.appliedIndex(), b.appliedIndex()));
             }
         }
     }

@@ -107,8 +107,9 @@ public final class OpenLoopClient implements FailoverTimer.Load {
     public int step() {
         loop.step(System.nanoTime());
         if (loop.unanswered() > UNANSWERED_MAX) {
-            throw new IllegalStateException(UNANSWERED_MAX + " requests are unanswered; lower the"
-                    + " rate, or find out why the cluster does not recover: " + rig);
+            throw new IllegalStateException(UNANSWERED_MAX + " requests are unanswered, because"
+                    + " the cluster is too slow for " + ratePerSecond + " a second or has been"
+                    + " unavailable too long; lower the rate: " + rig);
         }
         if (rig.leader() != leader) {
             leader = rig.leader();

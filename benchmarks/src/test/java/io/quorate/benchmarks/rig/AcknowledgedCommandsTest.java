@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.load.ClosedLoop;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -50,6 +51,19 @@ class AcknowledgedCommandsTest {
         final String message =
                 assertThrows(IllegalStateException.class, acknowledged::verify).getMessage();
         assertTrue(message.contains("no member remembers index"), message);
+    }
+
+    @Test
+    void aFaultySnapshotOnAllRemainingMembersIsFoundByTheOneThatIsGone() {
+        final UnsafeBuffer emptyState = new RecordingStateMachine(1).encode();
+        emptyState.putLong(0, commit(10));
+        rig.crash(rig.awaitLeader());
+        rig.members().stream().filter(Member::isAlive)
+                .forEach(member -> member.history().restore(emptyState, 0));
+
+        final String message =
+                assertThrows(SafetyViolation.class, acknowledged::verify).getMessage();
+        assertTrue(message.contains("applied different commands"), message);
     }
 
     /** Returns the index of the last command. */

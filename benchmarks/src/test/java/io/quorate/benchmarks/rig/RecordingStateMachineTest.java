@@ -19,8 +19,8 @@ class RecordingStateMachineTest {
         apply(two, 2, 10);
         apply(two, 3, 11);
 
-        assertDoesNotThrow(() -> one.requireAgrees(two));
-        assertDoesNotThrow(() -> two.requireAgrees(one));
+        assertDoesNotThrow(() -> one.requireAgrees(two, Long.MAX_VALUE));
+        assertDoesNotThrow(() -> two.requireAgrees(one, Long.MAX_VALUE));
         assertEquals(3, one.applied());
     }
 
@@ -31,7 +31,7 @@ class RecordingStateMachineTest {
         apply(one, 2, 11);
         apply(two, 2, 11);
 
-        assertThrows(SafetyViolation.class, () -> one.requireAgrees(two));
+        assertThrows(SafetyViolation.class, () -> one.requireAgrees(two, Long.MAX_VALUE));
     }
 
     @Test
@@ -41,7 +41,7 @@ class RecordingStateMachineTest {
         apply(one, 3, 11);
         apply(two, 3, 11);
 
-        assertThrows(SafetyViolation.class, () -> one.requireAgrees(two));
+        assertThrows(SafetyViolation.class, () -> one.requireAgrees(two, Long.MAX_VALUE));
     }
 
     @Test
@@ -51,8 +51,8 @@ class RecordingStateMachineTest {
         apply(two, 1, 99);
         restored.restore(two.encode(), 0);
 
-        assertDoesNotThrow(() -> two.requireAgrees(restored));
-        assertThrows(SafetyViolation.class, () -> one.requireAgrees(restored));
+        assertDoesNotThrow(() -> two.requireAgrees(restored, Long.MAX_VALUE));
+        assertThrows(SafetyViolation.class, () -> one.requireAgrees(restored, Long.MAX_VALUE));
     }
 
     @Test
