@@ -1,7 +1,10 @@
 package io.quorate.benchmarks;
 
+import io.quorate.benchmarks.load.RecordedClosedLoop;
+import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.RigConfig;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * The pace of the closed loop that runs while a snapshot or a catch-up is timed. Over a network
@@ -18,10 +21,29 @@ record BackgroundLoadPace(int step, long baseline, int fillWindow) {
     private static final int FILL_WINDOW = 1024;
     private static final int DISTANT_FILL_WINDOW = 32_768;
     private static final int FILL_WINDOWS_MIN = 100;
+    private static final int MINUTES_MAX = 5;            // JMH interrupts an iteration after ten
 
     /** Returns the window for that many commands. A loop can commit one window too many. */
     int windowToFill(final int commands) {
-        return Math.max(FILL_WINDOW, Math.min(fillWindow, commands / FILL_WINDOWS_MIN));
+        return Math.max(1, Math.min(fillWindow, commands / FILL_WINDOWS_MIN));
+    }
+
+    /**
+     * Runs the load until a condition holds. The load itself fails only if commits stop.
+     *
+     * @param what names the condition, for the exception
+     * @throws IllegalStateException if it does not hold within {@value #MINUTES_MAX} minutes
+     */
+    void runUntil(final ClusterRig rig, final RecordedClosedLoop load, final String what,
+            final BooleanSupplier condition) {
+        final long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(MINUTES_MAX);
+        do {
+            if (System.nanoTime() - deadlineNs > 0) {
+                throw new IllegalStateException("waited " + MINUTES_MAX + " minutes for " + what
+                        + " while commits went on; try a smaller window, or less data; " + rig);
+            }
+            load.complete(step);
+        } while (!condition.getAsBoolean());
     }
 
     static BackgroundLoadPace of(final RigConfig config, final int window) {

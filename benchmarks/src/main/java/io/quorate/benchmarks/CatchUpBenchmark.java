@@ -3,7 +3,6 @@ package io.quorate.benchmarks;
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.load.RecordedClosedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
-import io.quorate.benchmarks.rig.Member;
 import io.quorate.benchmarks.rig.MemberLoadTarget;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -28,12 +27,13 @@ import org.openjdk.jmh.infra.IterationParams;
  * commands outstanding at the leader ({@link #catchUp}). The {@link #baseline} is the time of
  * 5,000 windows of commands with all members running, or of fewer over a network.
  *
- * <p>The score is the time from the follower's first duty cycle until it has applied as much as the
- * others. It includes its new connections and the leader's search for the end of its log;
- * {@code behind} divided by it is the rate. Expect half of {@link FloorBenchmark}'s rate, and a p99
- * of the commits meanwhile (in the run's folder) within three times the baseline's. With
- * {@code threading=inline} the follower's work also delays the leader, unlike on separate machines.
- * The follower's log is opened on that thread too, so the timeouts are long.
+ * <p>The score is the time from the follower's first duty cycle until it has applied all that it
+ * missed, and lags no more than is usual under load. It includes its new connections and the
+ * leader's search for the end of its log; {@code behind} divided by it is the rate. Expect half of
+ * {@link FloorBenchmark}'s rate, and a p99 of the commits meanwhile (in the run's folder) within
+ * three times the baseline's. With {@code threading=inline} the follower's work also delays the
+ * leader, unlike on separate machines. The follower's log is opened on that thread too, so the
+ * timeouts are long.
  *
  * <p>The first three or four measurements take twice as long, as the code for catching up runs at
  * no other time and is not compiled yet. The warm-up covers them, since the floor is measured with
@@ -47,8 +47,6 @@ import org.openjdk.jmh.infra.IterationParams;
 @Warmup(iterations = 12)
 @Measurement(iterations = 5)
 public class CatchUpBenchmark extends ClusterParams {
-    private static final int NEARLY = 1024;               // entries within which it has caught up
-
     @Param({"50"})
     public int heartbeatMs;
 
@@ -67,14 +65,14 @@ public class CatchUpBenchmark extends ClusterParams {
     @Param({"inline"})
     public String threading;
 
-    private ClusterRig rig;
+    ClusterRig rig;
+
     private BackgroundLoadPace pace;
     private MemberLoadTarget liveTarget;
     private MemberLoadTarget fastTarget;
     private RecordedClosedLoop live;
     private ClosedLoop fast;
-    private Member leader;
-    private Member away;
+    private LaggingFollower away;
     private boolean isCatchUp;
 
     @Setup(Level.Trial)
@@ -97,13 +95,10 @@ public class CatchUpBenchmark extends ClusterParams {
     public void prepare() {
         if (isCatchUp) {
             rig.prepareRestarts(() -> {});
-            leader = liveTarget.member();
-            away = rig.members().stream().filter(member -> member != leader).findFirst()
-                    .orElseThrow();
-            rig.crash(away);
+            away = LaggingFollower.crash(rig, liveTarget.member(), window);
             fast.complete(behind);
             fast.drain();
-            rig.restart(away);
+            away.restart();
         }
         live.beginAtOnce();
     }
@@ -115,9 +110,7 @@ public class CatchUpBenchmark extends ClusterParams {
 
     @Benchmark
     public void catchUp() {
-        do {
-            live.complete(pace.step());
-        } while (away.appliedIndex() < leader.commitIndex() - NEARLY);
+        pace.runUntil(rig, live, "the follower to catch up", away::hasCaughtUp);
     }
 
     @TearDown(Level.Iteration)

@@ -42,7 +42,7 @@ import org.openjdk.jmh.infra.IterationParams;
 @Warmup(iterations = 2)
 @Measurement(iterations = 10)
 public class SnapshotBenchmark extends LoadParams {
-    private static final int NEARLY = 1024;               // entries within which it has caught up
+    private static final int COMMANDS_BEFORE = 1024;      // of each iteration
 
     @Param({"1"})
     public int window;
@@ -50,13 +50,12 @@ public class SnapshotBenchmark extends LoadParams {
     @Param({"256"})
     public int megabytes;
 
-    private ClusterRig rig;
+    ClusterRig rig;
+
     private BackgroundLoadPace pace;
     private MemberLoadTarget target;
     private RecordedClosedLoop client;
-    private Member leader;
-    private Member away;
-    private long awayCovered;                             // index of its own snapshot at the crash
+    private LaggingFollower away;
     private boolean isInstall;
 
     @Setup(Level.Trial)
@@ -68,23 +67,27 @@ public class SnapshotBenchmark extends LoadParams {
         client = new RecordedClosedLoop(isInstall ? "snapshot-installed"
                 : params.getBenchmark().endsWith(".taken") ? "snapshot-taken" : "snapshot-none",
                 params, target, window, payload);
+        if (isInstall) {
+            rig.prepareRestarts(() -> {});
+        }
     }
 
-    /** Crashes a member, and purges the entries that it will need from the leader's log. */
+    /**
+     * Crashes a member, and purges the entries that it will need from all other logs, because any
+     * member may lead by the time it is back.
+     */
     @Setup(Level.Iteration)
     public void prepare() {
-        client.complete(rig.config().network().isNone() ? NEARLY : window);
-        leader = target.member();
+        client.complete(rig.config().network().isNone() ? COMMANDS_BEFORE : window);
         if (isInstall) {
-            away = rig.members().stream().filter(member -> member != leader).findFirst()
-                    .orElseThrow();
-            awayCovered = away.snapshotIndex();
-            rig.crash(away);
-            while (leader.lowestIndex() <= away.lastIndex() + 1) {
-                fillOverNetwork();
-                takeSnapshot();
+            away = LaggingFollower.crash(rig, target.member(), window);
+            for (final Member member : rig.members()) {
+                while (away.canCatchUpFromLogOf(member)) {
+                    fillOverNetwork();
+                    takeSnapshot(member);
+                }
             }
-            rig.restart(away);
+            away.restart();
         }
         client.beginAtOnce();
     }
@@ -108,24 +111,21 @@ public class SnapshotBenchmark extends LoadParams {
 
     @Benchmark
     public void taken() {
-        takeSnapshot();
+        takeSnapshot(target.member());
     }
 
-    private void takeSnapshot() {
-        client.complete(pace.step());
-        final long before = leader.snapshotIndex();
-        leader.node().takeSnapshot();
-        while (leader.snapshotIndex() == before) {
-            client.complete(pace.step());
-        }
+    private void takeSnapshot(final Member member) {
+        final long before = member.snapshotIndex();
+        pace.runUntil(rig, client, "an entry after the last snapshot",
+                () -> member.appliedIndex() > before);
+        member.node().takeSnapshot();
+        pace.runUntil(rig, client, "a snapshot", () -> member.snapshotIndex() > before);
     }
 
     @Benchmark
     public void installed() {
-        while (away.snapshotIndex() == awayCovered
-                || away.appliedIndex() < leader.commitIndex() - NEARLY) {
-            client.complete(pace.step());
-        }
+        pace.runUntil(rig, client, "the follower to install a snapshot and catch up",
+                away::hasCaughtUp);
     }
 
     @TearDown(Level.Iteration)

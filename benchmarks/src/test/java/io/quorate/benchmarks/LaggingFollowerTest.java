@@ -1,0 +1,94 @@
+package io.quorate.benchmarks;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.benchmarks.rig.ClusterRig;
+import io.quorate.benchmarks.rig.Member;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.openjdk.jmh.annotations.Mode;
+import org.openjdk.jmh.infra.BenchmarkParams;
+import org.openjdk.jmh.infra.IterationParams;
+import org.openjdk.jmh.runner.IterationType;
+import org.openjdk.jmh.runner.WorkloadParams;
+import org.openjdk.jmh.runner.options.TimeValue;
+
+@Timeout(120)
+class LaggingFollowerTest {
+    private static final int PAYLOAD = 1024;
+
+    @Test
+    void aSnapshotIsInstalledEvenIfAnotherMemberLeadsByThen() {
+        final SnapshotBenchmark benchmark = new SnapshotBenchmark();
+        benchmark.window = 64;
+        benchmark.payload = PAYLOAD;
+        benchmark.start(params(SnapshotBenchmark.class.getName() + ".installed", 1));
+        try {
+            benchmark.prepare();
+            final ClusterRig rig = benchmark.rig;
+            final Member away = furthestBehind(rig);
+            rig.await("a leader", () -> rig.leader() != null);
+            rig.crash(rig.leader());
+
+            benchmark.installed();
+
+            assertTrue(away.snapshotIndex() > 0, rig.toString());
+        } finally {
+            benchmark.stop();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {10, 500})
+    void aFollowerThatMissedFewEntriesIsTimedUntilItHasThemAll(final int behind) {
+        final CatchUpBenchmark benchmark = new CatchUpBenchmark();
+        benchmark.window = 1;
+        benchmark.payload = PAYLOAD;
+        benchmark.behind = behind;
+        benchmark.start(params(CatchUpBenchmark.class.getName() + ".catchUp", 0));
+        try {
+            benchmark.prepare();
+            final Member away = furthestBehind(benchmark.rig);
+
+            benchmark.catchUp();
+
+            assertTrue(away.history().applied() >= behind, benchmark.rig.toString());
+        } finally {
+            benchmark.stop();
+        }
+    }
+
+    @Test
+    void theWindowThatFillsTheLogOvershootsByAtMostOnePercent() {
+        final BackgroundLoadPace pace = new BackgroundLoadPace(16, 0, 1024);
+
+        assertEquals(1, pace.windowToFill(0));
+        assertEquals(5, pace.windowToFill(500));
+        assertEquals(1024, pace.windowToFill(1_000_000));
+    }
+
+    private static Member furthestBehind(final ClusterRig rig) {
+        return rig.members().stream().min(Comparator.comparingLong(Member::lastIndex))
+                .orElseThrow();
+    }
+
+    private static BenchmarkParams params(final String benchmark, final int megabytes) {
+        final WorkloadParams workload = new WorkloadParams();
+        Map.of("transport", "loopback", "storage", "mapped", "threading", "inline",
+                "payload", PAYLOAD, "megabytes", megabytes, "heartbeatMs", 50,
+                "electionTimeoutMinMs", 500, "electionTimeoutMaxMs", 1000)
+                .forEach((key, value) -> workload.put(key, value.toString(), 0));
+        final IterationParams once =
+                new IterationParams(IterationType.WARMUP, 1, TimeValue.NONE, 1);
+        return new BenchmarkParams(benchmark, "", false, 1, new int[] {1}, List.of(), 1, 0, once,
+                once, Mode.SingleShotTime, workload, TimeUnit.SECONDS, 1, "", List.of(), "", "", "",
+                "", TimeValue.NONE);
+    }
+}
