@@ -1,10 +1,13 @@
 package io.quorate.benchmarks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.Member;
+import io.quorate.benchmarks.rig.MemberLoadTarget;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -62,6 +65,21 @@ class LaggingFollowerTest {
             assertTrue(away.history().applied() >= behind, benchmark.rig.toString());
         } finally {
             benchmark.stop();
+        }
+    }
+
+    @Test
+    void aFollowerHasNotCaughtUpWhileItLacksOneEntryThatItMissed() {
+        final BenchmarkParams params = params(CatchUpBenchmark.class.getName() + ".catchUp", 0);
+        try (ClusterRig rig = ClusterParams.launch(params);
+                MemberLoadTarget target = MemberLoadTarget.commands(rig, 1)) {
+            final LaggingFollower away = LaggingFollower.crash(rig, target.member(), 1);
+            new ClosedLoop(target, 1, PAYLOAD).complete(1);
+            away.restart();
+
+            assertFalse(away.hasCaughtUp(), rig.toString());
+            rig.awaitLeader();
+            assertTrue(away.hasCaughtUp(), rig.toString());
         }
     }
 
