@@ -20,13 +20,7 @@ record BackgroundLoadPace(int step, long baseline, int fillWindow) {
     private static final long BASELINE_NS = TimeUnit.SECONDS.toNanos(5);     // over a network
     private static final int FILL_WINDOW = 1024;
     private static final int DISTANT_FILL_WINDOW = 32_768;
-    private static final int FILL_WINDOWS_MIN = 100;
     private static final int MINUTES_MAX = 5;            // JMH interrupts an iteration after ten
-
-    /** Returns the window for that many commands. A loop can commit one window too many. */
-    int windowToFill(final int commands) {
-        return Math.max(1, Math.min(fillWindow, commands / FILL_WINDOWS_MIN));
-    }
 
     /**
      * Runs the load until a condition holds. The load itself fails only if commits stop.

@@ -80,8 +80,8 @@ public class CatchUpBenchmark extends ClusterParams {
         rig = launch(params);
         pace = BackgroundLoadPace.of(rig.config(), window);
         liveTarget = MemberLoadTarget.commands(rig, window);
-        fastTarget = MemberLoadTarget.commands(rig, pace.windowToFill(behind));
-        fast = new ClosedLoop(fastTarget, pace.windowToFill(behind), payload);
+        fastTarget = MemberLoadTarget.commands(rig, pace.fillWindow());
+        fast = new ClosedLoop(fastTarget, pace.fillWindow(), payload);
         isCatchUp = params.getBenchmark().endsWith(".catchUp");
         live = new RecordedClosedLoop(isCatchUp ? "catch-up" : "catch-up-none", params, liveTarget,
                 window,
@@ -96,8 +96,7 @@ public class CatchUpBenchmark extends ClusterParams {
         if (isCatchUp) {
             rig.prepareRestarts(() -> {});
             away = LaggingFollower.crash(rig, liveTarget.member(), window);
-            fast.complete(behind);
-            fast.drain();
+            fast.completeExactly(behind);
             away.restart();
         }
         live.beginAtOnce();

@@ -49,7 +49,7 @@ class LaggingFollowerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {10, 500})
+    @ValueSource(ints = {10, 500, 3000})
     void aFollowerThatMissedFewEntriesIsTimedUntilItHasThemAll(final int behind) {
         final CatchUpBenchmark benchmark = new CatchUpBenchmark();
         benchmark.window = 1;
@@ -68,6 +68,21 @@ class LaggingFollowerTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {0, 10, 3000})
+    void aWideWindowFillsTheLogWithExactlyTheMissedCommands(final int behind) {
+        final BenchmarkParams params = params(CatchUpBenchmark.class.getName() + ".catchUp", 0);
+        try (ClusterRig rig = ClusterParams.launch(params);
+                MemberLoadTarget target = MemberLoadTarget.commands(rig, 1024)) {
+            final ClosedLoop loop = new ClosedLoop(target, 1024, PAYLOAD);
+
+            loop.completeExactly(behind);
+
+            assertEquals(behind, loop.offered());
+            assertEquals(behind, target.completed());
+        }
+    }
+
     @Test
     void aFollowerHasNotCaughtUpWhileItLacksOneEntryThatItMissed() {
         final BenchmarkParams params = params(CatchUpBenchmark.class.getName() + ".catchUp", 0);
@@ -81,15 +96,6 @@ class LaggingFollowerTest {
             rig.awaitLeader();
             assertTrue(away.hasCaughtUp(), rig.toString());
         }
-    }
-
-    @Test
-    void theWindowThatFillsTheLogOvershootsByAtMostOnePercent() {
-        final BackgroundLoadPace pace = new BackgroundLoadPace(16, 0, 1024);
-
-        assertEquals(1, pace.windowToFill(0));
-        assertEquals(5, pace.windowToFill(500));
-        assertEquals(1024, pace.windowToFill(1_000_000));
     }
 
     private static Member furthestBehind(final ClusterRig rig) {

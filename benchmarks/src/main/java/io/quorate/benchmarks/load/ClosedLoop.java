@@ -39,7 +39,18 @@ public final class ClosedLoop extends TimedLoadLoop {
         goal += commands;
         begin();
         while (completed < goal) {
-            fill();
+            fill(window);
+            target.turn();
+            recordCompleted();
+        }
+    }
+
+    /** Offers exactly {@code commands} more commands, and runs until none is outstanding. */
+    public void completeExactly(final long commands) {
+        goal = offered + commands;
+        begin();
+        while (completed < goal) {
+            fill(Math.min(window, goal - completed));
             target.turn();
             recordCompleted();
         }
@@ -59,12 +70,7 @@ public final class ClosedLoop extends TimedLoadLoop {
 
     @Override
     public void drain() {
-        begin();
-        while (completed < offered) {
-            target.turn();
-            recordCompleted();
-        }
-        goal = completed;
+        completeExactly(0);
     }
 
     private void begin() {
@@ -72,8 +78,8 @@ public final class ClosedLoop extends TimedLoadLoop {
         progressNs = nowNs;
     }
 
-    private void fill() {
-        while (offered - completed < window && offer(offered)) {
+    private void fill(final long outstanding) {
+        while (offered - completed < outstanding && offer(offered)) {
             offeredAtNs[slot(offered)] = nowNs;
             offered++;
         }
