@@ -55,7 +55,7 @@ final class ExperimentCommand extends Verb {
     private static final double ROUND_TRIP_MS_PER_SCALE = 35;
     private static final int SCALE_MAX = 10;
 
-    @Option(names = "--short", description = "Runs a small grid with few trials, in about ten"
+    @Option(names = "--short", description = "Runs a small grid with few trials, in 10 to 15"
             + " minutes: heartbeats 5,15,40, checks 0,10, 3 forks of 5 trials, storage=mapped.")
     private boolean isShort;
 

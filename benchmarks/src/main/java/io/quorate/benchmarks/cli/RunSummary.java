@@ -208,8 +208,8 @@ final class RunSummary {
         out.println(trials());
         headlines.forEach(series -> printPhases(series, varying(series, headlines), out));
         if (headlines.stream().anyMatch(series -> !series.quantile(0.99).isSupported())) {
-            out.println("-: too few trials for this percentile; p99 needs "
-                    + Quantile.needed(0.99));
+            out.println("-: too few trials for this percentile; p50 needs " + Quantile.needed(0.5)
+                    + ", and p99 needs " + Quantile.needed(0.99));
         }
         out.println();
     }

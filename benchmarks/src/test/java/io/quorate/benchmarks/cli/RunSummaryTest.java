@@ -61,7 +61,8 @@ class RunSummaryTest {
                 words(lines.get(2)));
         assertTrue(lines.contains("failover by phase, medians in ms: detect 18.0, then drain"
                 + " 1.00"), "" + lines);
-        assertTrue(lines.contains("-: too few trials for this percentile; p99 needs 299"),
+        assertTrue(lines.contains(
+                "-: too few trials for this percentile; p50 needs 5, and p99 needs 299"),
                 "" + lines);
     }
 
