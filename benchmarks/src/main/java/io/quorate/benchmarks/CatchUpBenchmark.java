@@ -27,7 +27,7 @@ import org.openjdk.jmh.infra.IterationParams;
  * commands outstanding at the leader ({@link #catchUp}). The {@link #baseline} is the time of
  * 5,000 windows of commands with all members running, or of fewer over a network.
  *
- * <p>The score is the time from the follower's first duty cycle until it has applied all that it
+ * <p>The score is the time from the end of the follower's restart until it has applied all that it
  * missed, and lags no more than is usual under load. It includes its new connections and the
  * leader's search for the end of its log; {@code behind} divided by it is the rate. Expect half of
  * {@link FloorBenchmark}'s rate, and a p99 of the commits meanwhile (in the run's folder) within
@@ -88,9 +88,7 @@ public class CatchUpBenchmark extends ClusterParams {
                 payload);
     }
 
-    /**
-     * Crashes a follower, commits {@code behind} entries, and restarts it without running it yet.
-     */
+    /** Crashes a follower, commits {@code behind} entries, and restarts it. */
     @Setup(Level.Iteration)
     public void prepare() {
         if (isCatchUp) {

@@ -27,9 +27,10 @@ final class LaggingFollower {
         return new LaggingFollower(rig, member, window);
     }
 
-    /** Returns whether {@code other} runs, and has the next entry that the follower needs. */
-    boolean canCatchUpFromLogOf(final Member other) {
-        return other.isAlive() && other.lowestIndex() <= member.lastIndex() + 1;
+    /** Returns whether no running member's log has the next entry that the follower needs. */
+    boolean needsSnapshot() {
+        return rig.members().stream().filter(Member::isAlive)
+                .allMatch(other -> other.lowestIndex() > member.lastIndex() + 1);
     }
 
     void restart() {

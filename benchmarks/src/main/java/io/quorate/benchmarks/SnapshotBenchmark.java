@@ -43,6 +43,7 @@ import org.openjdk.jmh.infra.IterationParams;
 @Measurement(iterations = 10)
 public class SnapshotBenchmark extends LoadParams {
     private static final int COMMANDS_BEFORE = 1024;      // of each iteration
+    private static final int FILL_BYTES = 4 << 20;        // the rig's shortest log segment
 
     @Param({"1"})
     public int window;
@@ -51,10 +52,10 @@ public class SnapshotBenchmark extends LoadParams {
     public int megabytes;
 
     ClusterRig rig;
+    MemberLoadTarget target;
+    RecordedClosedLoop client;
 
     private BackgroundLoadPace pace;
-    private MemberLoadTarget target;
-    private RecordedClosedLoop client;
     private LaggingFollower away;
     private boolean isInstall;
 
@@ -72,36 +73,40 @@ public class SnapshotBenchmark extends LoadParams {
         }
     }
 
-    /**
-     * Crashes a member, and purges the entries that it will need from all other logs, because any
-     * member may lead by the time it is back.
-     */
+    /** Leaves no command outstanding, because its latency would include this untimed work. */
     @Setup(Level.Iteration)
     public void prepare() {
         client.complete(rig.config().network().isNone() ? COMMANDS_BEFORE : window);
+        client.drain();
         if (isInstall) {
             away = LaggingFollower.crash(rig, target.member(), window);
-            for (final Member member : rig.members()) {
-                while (away.canCatchUpFromLogOf(member)) {
-                    fillOverNetwork();
-                    takeSnapshot(member);
-                }
-            }
+            purgeMissedEntries();
             away.restart();
         }
         client.beginAtOnce();
     }
 
-    /** Fills the log with a wide window, because the measured one would take hours to. */
-    private void fillOverNetwork() {
-        if (!rig.config().network().isNone()) {
-            try (MemberLoadTarget wide = MemberLoadTarget.commands(rig, pace.fillWindow())) {
-                final ClosedLoop filler = new ClosedLoop(wide, pace.fillWindow(), payload);
-                filler.complete(1);
-                filler.drain();
-            }
-            client.complete(2L * window);                // those that have waited meanwhile
+    /**
+     * Purges every log, because any member may lead by the time the follower is back. A log drops
+     * only whole segments, which the measured window could take hours to fill.
+     */
+    private void purgeMissedEntries() {
+        try (MemberLoadTarget wide = MemberLoadTarget.commands(rig, pace.fillWindow())) {
+            final ClosedLoop filler = new ClosedLoop(wide, pace.fillWindow(), payload);
+            rig.await("the logs to drop what the follower missed", pace.limit().toNanos(), () -> {
+                filler.completeExactly(Math.max(1, FILL_BYTES / payload));
+                rig.awaitLeader();
+                rig.members().stream().filter(Member::isAlive).forEach(this::snapshotWithoutLoad);
+                return away.needsSnapshot();
+            });
         }
+    }
+
+    private void snapshotWithoutLoad(final Member member) {
+        final long applied = member.appliedIndex();
+        member.node().takeSnapshot();
+        rig.await("a snapshot of member " + member.id(), pace.limit().toNanos(),
+                () -> member.snapshotIndex() >= applied);
     }
 
     @Benchmark
@@ -111,13 +116,8 @@ public class SnapshotBenchmark extends LoadParams {
 
     @Benchmark
     public void taken() {
-        takeSnapshot(target.member());
-    }
-
-    private void takeSnapshot(final Member member) {
+        final Member member = target.member();
         final long before = member.snapshotIndex();
-        pace.runUntil(rig, client, "an entry after the last snapshot",
-                () -> member.appliedIndex() > before);
         member.node().takeSnapshot();
         pace.runUntil(rig, client, "a snapshot", () -> member.snapshotIndex() > before);
     }

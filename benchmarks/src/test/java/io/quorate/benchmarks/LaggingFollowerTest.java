@@ -2,12 +2,14 @@ package io.quorate.benchmarks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.Member;
 import io.quorate.benchmarks.rig.MemberLoadTarget;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -29,10 +31,7 @@ class LaggingFollowerTest {
 
     @Test
     void aSnapshotIsInstalledEvenIfAnotherMemberLeadsByThen() {
-        final SnapshotBenchmark benchmark = new SnapshotBenchmark();
-        benchmark.window = 64;
-        benchmark.payload = PAYLOAD;
-        benchmark.start(params(SnapshotBenchmark.class.getName() + ".installed", 1));
+        final SnapshotBenchmark benchmark = startSnapshots("installed", 64, 1);
         try {
             benchmark.prepare();
             final ClusterRig rig = benchmark.rig;
@@ -43,6 +42,50 @@ class LaggingFollowerTest {
             benchmark.installed();
 
             assertTrue(away.snapshotIndex() > 0, rig.toString());
+        } finally {
+            benchmark.stop();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"baseline", "taken", "installed"})
+    void noCommandOfTheSetUpIsOutstandingWhenTheTimedPartBegins(final String method) {
+        final SnapshotBenchmark benchmark = startSnapshots(method, 8192, 1);
+        try {
+            benchmark.prepare();
+
+            assertEquals(benchmark.client.offered(), benchmark.target.completed());
+        } finally {
+            benchmark.stop();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void theLogsAreFilledAndPurgedWithoutTheMeasuredWindow(final int megabytes) {
+        final SnapshotBenchmark benchmark = startSnapshots("installed", 1, megabytes);
+        try {
+            benchmark.prepare();
+            final Member away = furthestBehind(benchmark.rig);
+
+            assertEquals(1024, benchmark.client.offered());
+            benchmark.installed();
+            assertTrue(away.snapshotIndex() > 1024, benchmark.rig.toString());
+        } finally {
+            benchmark.stop();
+        }
+    }
+
+    @Test
+    void aWaitUnderLoadFailsAtItsLimitAndSaysWhatItWaitedFor() {
+        final SnapshotBenchmark benchmark = startSnapshots("baseline", 1, 0);
+        final BackgroundLoadPace pace = new BackgroundLoadPace(1, 1, 1, Duration.ofSeconds(1));
+        try {
+            final String message = assertThrows(IllegalStateException.class,
+                    () -> pace.runUntil(benchmark.rig, benchmark.client, "a snapshot", () -> false))
+                    .getMessage();
+
+            assertTrue(message.startsWith("waited 1 s for a snapshot while commits"), message);
         } finally {
             benchmark.stop();
         }
@@ -96,6 +139,15 @@ class LaggingFollowerTest {
             rig.awaitLeader();
             assertTrue(away.hasCaughtUp(), rig.toString());
         }
+    }
+
+    private static SnapshotBenchmark startSnapshots(final String method, final int window,
+            final int megabytes) {
+        final SnapshotBenchmark benchmark = new SnapshotBenchmark();
+        benchmark.window = window;
+        benchmark.payload = PAYLOAD;
+        benchmark.start(params(SnapshotBenchmark.class.getName() + "." + method, megabytes));
+        return benchmark;
     }
 
     private static Member furthestBehind(final ClusterRig rig) {

@@ -47,6 +47,11 @@ public final class RecordedClosedLoop implements AutoCloseable {
         loop.complete(commands);
     }
 
+    /** Completes the outstanding commands and offers no more. */
+    public void drain() {
+        loop.drain();
+    }
+
     /** Records the iteration, then completes what is outstanding. */
     public void end(final IterationParams iteration) {
         loop.endInterval();

@@ -183,7 +183,8 @@ public final class ClusterRig extends RigMembersView implements ClusterUnderTest
         return WAIT_NS + config.detectionNsMax();
     }
 
-    private void await(final String what, final long timeoutNs, final BooleanSupplier condition) {
+    /** Like {@link #await(String, BooleanSupplier)}, with a time limit of the caller's. */
+    public void await(final String what, final long timeoutNs, final BooleanSupplier condition) {
         final long startNs = System.nanoTime();
         while (!condition.getAsBoolean()) {
             turn();
