@@ -62,13 +62,15 @@ class LaggingFollowerTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
-    void theLogsAreFilledAndPurgedWithoutTheMeasuredWindow(final int megabytes) {
+    void aFewMegabytesOfUnmeasuredCommandsPurgeTheLogsOfAnyState(final int megabytes) {
         final SnapshotBenchmark benchmark = startSnapshots("installed", 1, megabytes);
         try {
             benchmark.prepare();
             final Member away = furthestBehind(benchmark.rig);
 
             assertEquals(1024, benchmark.client.offered());
+            assertTrue(benchmark.target.member().lastIndex() * PAYLOAD < 32 << 20,
+                    benchmark.rig.toString());
             benchmark.installed();
             assertTrue(away.snapshotIndex() > 1024, benchmark.rig.toString());
         } finally {
@@ -98,7 +100,7 @@ class LaggingFollowerTest {
         benchmark.window = 1;
         benchmark.payload = PAYLOAD;
         benchmark.behind = behind;
-        benchmark.start(params(CatchUpBenchmark.class.getName() + ".catchUp", 0));
+        benchmark.start(catchUpParams());
         try {
             benchmark.prepare();
             final Member away = furthestBehind(benchmark.rig);
@@ -114,7 +116,7 @@ class LaggingFollowerTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 10, 3000})
     void aWideWindowFillsTheLogWithExactlyTheMissedCommands(final int behind) {
-        final BenchmarkParams params = params(CatchUpBenchmark.class.getName() + ".catchUp", 0);
+        final BenchmarkParams params = catchUpParams();
         try (ClusterRig rig = ClusterParams.launch(params);
                 MemberLoadTarget target = MemberLoadTarget.commands(rig, 1024)) {
             final ClosedLoop loop = new ClosedLoop(target, 1024, PAYLOAD);
@@ -128,7 +130,7 @@ class LaggingFollowerTest {
 
     @Test
     void aFollowerHasNotCaughtUpWhileItLacksOneEntryThatItMissed() {
-        final BenchmarkParams params = params(CatchUpBenchmark.class.getName() + ".catchUp", 0);
+        final BenchmarkParams params = catchUpParams();
         try (ClusterRig rig = ClusterParams.launch(params);
                 MemberLoadTarget target = MemberLoadTarget.commands(rig, 1)) {
             final LaggingFollower away = LaggingFollower.crash(rig, target.member(), 1);
@@ -146,7 +148,9 @@ class LaggingFollowerTest {
         final SnapshotBenchmark benchmark = new SnapshotBenchmark();
         benchmark.window = window;
         benchmark.payload = PAYLOAD;
-        benchmark.start(params(SnapshotBenchmark.class.getName() + "." + method, megabytes));
+        final WorkloadParams workload = new WorkloadParams();
+        workload.put("megabytes", Integer.toString(megabytes), 0);
+        benchmark.start(params(SnapshotBenchmark.class.getName() + "." + method, workload));
         return benchmark;
     }
 
@@ -155,10 +159,13 @@ class LaggingFollowerTest {
                 .orElseThrow();
     }
 
-    private static BenchmarkParams params(final String benchmark, final int megabytes) {
-        final WorkloadParams workload = new WorkloadParams();
+    private static BenchmarkParams catchUpParams() {
+        return params(CatchUpBenchmark.class.getName() + ".catchUp", new WorkloadParams());
+    }
+
+    private static BenchmarkParams params(final String benchmark, final WorkloadParams workload) {
         Map.of("transport", "loopback", "storage", "mapped", "threading", "inline",
-                "payload", PAYLOAD, "megabytes", megabytes, "heartbeatMs", 50,
+                "payload", PAYLOAD, "heartbeatMs", 50,
                 "electionTimeoutMinMs", 500, "electionTimeoutMaxMs", 1000)
                 .forEach((key, value) -> workload.put(key, value.toString(), 0));
         final IterationParams once =

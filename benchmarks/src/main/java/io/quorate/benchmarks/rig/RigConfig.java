@@ -99,7 +99,7 @@ public record RigConfig(int nodes, int observers, int spares, int heartbeatMs,
                 ParameterLabels.find("threading", params.getOrDefault("threading", "inline"),
                         Threading.values(), Threading::label),
                 number(params, "payload", 32),
-                (long) number(params, "megabytes", 0) << 20,
+                ballastBytes(params),
                 TempDataDirectory.parent(params.getOrDefault("dir", "")),
                 number(params, "seed", 42),
                 detection(params),
@@ -108,6 +108,12 @@ public record RigConfig(int nodes, int observers, int spares, int heartbeatMs,
                 NetworkFiles.of(params),
                 Links.ofOneJvm(params.getOrDefault(Links.KEY, Links.LOOPBACK.label())),
                 isOn(params, "breakers", "off", "on"));
+    }
+
+    /** Even {@code megabytes=0} has some, because a rig without ballast keeps a longer log. */
+    private static long ballastBytes(final Map<String, String> params) {
+        return params.containsKey("megabytes")
+                ? Math.max(1, (long) number(params, "megabytes", 0) << 20) : 0;
     }
 
     /** Returns a copy with another seed. */
