@@ -2,10 +2,14 @@ package io.quorate.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.JvmFlags;
+import io.quorate.client.NotAllowedException;
+import io.quorate.client.QuorateClient;
 import io.quorate.node.FreePorts;
 import java.io.File;
 import java.io.IOException;
@@ -19,6 +23,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
@@ -182,6 +187,16 @@ final class MixedBuilds implements AutoCloseable {
         }
         final PrintWriter out = new PrintWriter(printed, true);
         return Main.run(out, out, all.toArray(String[]::new)) + " " + printed.toString().strip();
+    }
+
+    /**
+     * Returns why the leader refuses an upgrade. The client must ask only the leader: any other may
+     * reach an old follower first, and then names that member alone.
+     */
+    static String refusalOfUpgrade(final QuorateClient ofLeader) {
+        return assertInstanceOf(NotAllowedException.class,
+                assertThrows(CompletionException.class, ofLeader.upgrade()::join).getCause())
+                .getMessage();
     }
 
     /** Fails with its output if a member that was not stopped has ended. */

@@ -88,7 +88,9 @@ class RollingUpgradeFromLastReleaseTest {
         restart(1, Build.TODAY);
         assertContains("runs an old build", upgrade());
         lead(1);
-        assertContains("member 2 at " + builds.address(2) + " and member 3", upgrade());
+        assertContains("member 2 at " + builds.address(2) + " and member 3",
+                MixedBuilds.refusalOfUpgrade(observer(1)));
+        assertContains("1 quorate: REFUSED: the cluster was not upgraded: ", upgrade());
 
         exchange(2, Build.TODAY);
         exchange(3, Build.TODAY);

@@ -94,8 +94,12 @@ class RollingUpgradeTest {
             assertContains("{\"member\":3,\"shard\":0,\"values\":{},\"byName\":{}}",
                     client("counters --json"));
             assertContains("3 of 3 members", client("report " + directory.resolve("report.zip")));
-            assertContains("1 quorate: REFUSED: the cluster was not upgraded: member 3 at "
-                    + builds.address(3) + " runs an old build", client("upgrade"));
+            assertContains("1 quorate: REFUSED: the cluster was not upgraded: member 3 ",
+                    client("upgrade"));
+            try (QuorateClient ofLeader = connectOnlyTo(cluster.members().get(0))) {
+                assertContains("member 3 at " + builds.address(3) + " runs an old build",
+                        MixedBuilds.refusalOfUpgrade(ofLeader));
+            }
             restart(3, Build.TODAY);
             restartAll(Build.RELEASED);
             restartAll(Build.TODAY);
@@ -162,7 +166,7 @@ class RollingUpgradeTest {
     private void requireCountOnEachMember() {
         final String expected = value(acknowledged.get());
         for (final Peer member : cluster.members()) {
-            try (QuorateClient client = connect(List.of(member))) {
+            try (QuorateClient client = connectOnlyTo(member)) {
                 await("the count on member " + member.id(), () -> expected.equals(
                         KeyValue.text(client.read(ReadLevel.LOCAL, KeyValue.get("count")).join()
                                 .bytes())));
@@ -211,13 +215,18 @@ class RollingUpgradeTest {
     }
 
     private MemberStatus status(final int id) {
-        try (QuorateClient client = connect(List.of(new Peer(id, builds.address(id))))) {
+        try (QuorateClient client = connectOnlyTo(new Peer(id, builds.address(id)))) {
             return client.status().join();
         }
     }
 
     private QuorateClient connect(final List<Peer> members) {
         return RemoteCluster.connect(cluster.client().callTimeout(TIMEOUT), members);
+    }
+
+    private QuorateClient connectOnlyTo(final Peer member) {
+        return RemoteCluster.connect(cluster.client().callTimeout(TIMEOUT).onlyListedMembers(),
+                List.of(member));
     }
 
     private String client(final String words) {
