@@ -21,6 +21,7 @@ import io.quorate.raft.MembershipChange;
 import io.quorate.raft.RefusalReason;
 import io.quorate.security.SecurityStatus;
 import io.quorate.waits.GuardedFuture;
+import io.quorate.wire.Message;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -265,16 +266,31 @@ public final class QuorateClient implements AutoCloseable {
     /**
      * Upgrades the cluster, as {@link RaftNode#upgrade} does: <b>no member can go back to an old
      * build afterwards.</b> It does nothing if the cluster is upgraded already. The call fails with
-     * a {@link NotAllowedException} that names each member that runs an old build or is down.
+     * a {@link NotAllowedException} while a member runs an old build or is down. It names all such
+     * members only if the request has reached a leader that runs the new build.
      */
     public CompletableFuture<Reply> upgrade() {
-        // An old build would not answer, or take an earlier upgrade for this one.
-        return afterStatus(status -> !status.formats().isOldBuild()
-                ? agent.future(CallKind.UPGRADE, 0, NOTHING)
-                : CompletableFuture.failedFuture(new NotAllowedException(RefusalReason.OTHER,
-                        status.leaderId(), "the cluster was not upgraded: member " + status.id()
-                                + " runs an old build; start every member with the new build, or"
-                                + " remove it, and try again", "")));
+        // The oldest builds would not answer the request.
+        return afterStatus(status -> status.formats().isOldBuild()
+                ? refuseUpgrade("member " + status.id(), status.leaderId())
+                : agent.future(CallKind.UPGRADE, 0, NOTHING)
+                        .thenCompose(QuorateClient::requireNewestVersion));
+    }
+
+    /**
+     * The request may have gone to another member than the one that gave its status, for example
+     * during an election. An old build takes an earlier upgrade for this one, and reports success.
+     */
+    private static CompletableFuture<Reply> requireNewestVersion(final Reply upgraded) {
+        return upgraded.bytes().length > 0 && upgraded.bytes()[0] >= Message.NEWEST_VERSION
+                ? CompletableFuture.completedFuture(upgraded)
+                : refuseUpgrade("a member", upgraded.leaderId());
+    }
+
+    private static CompletableFuture<Reply> refuseUpgrade(final String member, final int leaderId) {
+        return CompletableFuture.failedFuture(new NotAllowedException(RefusalReason.OTHER, leaderId,
+                "the cluster was not upgraded: " + member + " runs an old build; start every member"
+                        + " with the new build, or remove it, and try again", ""));
     }
 
     private CompletableFuture<Reply> afterStatus(

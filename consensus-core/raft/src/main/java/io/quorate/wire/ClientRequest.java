@@ -51,7 +51,10 @@ public final class ClientRequest extends Message {
      * skip the timers that expire with it, too.
      */
     public static final int SKIP = 13;
-    /** Upgrades the cluster to the new formats. Members of an old build do not answer it. */
+    /**
+     * Upgrades the cluster to the new formats. The reply's body is one byte, the version that is in
+     * effect. A build of version 5 replies without a body, and an older one does not reply.
+     */
     public static final int UPGRADE = 14;
     /** Founds the cluster without the listed members that do not answer. */
     public static final int FOUND = 20;

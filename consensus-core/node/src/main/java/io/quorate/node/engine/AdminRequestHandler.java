@@ -29,6 +29,7 @@ import io.quorate.raft.RefusalReason;
 import io.quorate.raft.Role;
 import io.quorate.raft.TransferOutcome;
 import io.quorate.wire.ClientRequest;
+import io.quorate.wire.Message;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -305,7 +306,7 @@ final class AdminRequestHandler {
     private CompletableFuture<OutgoingReply> onUpgrade() {
         final UpgradeTask task = new UpgradeTask(raft);
         return mailbox.post(task).handle((done, failure) -> failure == null
-                ? OutgoingReply.of(Outcome.ANSWERED)
+                ? OutgoingReply.of(Outcome.ANSWERED, 0, new byte[] {Message.NEWEST_VERSION})
                 : task.isLeader ? refusal(failure)
                 : OutgoingReply.of(Outcome.NOT_LEADER));
     }
