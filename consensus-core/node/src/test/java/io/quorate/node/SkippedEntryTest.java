@@ -245,6 +245,17 @@ class SkippedEntryTest {
     }
 
     @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theRefusalOfAnEntryWithoutATimeDoesNotSuggestSkippingItsTimers(final boolean withTimers) {
+        try (InlineCluster all = open(SnapshotPolicy.OFF)) {
+            final long ofNextLeader = all.lead().raft().lastIndex() + 1;
+            pauseAllAt(ofNextLeader, Long.toString(ofNextLeader));
+            final String refusal = skip(ofNextLeader, withTimers).text();
+            assertTrue(refusal.contains("no timer expires at it; compare the index"), refusal);
+        }
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"", "+timers"})
     void aTimerThatStopsEveryMemberIsSkippedByAllOfThem(final String suffix) {
         hasTimers = true;

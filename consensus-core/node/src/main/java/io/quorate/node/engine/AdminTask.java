@@ -397,7 +397,9 @@ abstract class AdminTask<T> {
             final boolean isCommand =
                     type == EntryType.COMMAND || type == EntryType.SESSION_COMMAND;
             return isCommand || withTimers && SessionEntry.hasStamp(type) ? null
-                    : "entry " + index + " is not a command; if a timer failed at it, add --timers";
+                    : "entry " + index + " is not a command" + (SessionEntry.hasStamp(type)
+                            ? "; if a timer failed at it, add --timers"
+                            : ", and no timer expires at it" + HOLD_THE_RIGHT_ENTRY);
         }
 
         @Override
