@@ -267,7 +267,8 @@ public final class QuorateClient implements AutoCloseable {
      * Upgrades the cluster, as {@link RaftNode#upgrade} does: <b>no member can go back to an old
      * build afterwards.</b> It does nothing if the cluster is upgraded already. The call fails with
      * a {@link NotAllowedException} while a member runs an old build or is down. It names all such
-     * members only if the request has reached a leader that runs the new build.
+     * members only if the request has reached a leader that runs the new build. If the leader is
+     * lost meanwhile, the call can fail with an {@link InDoubtException}; it is safe to repeat.
      */
     public CompletableFuture<Reply> upgrade() {
         // The oldest builds would not answer the request.
