@@ -321,6 +321,7 @@ final class ClusterConnection {
         final int hint = reply.leaderId();
         if (outcome == Outcome.NOT_LEADER && isOtherMember(hint)
                 && !members.hasJustFailed(hint, nowNs, settings.responseNs())) {
+            members.onRedirect(target);
             switchTo(hint);
             return;
         }

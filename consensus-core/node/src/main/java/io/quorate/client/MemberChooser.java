@@ -18,6 +18,7 @@ final class MemberChooser {
     private final long maxNs;
     private List<Member> members = List.of();
     private int leader;                          // that has last committed a command; 0 before
+    private int redirectedBy;                    // where the search was left for a named leader
 
     private static final class Member {
         private final int id;
@@ -94,6 +95,7 @@ final class MemberChooser {
      * longer dead: it has probably restarted, and the way through a follower is slower.
      */
     void onLeader(final int id, final long nowNs) {
+        redirectedBy = 0;
         if (id != leader && isMember(id)) {
             if (leader != 0) {
                 find(id).deadUntilNs = nowNs;
@@ -101,6 +103,11 @@ final class MemberChooser {
             leader = id;
             expectNoLateReply();
         }
+    }
+
+    /** Records that the client leaves member {@code id} for the leader that it names. */
+    void onRedirect(final int id) {
+        redirectedBy = redirectedBy == 0 ? id : redirectedBy;
     }
 
     boolean isDead(final int id, final long nowNs) {
@@ -117,16 +124,21 @@ final class MemberChooser {
 
     /** Returns the member to ask after member {@code id}; an id of 0 starts at the first. */
     int nextAfter(final int id, final long nowNs) {
-        return choose(indexOf(id) + 1, members.size(), nowNs);
+        return choose(id, 0, nowNs);
     }
 
     /**
      * Returns another member to ask after member {@code id} has said that it knows no leader. It
      * may return one that is marked dead, as that one may only have forwarded requests to a failed
      * leader.
+     *
+     * <p>If another member had named this one as leader, the search goes on after that other one.
+     * Going on after {@code id} could lead back to it again and again, and never to the rest.
      */
     int nextAfterRefusal(final int id, final long nowNs) {
-        return choose(indexOf(id) + 1, members.size() - 1, nowNs);
+        final int after = isMember(redirectedBy) ? redirectedBy : id;
+        redirectedBy = 0;
+        return choose(after, id, nowNs);
     }
 
     /**
@@ -156,17 +168,24 @@ final class MemberChooser {
         return id;
     }
 
-    /** The first of {@code count} members that is not dead, or the one with the oldest failure. */
-    private int choose(final int from, final int count, final long nowNs) {
-        Member best = members.get(from % members.size());
-        for (int i = 0; i < count; i++) {
+    /**
+     * Returns the first member after {@code after} that is not dead, or else the one with the
+     * oldest failure. That is {@code except} only if there is no other member.
+     */
+    private int choose(final int after, final int except, final long nowNs) {
+        final int from = indexOf(after) + 1;
+        Member best = null;
+        for (int i = 0; i < members.size(); i++) {
             final Member next = members.get((from + i) % members.size());
+            if (next.id == except) {
+                continue;
+            }
             if (!isDead(next.id, nowNs)) {
                 return next.id;
             }
-            best = next.failedNs - best.failedNs < 0 ? next : best;
+            best = best == null || next.failedNs - best.failedNs < 0 ? next : best;
         }
-        return best.id;
+        return best == null ? except : best.id;
     }
 
     private Member find(final int id) {

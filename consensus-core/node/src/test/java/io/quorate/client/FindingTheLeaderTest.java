@@ -130,6 +130,20 @@ class FindingTheLeaderTest extends ScriptedClient {
         assertTrue(asked.toString().contains("member 2, which was not connected"), asked::toString);
     }
 
+    /** Members 1 and 2 were removed together, so 2 does not learn that 1 has stopped leading. */
+    @Test
+    void aFollowerThatNamesAFormerLeaderDoesNotKeepTheClientFromTheOthers() {
+        submit();
+        run();
+        reply(0, Outcome.NOT_LEADER, 0, 0);
+        pass(1);
+        reply(1, Outcome.NOT_LEADER, 1, 0);
+        reply(2, Outcome.NOT_LEADER, 0, 0);
+        pass(1);
+
+        assertEquals(List.of("1: kind 1", "2: kind 1", "1: kind 1", "3: kind 1"), said());
+    }
+
     @Test
     void aFollowerGoesOnForwardingWhileTheLeaderHasNoConnection() {
         script.unconnected.add(2);

@@ -74,6 +74,38 @@ class MemberChooserTest {
     }
 
     @Test
+    void followersThatNameAFormerLeaderDoNotSetTheSearchBack() {
+        final MemberChooser five = new MemberChooser(List.of(1, 2, 3, 4, 5), MINUTE, MAX);
+        assertEquals(2, five.nextAfterRefusal(1, NOW));
+        five.onRedirect(2);                              // to member 1
+        assertEquals(3, five.nextAfterRefusal(1, NOW));
+        five.onRedirect(3);                              // to member 2, and from there to 1
+        five.onRedirect(2);
+        assertEquals(4, five.nextAfterRefusal(1, NOW));
+        assertEquals(5, five.nextAfterRefusal(4, NOW));
+    }
+
+    @Test
+    void aFormerLeaderThatHasJustRefusedIsPassedOverWhenItIsNextInTurn() {
+        members.onRedirect(1);
+        assertEquals(3, members.nextAfterRefusal(2, NOW));
+    }
+
+    @Test
+    void aRedirectIsForgottenOnceALeaderHasCommitted() {
+        members.onRedirect(1);
+        members.onLeader(3, NOW);
+        assertEquals(1, members.nextAfterRefusal(3, NOW));
+    }
+
+    @Test
+    void theSearchGoesOnAfterTheRefusingMemberIfTheOneThatNamedItHasLeft() {
+        members.onRedirect(1);
+        members.members(List.of(2, 3, 4));
+        assertEquals(4, members.nextAfterRefusal(3, NOW));
+    }
+
+    @Test
     void whileTwoLiveMembersKeepRefusingEachDeadOneIsAskedNowAndThen() {
         final MemberChooser five = new MemberChooser(List.of(1, 2, 3, 4, 5), MINUTE, MAX);
         List.of(1, 2, 3).forEach(id -> five.failed(id, NOW));
