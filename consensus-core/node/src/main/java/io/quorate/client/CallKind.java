@@ -20,7 +20,7 @@ enum CallKind {
     TRANSFER(ClientRequest.TRANSFER, "transfer of leadership", CallKind.LOOK_AT_STATUS),
     FOUND(ClientRequest.FOUND, "request to found the cluster", CallKind.LOOK_AT_STATUS),
     SKIP(ClientRequest.SKIP, "request to skip an entry", CallKind.LOOK_AT_STATUS),
-    UPGRADE(ClientRequest.UPGRADE, "upgrade", "it is safe to try again");
+    UPGRADE(ClientRequest.UPGRADE, "upgrade", "try again, and do not go back to an old build");
 
     private static final String LOOK_AT_STATUS = "check the members' status before you try again";
 

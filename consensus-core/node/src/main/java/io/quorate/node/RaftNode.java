@@ -218,7 +218,9 @@ public final class RaftNode implements AutoCloseable {
      *
      * @return completed by the node's thread once the upgrade is committed, at once if it is
      *         already; or exceptionally, with a message that names the leader, or each member that
-     *         runs an old build or does not answer. An inline node must be run meanwhile
+     *         runs an old build or does not answer. If this node stops or is deposed midway, the
+     *         message says that the upgrade may still take effect. An inline node must be run
+     *         meanwhile
      */
     public CompletableFuture<Void> upgrade() {
         return GuardedFuture.of(agent.upgrade(), thread());

@@ -22,8 +22,10 @@ public final class FormatUpgradeAttempt {
         DONE,
         /** Nothing was changed; {@link FormatUpgradeAttempt#refusal} says why. */
         REFUSED,
-        /** This member does not lead, or no longer; the leader may be asked again. */
-        NOT_LEADER
+        /** Nothing was changed, as this member does not lead; the leader may be asked. */
+        NOT_LEADER,
+        /** This member has lost its leadership after the attempt had begun. */
+        IN_DOUBT
     }
 
     private final Leader leader;
@@ -52,6 +54,9 @@ public final class FormatUpgradeAttempt {
             return State.DONE;
         }
         if (state.role() != Role.LEADER || state.term() != term) {
+            if (isAgreed) {
+                return State.IN_DOUBT;
+            }
             return upgrade.isOldBuild(state.leaderId())      // it would ignore the request
                     ? refuse(List.of(state.leaderId()), List.of()) : State.NOT_LEADER;
         }
@@ -65,6 +70,14 @@ public final class FormatUpgradeAttempt {
             upgrade.append(term, Message.NEWEST_VERSION);
         }
         return State.UNDER_WAY;
+    }
+
+    /**
+     * Whether all members have answered, so that the attempt can no longer be taken back: this
+     * member's storage may be marked, and a later leader may commit the entry.
+     */
+    public boolean hasBegun() {
+        return isAgreed;
     }
 
     private State askMembers() {

@@ -307,8 +307,8 @@ final class AdminRequestHandler {
         final UpgradeTask task = new UpgradeTask(raft);
         return mailbox.post(task).handle((done, failure) -> failure == null
                 ? OutgoingReply.of(Outcome.ANSWERED, 0, new byte[] {Message.NEWEST_VERSION})
-                : task.isLeader ? refusal(failure)
-                : OutgoingReply.of(Outcome.NOT_LEADER));
+                : task.failure == Outcome.REFUSED ? refusal(failure)
+                : OutgoingReply.of(task.failure));
     }
 
     private static OutgoingReply refusal(final Throwable failure) {

@@ -251,8 +251,8 @@ abstract class AdminTask<T> {
 
     /** One attempt to upgrade the cluster. It completes once the upgrade is committed. */
     static final class UpgradeTask extends AdminTask<Void> {
-        /** False if the task has failed because this member does not lead. */
-        boolean isLeader = true;
+        /** What a client is told if the task has failed. */
+        Outcome failure = Outcome.REFUSED;
 
         private final Raft raft;
         private FormatUpgradeAttempt attempt;
@@ -273,17 +273,29 @@ abstract class AdminTask<T> {
                 case DONE -> complete(null);
                 case REFUSED -> fail(attempt.refusal());
                 case NOT_LEADER -> {
-                    isLeader = false;
+                    failure = Outcome.NOT_LEADER;
                     fail("this member is not the leader; ask "
                             + (raft.leaderId() == 0 ? "the next leader"
                                     : "member " + raft.leaderId()) + " to upgrade the cluster");
                 }
+                case IN_DOUBT -> failInDoubt("lost its leadership");
             }
         }
 
         @Override
         protected void onStopped() {
-            fail("the node has stopped; ask the leader to upgrade the cluster");
+            if (attempt != null && attempt.hasBegun()) {
+                failInDoubt("stopped");
+            } else {
+                fail("the node has stopped; ask the leader to upgrade the cluster");
+            }
+        }
+
+        private void failInDoubt(final String event) {
+            failure = Outcome.INDETERMINATE;
+            fail("this member has " + event + " during the upgrade, which may still take effect; do"
+                    + " not go back to an old build, and ask the leader to upgrade the cluster"
+                    + " again");
         }
     }
 
@@ -295,7 +307,7 @@ abstract class AdminTask<T> {
     static final class SkipEntryTask extends AdminTask<OutgoingReply> {
         private static final String HOLD_THE_RIGHT_ENTRY = "; compare the index, and the shard if"
                 + " there are shards, with the members' error message, and start all members with"
-                + " that entry in hold-entries first";
+                + " that message's entry in hold-entries first";
 
         private final Raft raft;
         private final LogStorage log;
