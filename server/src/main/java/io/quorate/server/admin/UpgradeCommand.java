@@ -14,11 +14,11 @@ import picocli.CommandLine.Command;
 
         A cluster keeps its old formats when its members get a new build, so that each member can go
         back to the old build. After this command, no member can go back. Run it after each change
-        of the build. It is refused, and changes nothing, while any member runs an old build or is
-        down. It does nothing if the cluster already uses the formats of this build.
+        of the build. It does nothing if the cluster already uses the formats of this build.
+        Otherwise it is refused while any member runs an old build or is down.
 
         Shards are upgraded one after the other. If a member fails midway, the earlier shards stay
-        upgraded; run the command again for the rest.
+        upgraded, so no member can go back; run the command again for the rest.
         """)
 public final class UpgradeCommand extends ClientVerb {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

@@ -170,9 +170,21 @@ public record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
         }
         final boolean isDue = IntStream.range(0, shards).anyMatch(shard ->
                 answers.stream().anyMatch(answer -> leadsWithoutUpgrade(answer.of(shard))));
-        return Optional.of("the cluster is not upgraded, so members can still go back to the old"
-                + " build; to finish the upgrade, run \"quorate client FILE upgrade\"")
+        return Optional.of((usesNewestFormatsAnywhere(answers)
+                ? "the cluster is partly upgraded, so no member can go back to the old build"
+                : "the cluster is not upgraded, so members can still go back to the old build,"
+                        + " unless an earlier \"upgrade\" was interrupted")
+                + "; to finish the upgrade, run \"quorate client FILE upgrade\"")
                 .filter(advice -> isDue);
+    }
+
+    /** Whether any shard of any member uses the formats of the newest build among the members. */
+    private static boolean usesNewestFormatsAnywhere(final List<MemberShardStatuses> answers) {
+        final List<MemberStatus.Formats> all = answers.stream()
+                .flatMap(answer -> answer.shards().stream()).filter(Objects::nonNull)
+                .map(MemberStatus::formats).toList();
+        final int newest = all.stream().mapToInt(MemberStatus.Formats::newest).max().orElse(0);
+        return all.stream().anyMatch(formats -> formats.inEffect() >= newest);
     }
 
     /**

@@ -20,6 +20,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** How {@code status} judges what the members have said. */
@@ -33,12 +34,32 @@ class ClusterStatusTest {
 
     private static MemberShardStatuses member(final int id, final int leader,
             final MemberRole role, final Loading loading) {
-        return new MemberShardStatuses(new Peer(id, "host:" + id), List.of(new MemberStatus(id,
-                id == leader ? Role.LEADER : Role.FOLLOWER, role, leader,
+        return new MemberShardStatuses(new Peer(id, "host:" + id),
+                List.of(status(id, leader, role, loading, 6)), null, Map.of());
+    }
+
+    private static MemberStatus status(final int id, final int leader, final MemberRole role,
+            final Loading loading, final int format) {
+        return new MemberStatus(id, id == leader ? Role.LEADER : Role.FOLLOWER, role, leader,
                 Health.HEALTHY, leader == 0 ? ClusterHealth.RED : ClusterHealth.YELLOW, 1,
                 new MemberStatus.Positions(1, 1, 1, 1, 1, 0, 1), UpgradeState.UPGRADED,
-                MemberStatus.StateSize.UNKNOWN, loading, "1.2.3", new MemberStatus.Formats(6, 6),
-                1, 1)), null, Map.of());
+                MemberStatus.StateSize.UNKNOWN, loading, "1.2.3",
+                new MemberStatus.Formats(6, format), 1, 1);
+    }
+
+    /** Returns the notes for a single member whose shards use these formats. */
+    private static String notesOnFormats(final int... formats) {
+        final List<MemberStatus> shards = IntStream.of(formats)
+                .mapToObj(format -> status(1, 1, MemberRole.VOTER, Loading.NONE, format)).toList();
+        return notesOn(formats.length,
+                new MemberShardStatuses(new Peer(1, "host:1"), shards, null, Map.of()));
+    }
+
+    private static String notesOn(final int shards, final MemberShardStatuses... answers) {
+        final StringWriter err = new StringWriter();
+        new ClusterStatus(shards, List.of(answers)).print(new CommandOutput(
+                new PrintWriter(new StringWriter()), new PrintWriter(err), false));
+        return err.toString().strip();
     }
 
     private static MemberShardStatuses down(final int id) {
@@ -83,16 +104,21 @@ class ClusterStatusTest {
 
     @Test
     void aLearnerIsNamedWithTheCommandThatGivesItAVote() {
-        final StringWriter err = new StringWriter();
-
-        new ClusterStatus(1, List.of(member(1, 1, Loading.NONE),
-                member(2, 1, MemberRole.LEARNER, Loading.NONE)))
-                .print(new CommandOutput(new PrintWriter(new StringWriter()), new PrintWriter(err),
-                        false));
-
         assertEquals("member 2 is a learner and has no vote yet; unless \"members add\" is still"
                 + " running, run it again, with the address that \"members\" shows",
-                err.toString().strip());
+                notesOn(1, member(1, 1, Loading.NONE),
+                        member(2, 1, MemberRole.LEARNER, Loading.NONE)));
+    }
+
+    @Test
+    void theWayBackToTheOldBuildIsOfferedOnlyWhileNoShardIsUpgraded() {
+        assertEquals("the cluster is not upgraded, so members can still go back to the old build,"
+                + " unless an earlier \"upgrade\" was interrupted; to finish the upgrade, run"
+                + " \"quorate client FILE upgrade\"", notesOnFormats(5, 5));
+        assertEquals("the cluster is partly upgraded, so no member can go back to the old build;"
+                + " to finish the upgrade, run \"quorate client FILE upgrade\"",
+                notesOnFormats(6, 5));
+        assertEquals("", notesOnFormats(6, 6));
     }
 
     @Test
