@@ -11,6 +11,7 @@ import io.quorate.benchmarks.rig.Member;
 import io.quorate.benchmarks.rig.MemberLoadTarget;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -73,6 +74,19 @@ class LaggingFollowerTest {
                     benchmark.rig.toString());
             benchmark.installed();
             assertTrue(away.snapshotIndex() > 1024, benchmark.rig.toString());
+        } finally {
+            benchmark.stop();
+        }
+    }
+
+    @Test
+    void theShortSegmentsOfASnapshotBenchmarkHoldCommandsOfAMegabyte() {
+        final SnapshotBenchmark benchmark = startSnapshots("baseline", 1,
+                Map.of("megabytes", 0, "payload", 1 << 20, "storage", "chronicle"));
+        try {
+            benchmark.client.complete(2);
+
+            assertTrue(benchmark.target.completed() >= 2, benchmark.rig.toString());
         } finally {
             benchmark.stop();
         }
@@ -145,12 +159,17 @@ class LaggingFollowerTest {
 
     private static SnapshotBenchmark startSnapshots(final String method, final int window,
             final int megabytes) {
+        return startSnapshots(method, window, Map.of("megabytes", megabytes));
+    }
+
+    private static SnapshotBenchmark startSnapshots(final String method, final int window,
+            final Map<String, Object> given) {
+        final BenchmarkParams params =
+                params(SnapshotBenchmark.class.getName() + "." + method, given);
         final SnapshotBenchmark benchmark = new SnapshotBenchmark();
         benchmark.window = window;
-        benchmark.payload = PAYLOAD;
-        final WorkloadParams workload = new WorkloadParams();
-        workload.put("megabytes", Integer.toString(megabytes), 0);
-        benchmark.start(params(SnapshotBenchmark.class.getName() + "." + method, workload));
+        benchmark.payload = Integer.parseInt(params.getParam("payload"));
+        benchmark.start(params);
         return benchmark;
     }
 
@@ -160,14 +179,16 @@ class LaggingFollowerTest {
     }
 
     private static BenchmarkParams catchUpParams() {
-        return params(CatchUpBenchmark.class.getName() + ".catchUp", new WorkloadParams());
+        return params(CatchUpBenchmark.class.getName() + ".catchUp", Map.of());
     }
 
-    private static BenchmarkParams params(final String benchmark, final WorkloadParams workload) {
-        Map.of("transport", "loopback", "storage", "mapped", "threading", "inline",
-                "payload", PAYLOAD, "heartbeatMs", 50,
-                "electionTimeoutMinMs", 500, "electionTimeoutMaxMs", 1000)
-                .forEach((key, value) -> workload.put(key, value.toString(), 0));
+    private static BenchmarkParams params(final String benchmark, final Map<String, Object> given) {
+        final Map<String, Object> all = new HashMap<>(Map.of("transport", "loopback",
+                "storage", "mapped", "threading", "inline", "payload", PAYLOAD, "heartbeatMs", 50,
+                "electionTimeoutMinMs", 500, "electionTimeoutMaxMs", 1000));
+        all.putAll(given);
+        final WorkloadParams workload = new WorkloadParams();
+        all.forEach((key, value) -> workload.put(key, value.toString(), 0));
         final IterationParams once =
                 new IterationParams(IterationType.WARMUP, 1, TimeValue.NONE, 1);
         return new BenchmarkParams(benchmark, "", false, 1, new int[] {1}, List.of(), 1, 0, once,

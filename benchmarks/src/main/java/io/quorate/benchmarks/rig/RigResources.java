@@ -37,6 +37,7 @@ import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.agrona.BitUtil;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
@@ -128,7 +129,7 @@ final class RigResources implements AutoCloseable {
         }
         final Storage storage = storages.open(new StorageFactory.Settings(
                 files(member), clusterId, member, config.durability(), isFirst,
-                config.ballastBytes() > 0 ? SHORT_SEGMENT_BYTES : SEGMENT_BYTES, longestPayload()));
+                segmentBytes(), longestPayload()));
         if (config.durability() == Durability.MEMORY) {
             inMemory.put(member, storage);
         }
@@ -153,6 +154,13 @@ final class RigResources implements AutoCloseable {
                 clusterId, member, peers, config.transportOptions(),
                 EntryFrame.frameLength(longestPayload())));
         return customizer.hasFaults() ? network.over(member, bare) : bare;
+    }
+
+    /** Chronicle Queue limits an entry to a little less than a quarter of a segment. */
+    private int segmentBytes() {
+        final long neededBytes = BitUtil.findNextPositivePowerOfTwo(5L * longestPayload());
+        return config.ballastBytes() == 0 ? SEGMENT_BYTES
+                : (int) Math.min(SEGMENT_BYTES, Math.max(SHORT_SEGMENT_BYTES, neededBytes));
     }
 
     private int longestPayload() {
