@@ -12,6 +12,9 @@ import java.util.function.IntPredicate;
  * <p>If all members are dead, the one whose last failure is oldest is asked, so that each is tried
  * in turn. A reply after all have failed clears the whole list, since the failures had a common
  * cause. A dead member that another one names as leader is asked, unless it has failed just now.
+ *
+ * <p>If a member that was named as leader is of no use, the search resumes after the one that named
+ * it. Resuming after the named one could lead back there again and again, and never to the rest.
  */
 final class MemberChooser {
     private final long minNs;
@@ -131,14 +134,9 @@ final class MemberChooser {
      * Returns another member to ask after member {@code id} has said that it knows no leader. It
      * may return one that is marked dead, as that one may only have forwarded requests to a failed
      * leader.
-     *
-     * <p>If another member had named this one as leader, the search goes on after that other one.
-     * Going on after {@code id} could lead back to it again and again, and never to the rest.
      */
     int nextAfterRefusal(final int id, final long nowNs) {
-        final int after = isMember(redirectedBy) ? redirectedBy : id;
-        redirectedBy = 0;
-        return choose(after, id, nowNs);
+        return choose(id, id, nowNs);
     }
 
     /**
@@ -159,9 +157,11 @@ final class MemberChooser {
      * itself if there is none.
      */
     int otherThat(final IntPredicate fits, final int id, final long nowNs) {
-        for (int i = 1; i < members.size(); i++) {
-            final int other = members.get((indexOf(id) + i) % members.size()).id;
-            if (!isDead(other, nowNs) && fits.test(other)) {
+        final int from = resumeIndex(id);
+        for (int i = 0; i < members.size(); i++) {
+            final int other = members.get((from + i) % members.size()).id;
+            if (other != id && !isDead(other, nowNs) && fits.test(other)) {
+                redirectedBy = 0;
                 return other;
             }
         }
@@ -173,7 +173,8 @@ final class MemberChooser {
      * oldest failure. That is {@code except} only if there is no other member.
      */
     private int choose(final int after, final int except, final long nowNs) {
-        final int from = indexOf(after) + 1;
+        final int from = resumeIndex(after);
+        redirectedBy = 0;
         Member best = null;
         for (int i = 0; i < members.size(); i++) {
             final Member next = members.get((from + i) % members.size());
@@ -186,6 +187,11 @@ final class MemberChooser {
             best = best == null || next.failedNs - best.failedNs < 0 ? next : best;
         }
         return best == null ? except : best.id;
+    }
+
+    /** Returns the place in the list where the search resumes when it leaves member {@code id}. */
+    private int resumeIndex(final int id) {
+        return indexOf(isMember(redirectedBy) ? redirectedBy : id) + 1;
     }
 
     private Member find(final int id) {
