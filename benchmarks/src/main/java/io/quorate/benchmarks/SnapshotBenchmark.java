@@ -43,7 +43,7 @@ import org.openjdk.jmh.infra.IterationParams;
 @Measurement(iterations = 10)
 public class SnapshotBenchmark extends LoadParams {
     private static final int COMMANDS_BEFORE = 1024;      // of each iteration
-    private static final int FILL_BYTES = 4 << 20;        // one log segment
+    private static final int FILL_BYTES = 4 << 20;        // the shortest log segment
 
     @Param({"1"})
     public int window;
