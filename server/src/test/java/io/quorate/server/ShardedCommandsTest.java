@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.kv.KeyValueMachine;
 import io.quorate.node.FreePorts;
 import io.quorate.node.NodeConfig;
+import io.quorate.server.cli.CommandFailedException;
+import io.quorate.server.cli.CommandFailureCode;
 import io.quorate.server.cli.CommandOutput;
 import io.quorate.server.client.ClusterAccess;
 import io.quorate.server.client.MemberShardStatuses;
@@ -30,6 +32,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** {@code status} and {@code transfer} with shards, over UDP, also while members are down. */
 @Timeout(180)
@@ -106,6 +110,24 @@ class ShardedCommandsTest {
                             }
                             return "done";
                         })).getMessage());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, NO_LEADER, NO_LEADER", "1, NO_LEADER, FAILED", "1, MISSING_RIGHT, FAILED",
+        "1, IN_DOUBT, IN_DOUBT", "1, MEMBER_DOWN, MEMBER_DOWN"})
+    void noExitCodeSaysThatNothingWasDoneOnceAShardIsDone(final int failingShard,
+            final CommandFailureCode ofShard, final CommandFailureCode ofCommand)
+            throws IOException {
+        final ClusterAccess access = new ClusterAccess(file(2), Duration.ofSeconds(1));
+        final PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+
+        assertEquals(ofCommand, assertThrows(CommandFailedException.class, () -> access
+                .eachShard(new CommandOutput(nowhere, nowhere, false), shard -> {
+                    if (shard.shardNumber() == failingShard) {
+                        throw new CommandFailedException(ofShard, "it failed");
+                    }
+                    return "done";
+                })).failure());
     }
 
     @Test

@@ -33,10 +33,19 @@ public final class UpgradeCommand extends ClientVerb {
         // The clients of all shards use one media driver, which ends with the last of them.
         final QuorateClient keepsDriver = cluster.connect(cluster.members(0));
         try (keepsDriver) {
-            cluster.eachLeader(out, shard -> {
-                shard.askLeader(QuorateClient::upgrade);
-                return cluster.shards() == 1 ? "the cluster is upgraded" : "upgraded";
-            });
+            cluster.eachLeader(out, shard -> upgrade(shard, out));
         }
+    }
+
+    private static String upgrade(final ClusterAccess shard, final CommandOutput out) {
+        try {
+            shard.askLeader(QuorateClient::upgrade);
+        } catch (final IllegalStateException e) {
+            if (shard.shardNumber() > 0) {
+                out.note("some shards are upgraded, so no member can go back to the old build");
+            }
+            throw e;
+        }
+        return shard.shards() == 1 ? "the cluster is upgraded" : "upgraded";
     }
 }

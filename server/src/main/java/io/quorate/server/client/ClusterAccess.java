@@ -127,7 +127,9 @@ public final class ClusterAccess {
                 throw shards() == 1 ? e : new CancellationException(inShard(next, e,
                         "so they may differ from this one"));
             } catch (final IllegalStateException e) {
-                throw shards() == 1 ? e : new CommandFailedException(CommandFailureCode.of(e),
+                final CommandFailureCode code = CommandFailureCode.of(e);
+                throw shards() == 1 ? e : new CommandFailedException(
+                        next == 0 ? code : code.afterPartialSuccess(),
                         inShard(next, e, "so run the command again for the rest"));
             } catch (final BadInputException e) {
                 // The exit code of bad input promises that nothing has run.

@@ -10,6 +10,8 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A transfer of all shards gets as far as it can, and says each refusal once. */
 class ShardLeadershipTransfersTest {
@@ -17,6 +19,8 @@ class ShardLeadershipTransfersTest {
     private static final String DOWN = "nobody answers";
 
     private final StringWriter out = new StringWriter();
+    private final CommandOutput text =
+            new CommandOutput(new PrintWriter(out), new PrintWriter(out), false);
 
     private List<String> refusalOf(final String... answers) {
         final ShardLeadershipTransfers transfers = new ShardLeadershipTransfers(answers.length,
@@ -26,8 +30,6 @@ class ShardLeadershipTransfersTest {
                     }
                     return DONE;
                 }, failure -> DOWN.equals(failure.getMessage()));
-        final CommandOutput text = new CommandOutput(new PrintWriter(out), new PrintWriter(out),
-                false);
         return assertThrows(IllegalStateException.class, () -> transfers.run(text))
                 .getMessage().lines().map(String::strip).toList();
     }
@@ -46,6 +48,23 @@ class ShardLeadershipTransfersTest {
     void aRefusalOfAllShardsIsSaidOnce() {
         assertEquals(List.of("3 of 3 shards kept their leader; you can run the command again",
                 "all shards: no voter"), refusalOf("no voter", "no voter", "no voter"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NO_LEADER, NO_LEADER, NO_LEADER", ", NO_LEADER, FAILED", "NO_LEADER, , FAILED",
+        "IN_DOUBT, NO_LEADER, FAILED", ", IN_DOUBT, IN_DOUBT"})
+    void theExitCodeSaysThatNothingWasDoneOnlyIfNoShardCanHaveMoved(final CommandFailureCode first,
+            final CommandFailureCode second, final CommandFailureCode ofCommand) {
+        final ShardLeadershipTransfers transfers = new ShardLeadershipTransfers(2, shard -> {
+            final CommandFailureCode failure = shard == 0 ? first : second;
+            if (failure != null) {
+                throw new CommandFailedException(failure, "it failed");
+            }
+            return DONE;
+        }, failure -> false);
+
+        assertEquals(ofCommand,
+                assertThrows(CommandFailedException.class, () -> transfers.run(text)).failure());
     }
 
     @Test
