@@ -10,6 +10,8 @@ import io.quorate.node.FreePorts;
 import io.quorate.node.NodeConfig;
 import io.quorate.server.client.ClusterAccess;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -131,6 +134,38 @@ class LockCommandsTest {
 
         assertTrue(holder.join().err().contains("an operator has ended it"), "" + holder.join());
         assertEquals(1, Run.client(file, "sessions --end " + session).code());
+    }
+
+    @Test
+    @Tag("long")
+    void losingTheClusterAfterASessionWasEndedIsNotReportedAsNothingDone(@TempDir final Path other)
+            throws IOException, InterruptedException {
+        final Path own = Run.fileOfOneMember(other);
+        final RunningMember doomed = RunningMember.ofOneGroup(NodeConfig.load(own));
+        final StringWriter said = new StringWriter();
+        final PrintWriter out = new PrintWriter(said, true);
+        final CompletableFuture<Integer> exitCode;
+        try (doomed) {
+            final String id = sessionOfALostOwner(own);
+            exitCode = CompletableFuture.supplyAsync(() -> Main.run(out, out, "client",
+                    own.toString(), "sessions", "--end", id, "--exit-codes"),
+                    task -> new Thread(task).start());
+            Eventually.until("the wait", () -> said.toString().contains("waiting until the owner"));
+        }
+
+        assertEquals(1, exitCode.join(), said.toString());
+        assertTrue(said.toString().contains("earlier steps of this command may have taken effect"),
+                said.toString());
+    }
+
+    /** Returns the id of a session that holds a lock, and whose client has gone. */
+    private static String sessionOfALostOwner(final Path cluster) throws InterruptedException {
+        try (QuorateClient client = new ClusterAccess(cluster, Duration.ofMinutes(1)).connect()) {
+            final Session session = Session.builder(client, "lost").timeout(Duration.ofMinutes(1))
+                    .withoutListener().open();
+            session.lock("held");
+            return Long.toString(session.id());
+        }
     }
 
     /** Its worker is an orphan, and notes which other workers ran when it began. */

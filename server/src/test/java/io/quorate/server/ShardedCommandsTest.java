@@ -120,14 +120,15 @@ class ShardedCommandsTest {
             throws IOException {
         final ClusterAccess access = new ClusterAccess(file(2), Duration.ofSeconds(1));
         final PrintWriter nowhere = new PrintWriter(Writer.nullWriter());
+        final CommandOutput out = new CommandOutput(nowhere, nowhere, false);
 
-        assertEquals(ofCommand, assertThrows(CommandFailedException.class, () -> access
-                .eachShard(new CommandOutput(nowhere, nowhere, false), shard -> {
+        assertEquals(ofCommand, out.codeOf(assertThrows(CommandFailedException.class,
+                () -> access.eachShard(out, shard -> {
                     if (shard.shardNumber() == failingShard) {
                         throw new CommandFailedException(ofShard, "it failed");
                     }
                     return "done";
-                })).failure());
+                }))));
     }
 
     @Test

@@ -71,10 +71,11 @@ abstract class MembershipChangeCommand extends ClientVerb {
      */
     private boolean order(final ClusterAccess group, final CommandOutput out) {
         final boolean isSent = group.administer(admin -> {
-            final boolean isNeeded = admin.change(this::wantedOrRefused,
-                    abort -> out.note("still trying until the timeout, so you need not run the"
-                            + " command again yet; an attempt ended with "
-                            + abort.getMessage()));
+            final boolean isNeeded = admin.change(this::wantedOrRefused, abort -> {
+                out.markPartlyDone();            // the member stays a learner
+                out.note("still trying until the timeout, so you need not run the command again"
+                        + " yet; an attempt ended with " + abort.getMessage());
+            });
             if (group.shardNumber() == 0) {
                 after = membersAfterChange(admin);
             }

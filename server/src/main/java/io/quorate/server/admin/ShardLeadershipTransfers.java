@@ -41,24 +41,24 @@ final class ShardLeadershipTransfers {
         final Map<String, List<Integer>> refused = new LinkedHashMap<>();
         int next = 0;
         CommandFailureCode failure = CommandFailureCode.FAILED;
-        boolean mayHaveMoved = false;
         boolean goesOn = true;
         while (goesOn && next < shards) {
             final int shard = next++;
             try {
                 out.print("shard " + shard + ": " + transfer.apply(shard));
-                mayHaveMoved = true;
+                out.markPartlyDone();
             } catch (final CommandFailedException e) {
                 out.print("shard " + shard + ": not handed over");
                 refused.computeIfAbsent(e.getMessage(), reason -> new ArrayList<>()).add(shard);
                 failure = e.failure();
-                mayHaveMoved |= failure == CommandFailureCode.IN_DOUBT;
+                if (failure == CommandFailureCode.IN_DOUBT) {
+                    out.markPartlyDone();
+                }
                 goesOn = !isHopeless.test(e);
             }
         }
         if (!refused.isEmpty()) {
-            throw new CommandFailedException(mayHaveMoved ? failure.afterPartialSuccess() : failure,
-                    describe(refused, shards - next));
+            throw new CommandFailedException(failure, describe(refused, shards - next));
         }
     }
 

@@ -47,6 +47,7 @@ public final class SnapshotCommand extends ClientVerb {
             final Wait wait = new Wait(member.id(), timeout, System::nanoTime, out::note);
             final long entry = patient.askMember(member,
                     client -> CompletableFuture.completedFuture(take(client, wait)));
+            out.markPartlyDone();
             done.add("member " + member.id() + ": snapshot of entry " + entry);
             out.add("snapshots", new Json().with("member", member.id())
                     .with("shard", shard.shardNumber()).with("entry", entry));

@@ -41,14 +41,6 @@ public enum CommandFailureCode {
                 : thrown instanceof BadInputException ? BAD_INPUT : FAILED;
     }
 
-    /** Returns the code for a verb that has done a part of its work before it failed this way. */
-    public CommandFailureCode afterPartialSuccess() {
-        return switch (this) {
-            case BAD_INPUT, NO_LEADER, MISSING_RIGHT -> FAILED;      // these say nothing was done
-            default -> this;
-        };
-    }
-
     public int exitCode(final boolean isDetailed) {
         return isDetailed || this == BAD_INPUT ? code : ExitCode.FAILED;
     }

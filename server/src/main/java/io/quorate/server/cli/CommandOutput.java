@@ -22,6 +22,7 @@ public final class CommandOutput {
     private final boolean isJson;
     private final Json answer = new Json();
     private final Map<String, List<Object>> lists = new HashMap<>();
+    private boolean isPartlyDone;
 
     public CommandOutput(final PrintWriter out, final PrintWriter err, final boolean isJson) {
         this.out = out;
@@ -108,6 +109,21 @@ public final class CommandOutput {
         } catch (final OutOfMemoryError noThread) {
             // the caller's work matters more than the note
         }
+    }
+
+    /** Records that a step of the verb has taken effect, or may have, while others still follow. */
+    public void markPartlyDone() {
+        isPartlyDone = true;
+    }
+
+    /** Returns the verb's code for a failure. It never denies a step that has taken effect. */
+    public CommandFailureCode codeOf(final Throwable thrown) {
+        final CommandFailureCode ofLastStep = CommandFailureCode.of(thrown);
+        return switch (ofLastStep) {
+            case BAD_INPUT, NO_LEADER, MISSING_RIGHT ->          // these say that nothing was done
+                isPartlyDone ? CommandFailureCode.FAILED : ofLastStep;
+            default -> ofLastStep;
+        };
     }
 
     /** Ends the output of a verb that has succeeded. */

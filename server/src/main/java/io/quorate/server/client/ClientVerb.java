@@ -70,9 +70,14 @@ public abstract class ClientVerb implements Callable<Integer> {
             }
             return exitCodeWhenDone();
         } catch (final RuntimeException e) {
-            out.endAsFailed(CommandFailureCode.of(e), e.getMessage());
+            final CommandFailureCode failure = out.codeOf(e);
+            out.endAsFailed(failure, e.getMessage());
             new CommandRunner(line.getOut(), line.getErr(), UnaryOperator.identity()).report(e);
-            return CommandFailureCode.of(e).exitCode(client.hasDetailedExitCodes());
+            if (failure != CommandFailureCode.of(e)) {
+                out.note("that error is about the last step; earlier steps of this command may have"
+                        + " taken effect");
+            }
+            return failure.exitCode(client.hasDetailedExitCodes());
         }
     }
 

@@ -121,15 +121,14 @@ public final class ClusterAccess {
         for (int next = 0; next < shards(); next++) {
             try {
                 final String done = action.apply(shard(next));
+                out.markPartlyDone();
                 out.print(shards() == 1 ? done : "shard " + next + ": " + done);
             } catch (final CancellationException e) {
                 // No advice to run the command again, which would undo the other change.
                 throw shards() == 1 ? e : new CancellationException(inShard(next, e,
                         "so they may differ from this one"));
             } catch (final IllegalStateException e) {
-                final CommandFailureCode code = CommandFailureCode.of(e);
-                throw shards() == 1 ? e : new CommandFailedException(
-                        next == 0 ? code : code.afterPartialSuccess(),
+                throw shards() == 1 ? e : new CommandFailedException(CommandFailureCode.of(e),
                         inShard(next, e, "so run the command again for the rest"));
             } catch (final BadInputException e) {
                 // The exit code of bad input promises that nothing has run.

@@ -48,9 +48,11 @@ public final class LockRecoveryCommand extends ClientVerb {
     private String run(final LockRecovery locks, final int shard, final CommandOutput out) {
         if (tokenFloor != null) {
             locks.raiseTokensAbove(tokenFloor);
+            out.markPartlyDone();
         }
         if (endsWait) {
             locks.endWait();
+            out.markPartlyDone();
         }
         final Duration wait = locks.remainingWait();
         out.add("shards", new Json().with("shard", shard).with("waitMs", wait.toMillis()));

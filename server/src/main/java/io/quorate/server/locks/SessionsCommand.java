@@ -75,6 +75,7 @@ public final class SessionsCommand extends ClientVerb {
 
     private boolean end(final LockAdmin admin, final Duration timeout, final CommandOutput out) {
         final boolean isFound = isForced ? admin.forceEndSession(ended) : admin.endSession(ended);
+        out.markPartlyDone();
         if (isFound && admin.exists(ended)) {
             awaitEnd(admin, timeout, out);
         }

@@ -64,7 +64,7 @@ class ShardLeadershipTransfersTest {
         }, failure -> false);
 
         assertEquals(ofCommand,
-                assertThrows(CommandFailedException.class, () -> transfers.run(text)).failure());
+                text.codeOf(assertThrows(CommandFailedException.class, () -> transfers.run(text))));
     }
 
     @Test
