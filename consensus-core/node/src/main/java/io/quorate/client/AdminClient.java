@@ -139,6 +139,9 @@ public final class AdminClient {
                 isInDoubt = true;
                 wasLost |= toId != fromId;
                 pauseOrThrow(beganNs, e);
+            } catch (final MissingRightException e) {
+                throw isInDoubt || wasLost ? new InDoubtException(CallKind.TRANSFER, agent.asked)
+                        : e;
             } catch (final NotAllowedException e) {
                 final boolean isLost = e.reason() == RefusalReason.LOST;
                 wasLost |= isLost;
@@ -192,6 +195,8 @@ public final class AdminClient {
                     watch(CallKind.CHANGE, client.change(wanted), leader,
                             members -> haveSameMembers(members, wanted));
                     return true;
+                } catch (final MissingRightException e) {
+                    throw isInDoubt ? new InDoubtException(CallKind.CHANGE, agent.asked) : e;
                 } catch (final ClientException e) {
                     final List<Wanted> left = onRepeat == null ? List.of()
                             : learnersLeftBy(e, present, wanted);

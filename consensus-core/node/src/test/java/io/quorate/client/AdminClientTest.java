@@ -13,6 +13,7 @@ import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.RefusalReason;
 import io.quorate.raft.Role;
+import io.quorate.security.Right;
 import io.quorate.wire.ClientRequest;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An operator's requests, in virtual time, at three members that follow a script. */
 class AdminClientTest {
@@ -112,6 +114,17 @@ class AdminClientTest {
     void aChangeWhoseLeaderIsLostForGoodIsInDoubt() {
         answers.add(refusal(RefusalReason.LOST, 0));
         assertThrows(InDoubtException.class, this::removeMemberTwo);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRightThatIsMissingOnlyForARepetitionLeavesTheRequestInDoubt(final boolean isChange) {
+        final Executable request = isChange ? this::removeMemberTwo : () -> admin.transfer(1);
+        answers.add(refusal(RefusalReason.LOST, 3));
+        answers.add(Reply.of(Outcome.REFUSED, Right.ADMIN.code(), 3, new byte[0]));
+
+        assertThrows(InDoubtException.class, request);
+        assertThrows(MissingRightException.class, request);
     }
 
     @Test
