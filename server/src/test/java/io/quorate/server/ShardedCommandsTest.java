@@ -113,9 +113,10 @@ class ShardedCommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, NO_LEADER, NO_LEADER", "1, NO_LEADER, FAILED", "1, MISSING_RIGHT, FAILED",
-        "1, IN_DOUBT, IN_DOUBT", "1, MEMBER_DOWN, MEMBER_DOWN"})
-    void noExitCodeSaysThatNothingWasDoneOnceAShardIsDone(final int failingShard,
+    @CsvSource({"false, NO_LEADER, NO_LEADER", "true, NO_LEADER, FAILED",
+        "true, MISSING_RIGHT, FAILED", "true, IN_DOUBT, IN_DOUBT",
+        "true, MEMBER_DOWN, MEMBER_DOWN"})
+    void anExitCodeSaysThatNothingWasDoneOnlyIfNoShardWasChanged(final boolean changesFirstShard,
             final CommandFailureCode ofShard, final CommandFailureCode ofCommand)
             throws IOException {
         final ClusterAccess access = new ClusterAccess(file(2), Duration.ofSeconds(1));
@@ -124,8 +125,10 @@ class ShardedCommandsTest {
 
         assertEquals(ofCommand, out.codeOf(assertThrows(CommandFailedException.class,
                 () -> access.eachShard(out, shard -> {
-                    if (shard.shardNumber() == failingShard) {
+                    if (shard.shardNumber() == 1) {
                         throw new CommandFailedException(ofShard, "it failed");
+                    } else if (changesFirstShard) {
+                        out.markPartlyDone();
                     }
                     return "done";
                 }))));

@@ -38,7 +38,7 @@ public final class FoundClusterCommand extends ClientVerb {
     @Override
     protected void run(final ClusterAccess cluster, final CommandOutput out) {
         final List<MemberShardStatuses> answers = cluster.answers(SILENCE);
-        cluster.eachShard(out, group -> found(group, answers));
+        cluster.eachShard(out, group -> found(group, answers, out));
         if (!hasFounded) {
             throw new IllegalStateException("nothing was founded; to add empty members to an"
                     + " existing cluster, use \"members add\"");
@@ -50,7 +50,8 @@ public final class FoundClusterCommand extends ClientVerb {
                 + " it again, or you will have two clusters"));
     }
 
-    private String found(final ClusterAccess group, final List<MemberShardStatuses> answers) {
+    private String found(final ClusterAccess group, final List<MemberShardStatuses> answers,
+            final CommandOutput out) {
         final int shard = group.shardNumber();
         final List<MemberShardStatuses> answering =
                 answers.stream().filter(answer -> answer.of(shard) != null).toList();
@@ -66,6 +67,7 @@ public final class FoundClusterCommand extends ClientVerb {
                         + " voters in the file answers; start a majority of them"));
         group.askMember(voter.member(), QuorateClient::found);
         hasFounded = true;
+        out.markPartlyDone();
         return "founded";
     }
 }

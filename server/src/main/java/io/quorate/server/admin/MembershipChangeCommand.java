@@ -81,7 +81,10 @@ abstract class MembershipChangeCommand extends ClientVerb {
             }
             return isNeeded;
         });
-        isChanged |= isSent;
+        if (isSent) {
+            isChanged = true;
+            out.markPartlyDone();
+        }
         return isSent;
     }
 

@@ -46,7 +46,6 @@ final class ShardLeadershipTransfers {
             final int shard = next++;
             try {
                 out.print("shard " + shard + ": " + transfer.apply(shard));
-                out.markPartlyDone();
             } catch (final CommandFailedException e) {
                 out.print("shard " + shard + ": not handed over");
                 refused.computeIfAbsent(e.getMessage(), reason -> new ArrayList<>()).add(shard);

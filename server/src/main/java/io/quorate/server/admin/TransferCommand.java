@@ -41,6 +41,9 @@ public final class TransferCommand extends ClientVerb {
     private String transfer(final ShardedClient client, final int shard, final CommandOutput out) {
         try {
             final boolean isMoved = new AdminClient(client.shard(shard)).transfer(id);
+            if (isMoved) {
+                out.markPartlyDone();
+            }
             out.add("shards", new Json().with("shard", shard).with("transferred", isMoved));
             return isMoved ? "handed over" + (id == 0 ? "" : " to member " + id)
                     : "member " + id + " is already the leader";

@@ -46,6 +46,7 @@ public final class UpgradeCommand extends ClientVerb {
             }
             throw e;
         }
+        out.markPartlyDone();
         return shard.shards() == 1 ? "the cluster is upgraded" : "upgraded";
     }
 }

@@ -22,7 +22,7 @@ public final class CommandOutput {
     private final boolean isJson;
     private final Json answer = new Json();
     private final Map<String, List<Object>> lists = new HashMap<>();
-    private boolean isPartlyDone;
+    private volatile boolean isPartlyDone;       // lead starts its program on another thread
 
     public CommandOutput(final PrintWriter out, final PrintWriter err, final boolean isJson) {
         this.out = out;

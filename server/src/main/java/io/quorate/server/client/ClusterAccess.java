@@ -114,14 +114,14 @@ public final class ClusterAccess {
     /**
      * Runs {@code action} on each shard in order, and prints each result.
      *
-     * @param action returns what was done
+     * @param action returns what was done, and calls {@link CommandOutput#markPartlyDone} if it has
+     *               changed anything
      * @throws IllegalStateException if a shard refuses; the message names it and those done before
      */
     public void eachShard(final CommandOutput out, final Function<ClusterAccess, String> action) {
         for (int next = 0; next < shards(); next++) {
             try {
                 final String done = action.apply(shard(next));
-                out.markPartlyDone();
                 out.print(shards() == 1 ? done : "shard " + next + ": " + done);
             } catch (final CancellationException e) {
                 // No advice to run the command again, which would undo the other change.

@@ -68,6 +68,7 @@ final class LockGuardedProcess {
             throw new InterruptedException();
         }
         process = starter.start(token, guard);
+        out.markPartlyDone();
         hasGotTerm = false;
         return process;
     }

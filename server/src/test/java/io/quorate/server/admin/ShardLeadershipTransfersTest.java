@@ -51,16 +51,12 @@ class ShardLeadershipTransfersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"NO_LEADER, NO_LEADER, NO_LEADER", ", NO_LEADER, FAILED", "NO_LEADER, , FAILED",
-        "IN_DOUBT, NO_LEADER, FAILED", ", IN_DOUBT, IN_DOUBT"})
+    @CsvSource({"NO_LEADER, NO_LEADER, NO_LEADER", "IN_DOUBT, NO_LEADER, FAILED",
+        "NO_LEADER, IN_DOUBT, IN_DOUBT"})
     void theExitCodeSaysThatNothingWasDoneOnlyIfNoShardCanHaveMoved(final CommandFailureCode first,
             final CommandFailureCode second, final CommandFailureCode ofCommand) {
         final ShardLeadershipTransfers transfers = new ShardLeadershipTransfers(2, shard -> {
-            final CommandFailureCode failure = shard == 0 ? first : second;
-            if (failure != null) {
-                throw new CommandFailedException(failure, "it failed");
-            }
-            return DONE;
+            throw new CommandFailedException(shard == 0 ? first : second, "it failed");
         }, failure -> false);
 
         assertEquals(ofCommand,
