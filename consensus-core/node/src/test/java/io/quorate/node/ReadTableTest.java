@@ -8,8 +8,10 @@ import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.TransferOutcome;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -23,6 +25,7 @@ class ReadTableTest {
 
     private final InlineCluster cluster = new InlineCluster(4, id -> new CountingMachine());
     private final List<String> answers = new ArrayList<>();
+    private final Map<NodeAgent, Submitter> readers = new HashMap<>();
 
     /** Three voters and an observer, and one command that all have applied. */
     @BeforeEach
@@ -70,7 +73,7 @@ class ReadTableTest {
     }
 
     private String read(final NodeAgent node, final ReadLevel level) {
-        final Submitter reader = node.submitter(4);
+        final Submitter reader = readers.computeIfAbsent(node, absent -> node.submitter(4));
         assertEquals(Outcome.ACCEPTED, reader.read(level, 1, new UnsafeBuffer(new byte[1]), 0, 1));
         cluster.runUntil(() -> reader.poll(answer -> answers.add(answer.outcome()
                 + (answer.outcome() == Outcome.ANSWERED ? " " + answer.reply().getLong(0) : "")),
@@ -128,5 +131,46 @@ class ReadTableTest {
         cluster.transportOf(member).cut(false);
         cluster.lead();
         assertEquals("ANSWERED 2", read(member, levelOf(level)));
+    }
+
+    /** A removed member hears nothing more, so a read that waited there would wait in vain. */
+    @ParameterizedTest(name = "{0}, {1}, together with the leader: {2}")
+    @CsvSource({
+        "follower, linearizable, false",
+        "follower, linearizable, true",
+        "follower, lease,        false",
+        "follower, lease,        true",
+        "observer, linearizable, false",
+        "observer, linearizable, true",
+    })
+    void noReadWaitsForATimeoutAtAMemberThatIsRemoved(final String who, final String level,
+            final boolean withLeader) {
+        final NodeAgent member = member(who);
+        final NodeAgent leader = cluster.leader();
+        final MembershipChange removal = leader.membership().change().remove(cluster.id(member));
+        final CompletableFuture<ChangeAnswer> change =
+                leader.change(withLeader ? removal.remove(cluster.id(leader)) : removal);
+
+        final long endNs = cluster.nowNs() + 3 * InlineCluster.TIMEOUT_MAX;
+        long longestNs = 0;
+        while (cluster.nowNs() < endNs) {
+            final long beganNs = cluster.nowNs();
+            read(member, levelOf(level));
+            longestNs = Math.max(longestNs, cluster.nowNs() - beganNs);
+        }
+
+        assertEquals(ChangeState.DONE, change.getNow(null).state());
+        assertEquals("NOT_LEADER", answers.get(answers.size() - 1));
+        assertTrue(longestNs <= 2 * InlineCluster.HEARTBEAT, "a read took " + longestNs + " ns");
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvSource({"follower", "observer"})
+    void aRemovedMemberStillAnswersLocalReads(final String who) {
+        final NodeAgent member = member(who);
+        cluster.leader().change(cluster.leader().membership().change().remove(cluster.id(member)));
+        cluster.runUntil(() -> member.raft().membership().hasLeft(member.raft().commitIndex()));
+
+        assertEquals("ANSWERED 1", read(member, ReadLevel.LOCAL));
     }
 }

@@ -42,7 +42,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  *   linearizable, and all others ──► │ number │ number │ ... waiting ──►        "
  * </pre>
  * The queue is limited, and refuses reads beyond that. When term, role or leader change, all
- * waiting reads are refused, and the reply names the leader to retry with.
+ * waiting reads are refused, and the reply names the leader to retry with. So are those of a
+ * follower that has been removed, because its leader stops answering it without saying so.
  *
  * <p><b>Lease reads depend on a watched clock.</b> A leader holds a lease while the newest round
  * that a quorum acknowledged was sent less than 90 % of the promise ago. The 10 % cover clocks
@@ -251,13 +252,19 @@ final class PendingReads {
         return waitingReads;
     }
 
+    /** Refuses the waiting reads if no confirmation can be expected for them any more. */
     private int refuseOutdated() {
-        if (reads.epoch() == epoch) {
+        if (reads.epoch() != epoch) {
+            epoch = reads.epoch();
+            gate.nextEpoch();
+        } else if (waitingReads == 0 || !isRemovedFollower()) {
             return 0;
         }
-        epoch = reads.epoch();
-        gate.nextEpoch();
         return waiting.consume(onRefused, Integer.MAX_VALUE);
+    }
+
+    private boolean isRemovedFollower() {
+        return raft.role() == Role.FOLLOWER && raft.membership().hasLeft(raft.commitIndex());
     }
 
     private void refuse(final Outcome outcome) {
