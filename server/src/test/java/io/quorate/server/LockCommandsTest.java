@@ -148,14 +148,15 @@ class LockCommandsTest {
         try (doomed) {
             final String id = sessionOfALostOwner(own);
             exitCode = CompletableFuture.supplyAsync(() -> Main.run(out, out, "client",
-                    own.toString(), "sessions", "--end", id, "--exit-codes"),
+                    own.toString(), "sessions", "--end", id, "--json"),
                     task -> new Thread(task).start());
             Eventually.until("the wait", () -> said.toString().contains("waiting until the owner"));
         }
 
         assertEquals(1, exitCode.join(), said.toString());
-        assertTrue(said.toString().contains("earlier steps of this command may have taken effect"),
-                said.toString());
+        assertEquals(2, said.toString().lines()
+                .filter(line -> line.contains("steps of this command may have taken effect"))
+                .count(), "in the JSON and on standard error: " + said);
     }
 
     /** Returns the id of a session that holds a lock, and whose client has gone. */

@@ -27,6 +27,8 @@ import picocli.CommandLine;
         synopsisHeading = "%nUsage: ", preprocessor = DataArguments.Preprocessor.class)
 public abstract class ClientVerb implements Callable<Integer> {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final String PARTLY_DONE = "that error is about the last step; earlier steps of"
+            + " this command may have taken effect";
 
     @Spec
     private CommandSpec spec;
@@ -71,11 +73,12 @@ public abstract class ClientVerb implements Callable<Integer> {
             return exitCodeWhenDone();
         } catch (final RuntimeException e) {
             final CommandFailureCode failure = out.codeOf(e);
-            out.endAsFailed(failure, e.getMessage());
+            final boolean deniesEarlierSteps = failure != CommandFailureCode.of(e);
+            out.endAsFailed(failure,
+                    deniesEarlierSteps ? e.getMessage() + "; " + PARTLY_DONE : e.getMessage());
             new CommandRunner(line.getOut(), line.getErr(), UnaryOperator.identity()).report(e);
-            if (failure != CommandFailureCode.of(e)) {
-                out.note("that error is about the last step; earlier steps of this command may have"
-                        + " taken effect");
+            if (deniesEarlierSteps) {
+                out.note(PARTLY_DONE);
             }
             return failure.exitCode(client.hasDetailedExitCodes());
         }
