@@ -67,6 +67,23 @@ class NodeAgentTest {
     }
 
     @Test
+    void aRefusedTransferSaysWhy() {
+        try (InlineCluster cluster = InlineCluster.of(1)) {
+            final NodeAgent leader = cluster.lead();
+            final List<String> reasons = new ArrayList<>();
+            for (final int to : List.of(0, 1, 9)) {
+                final CompletableFuture<String> refusal =
+                        leader.transfer(to).handle((outcome, e) -> e.getMessage());
+                cluster.runUntil(refusal::isDone);
+                reasons.add(refusal.join().split("NO_SUCCESSOR: ", 2)[1]);
+            }
+
+            assertEquals(List.of("no other voter is healthy, reachable and has a priority above 0",
+                    "member 1 is already the leader", "member 9 is not a voter"), reasons);
+        }
+    }
+
+    @Test
     void aTransferThatNobodyAnswersNeedsNoCycles() {
         try (InlineCluster cluster = InlineCluster.of(3)) {
             final NodeAgent leader = cluster.lead();

@@ -56,10 +56,7 @@ public final class TransferCommand extends ClientVerb {
 
     private String remedy(final RefusalReason reason) {
         return switch (reason) {
-            case NO_SUCCESSOR -> id == 0
-                    ? "; no other voter is healthy, reachable and has a priority above 0: see"
-                            + " \"status\" and \"members\""
-                    : "; member " + id + " is not a voter: see \"members\"";
+            case NO_SUCCESSOR -> "; see \"status\" and \"members\"";
             case ABORTED -> "; " + (id == 0 ? "no voter took" : "member " + id + " did not take")
                     + " over within the election timeout: see \"status\"";
             default -> "";

@@ -179,7 +179,20 @@ abstract class AdminTask<T> {
 
         private void refuse(final long code) {
             refusal = RefusalReason.ofCode(code);
-            fail("leadership was not transferred: " + Refusal.name(code));
+            fail("leadership was not transferred: " + Refusal.name(code) + explanation());
+        }
+
+        private String explanation() {
+            return switch (refusal) {
+                case NO_SUCCESSOR -> toId == 0
+                        ? ": no other voter is healthy, reachable and has a priority above 0"
+                        : ": member " + toId + (toId == raft.leaderId() ? " is already the leader"
+                                : " is not a voter");
+                case NOT_LEADER -> ": this member does not lead";
+                case TRANSFER_IN_FLIGHT -> ": another transfer is under way";
+                case CHANGE_IN_FLIGHT -> ": a change of members is under way";
+                default -> "";
+            };
         }
 
         @Override
