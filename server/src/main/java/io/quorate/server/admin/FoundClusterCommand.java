@@ -38,12 +38,21 @@ public final class FoundClusterCommand extends ClientVerb {
     @Override
     protected void run(final ClusterAccess cluster, final CommandOutput out) {
         final List<MemberShardStatuses> answers = cluster.answers(SILENCE);
-        cluster.eachShard(out, group -> found(group, answers, out));
+        try {
+            cluster.eachShard(out, group -> found(group, answers, out));
+        } finally {
+            if (hasFounded) {                    // also if a later shard has failed
+                warnOfSilentMembers(new ClusterStatus(cluster.shards(), answers), out);
+            }
+        }
         if (!hasFounded) {
             throw new IllegalStateException("nothing was founded; to add empty members to an"
                     + " existing cluster, use \"members add\"");
         }
-        final List<Integer> silent = new ClusterStatus(cluster.shards(), answers).silent();
+    }
+
+    private static void warnOfSilentMembers(final ClusterStatus status, final CommandOutput out) {
+        final List<Integer> silent = status.silent();
         out.set("missing", silent);
         silent.forEach(id -> out.note("WARNING: member " + id + " did not answer, and must never"
                 + " have held data of this cluster. If it has, empty its directory before you start"
