@@ -36,7 +36,7 @@ record Run(int code, String out, String err) {
         return Main.run(both, both, clientWords(file, words)) + separator + printed;
     }
 
-    private static String[] clientWords(final Path file, final String... words) {
+    static String[] clientWords(final Path file, final String... words) {
         return Stream.concat(Stream.of("client", file.toString()), Stream.of(words))
                 .toArray(String[]::new);
     }

@@ -16,6 +16,7 @@ import io.quorate.server.client.MemberShardStatuses;
 import io.quorate.shard.ShardedNode;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.io.Writer;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
@@ -134,18 +135,34 @@ class ShardedCommandsTest {
                 }))));
     }
 
+    @ParameterizedTest
+    @Tag("long")
+    @CsvSource({"transfer, 1", "members demote 3, 1", "members remove 9, 5"})
+    void losingTheClusterAfterTheFirstShardExitsWithFiveOnlyIfThatShardWasNotChanged(
+            final String verb, final int exitCode) throws IOException {
+        final Path file = launchAll(2);
+        final StringWriter said = new StringWriter();
+        final PrintWriter out = new PrintWriter(said) {
+            @Override
+            public void println(final String line) {
+                super.println(line);
+                if (line.startsWith("shard 0: ")) {
+                    CloseHelper.closeAll(nodes);
+                }
+            }
+        };
+
+        assertEquals(exitCode, Main.run(out, out, Run.clientWords(file,
+                (verb + " --exit-codes --timeout 10s").split(" "))), said::toString);
+        assertTrue(said.toString().contains("NOT_LEADER")
+                || said.toString().contains("nothing was done"), said::toString);
+    }
+
     @Test
     @Tag("long")
     void oneMemberTakesAllShardsWhicheverItLeadsAndRefusalsAreSaidOnce() throws IOException {
         final int shards = 6;
-        final Path file = file(shards);
-        for (int id = 1; id <= MEMBERS; id++) {
-            nodes.add(launch(file, id));
-        }
-        while (!client(file, "status", "--timeout", "5s")
-                .contains(shards + " shards: " + shards + " GREEN")) {
-            assertFalse(Thread.interrupted(), "all shards become green in time");
-        }
+        final Path file = launchAll(shards);
 
         final String stranger = client(file, "transfer", "77");
         assertEquals(List.of(1L, 1L), List.of(linesWith(stranger, "NO_SUCCESSOR"),
@@ -163,6 +180,19 @@ class ShardedCommandsTest {
         assertFalse(down.contains("shard 1:"), down);
         assertEquals(shards,
                 linesWith(client(file, "status", "--timeout", "5s"), "member 3 is missing"));
+    }
+
+    /** Starts all members, waits until each shard is healthy, and returns their file. */
+    private Path launchAll(final int shards) throws IOException {
+        final Path file = file(shards);
+        for (int id = 1; id <= MEMBERS; id++) {
+            nodes.add(launch(file, id));
+        }
+        while (!client(file, "status", "--timeout", "5s")
+                .contains(shards + " shards: " + shards + " GREEN")) {
+            assertFalse(Thread.interrupted(), "all shards become green in time");
+        }
+        return file;
     }
 
     private static long linesWith(final String text, final String words) {

@@ -28,8 +28,9 @@ import java.util.function.UnaryOperator;
  * {@link RefusalReason} whether to ask again. While it waits for an answer, it checks that one can
  * still come. No attempt begins after the client's call timeout.
  *
- * <p>A method that waits throws the {@link ClientException} of its last attempt. If the addresses
- * may be outdated, connect the client to those that a {@link LeaderSearch} has found.
+ * <p>A method that waits throws the failure of its last attempt, which says nothing about the
+ * earlier ones: see {@link #mayHaveActed}. If the addresses may be outdated, connect the client to
+ * those that a {@link LeaderSearch} has found.
  */
 @Internal
 public final class AdminClient {
@@ -40,6 +41,7 @@ public final class AdminClient {
     private final QuorateClient client;
     private final ClientAgent agent;
     private final Runnable idle;
+    private boolean mayHaveActed;
 
     private record Leader(MemberStatus status, MembershipView view) {
     }
@@ -54,6 +56,14 @@ public final class AdminClient {
         this.client = client;
         this.idle = idle;
         agent = client.agent;
+    }
+
+    /**
+     * Returns whether any attempt of {@link #change} or {@link #transfer} has taken effect, or may
+     * have. It is false only if each of them was refused before it began.
+     */
+    public boolean mayHaveActed() {
+        return mayHaveActed;
     }
 
     /** Returns the members in the log of whichever member answers. */
@@ -139,9 +149,6 @@ public final class AdminClient {
                 isInDoubt = true;
                 wasLost |= toId != fromId;
                 pauseOrThrow(beganNs, e);
-            } catch (final MissingRightException e) {
-                throw isInDoubt || wasLost ? new InDoubtException(CallKind.TRANSFER, agent.asked)
-                        : e;
             } catch (final NotAllowedException e) {
                 final boolean isLost = e.reason() == RefusalReason.LOST;
                 wasLost |= isLost;
@@ -195,8 +202,6 @@ public final class AdminClient {
                     watch(CallKind.CHANGE, client.change(wanted), leader,
                             members -> haveSameMembers(members, wanted));
                     return true;
-                } catch (final MissingRightException e) {
-                    throw isInDoubt ? new InDoubtException(CallKind.CHANGE, agent.asked) : e;
                 } catch (final ClientException e) {
                     final List<Wanted> left = onRepeat == null ? List.of()
                             : learnersLeftBy(e, present, wanted);
@@ -260,6 +265,8 @@ public final class AdminClient {
      */
     private void watch(final CallKind kind, final CompletableFuture<Reply> order,
             final Leader asked, final Predicate<MembershipChange> isCarriedOut) {
+        final boolean hadActed = mayHaveActed;
+        mayHaveActed = true;
         while (!waitFor(order::isDone, agent.responseNs)) {
             final Leader leader = survey(kind, true);
             if (!order.isDone() && (leader.status.term() != asked.status.term()
@@ -267,7 +274,20 @@ public final class AdminClient {
                 throw new InDoubtException(kind, agent.asked);
             }
         }
-        await(order);
+        try {
+            await(order);
+        } catch (final ClientException e) {
+            mayHaveActed = hadActed || mayHaveBegun(e);
+            throw e;
+        }
+    }
+
+    private static boolean mayHaveBegun(final ClientException failure) {
+        return failure instanceof NotAllowedException refusal
+                ? refusal.reason() == RefusalReason.LOST
+                        || refusal.reason() == RefusalReason.ABORTED
+                        || refusal.reason() == RefusalReason.OTHER
+                : failure instanceof InDoubtException;
     }
 
     /** Returns whether a failed change may take effect. Throws unless asking again can help. */

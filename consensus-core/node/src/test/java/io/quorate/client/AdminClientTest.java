@@ -118,13 +118,46 @@ class AdminClientTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aRightThatIsMissingOnlyForARepetitionLeavesTheRequestInDoubt(final boolean isChange) {
+    void aRightThatIsMissingOnlyForARepetitionDoesNotDenyTheFirstAttempt(final boolean isChange) {
         final Executable request = isChange ? this::removeMemberTwo : () -> admin.transfer(1);
         answers.add(refusal(RefusalReason.LOST, 3));
         answers.add(Reply.of(Outcome.REFUSED, Right.ADMIN.code(), 3, new byte[0]));
 
-        assertThrows(InDoubtException.class, request);
         assertThrows(MissingRightException.class, request);
+        assertTrue(admin.mayHaveActed());
+    }
+
+    @Test
+    void aChangeThatNoLongerFitsTheMembersDoesNotDenyItsFirstAttempt() {
+        answers.add(refusal(RefusalReason.LOST, 3));
+        onOrder = () -> {
+            logs.clear();
+            logs.add(Configuration.of(List.of(BEFORE.member(1), BEFORE.member(2),
+                    memberFour(MemberRole.OBSERVER, "d:1"))));
+        };
+
+        assertThrows(IllegalArgumentException.class,
+                () -> admin.change(members -> members.add(4, MemberRole.VOTER, "d:1")));
+        assertTrue(admin.mayHaveActed());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"LOST, true", "ABORTED, true", "OTHER, true", "QUORUM_LOST, false",
+        "NO_SUCCESSOR, false", "CHANGE_IN_FLIGHT, false"})
+    void aRefusedRequestMayHaveActedOnlyIfItsLeaderMayHaveBegunIt(final RefusalReason reason,
+            final boolean mayHaveActed) {
+        answers.add(refusal(reason, 3));
+
+        assertEquals(reason, reasonOf(() -> admin.transfer(2)));
+        assertEquals(mayHaveActed, admin.mayHaveActed());
+    }
+
+    @Test
+    void aRequestThatNeverHadTheRightHasNotActed() {
+        answers.add(Reply.of(Outcome.REFUSED, Right.ADMIN.code(), 3, new byte[0]));
+
+        assertThrows(MissingRightException.class, this::removeMemberTwo);
+        assertFalse(admin.mayHaveActed());
     }
 
     @Test
@@ -140,6 +173,7 @@ class AdminClientTest {
         answers.addAll(List.of(refusal(RefusalReason.LOST, 1), DONE));
         assertTrue(admin.transfer(2));
         assertEquals(List.of(3, 1), ordered);
+        assertTrue(admin.mayHaveActed());
     }
 
     @Test

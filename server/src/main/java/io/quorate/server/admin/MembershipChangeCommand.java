@@ -71,21 +71,26 @@ abstract class MembershipChangeCommand extends ClientVerb {
      */
     private boolean order(final ClusterAccess group, final CommandOutput out) {
         final boolean isSent = group.administer(admin -> {
-            final boolean isNeeded = admin.change(this::wantedOrRefused, abort -> {
-                out.markPartlyDone();            // the member stays a learner
-                out.note("still trying until the timeout, so you need not run the command again"
-                        + " yet; an attempt ended with " + abort.getMessage());
-            });
+            final boolean isNeeded = change(admin, out);
             if (group.shardNumber() == 0) {
                 after = membersAfterChange(admin);
             }
             return isNeeded;
         });
-        if (isSent) {
-            isChanged = true;
-            out.markPartlyDone();
-        }
+        isChanged |= isSent;
         return isSent;
+    }
+
+    private boolean change(final AdminClient admin, final CommandOutput out) {
+        try {
+            return admin.change(this::wantedOrRefused, abort -> out.note("still trying until the"
+                    + " timeout, so you need not run the command again yet; an attempt ended with "
+                    + abort.getMessage()));
+        } finally {
+            if (admin.mayHaveActed()) {
+                out.markPartlyDone();
+            }
+        }
     }
 
     private MembershipChange wantedOrRefused(final MembershipChange members) {

@@ -47,12 +47,9 @@ final class ShardLeadershipTransfers {
             try {
                 out.print("shard " + shard + ": " + transfer.apply(shard));
             } catch (final CommandFailedException e) {
-                out.print("shard " + shard + ": not handed over");
+                out.print("shard " + shard + ": failed");
                 refused.computeIfAbsent(e.getMessage(), reason -> new ArrayList<>()).add(shard);
                 failure = e.failure();
-                if (failure == CommandFailureCode.IN_DOUBT) {
-                    out.markPartlyDone();
-                }
                 goesOn = !isHopeless.test(e);
             }
         }
@@ -64,8 +61,8 @@ final class ShardLeadershipTransfers {
     private String describe(final Map<String, List<Integer>> refused, final int untried) {
         final int count = untried + refused.values().stream().mapToInt(List::size).sum();
         final StringJoiner lines = new StringJoiner(System.lineSeparator() + "  ");
-        lines.add(count + " of " + shards + " shards kept their leader; you can run the command"
-                + " again");
+        lines.add("the transfer failed for " + count + " of " + shards + " shards; you can run the"
+                + " command again");
         refused.forEach((reason, ofShards) -> lines.add(name(ofShards) + ": " + reason));
         if (untried > 0) {
             lines.add("the remaining shards were not tried, because they would fail in the same"

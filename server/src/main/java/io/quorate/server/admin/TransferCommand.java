@@ -39,11 +39,9 @@ public final class TransferCommand extends ClientVerb {
     }
 
     private String transfer(final ShardedClient client, final int shard, final CommandOutput out) {
+        final AdminClient admin = new AdminClient(client.shard(shard));
         try {
-            final boolean isMoved = new AdminClient(client.shard(shard)).transfer(id);
-            if (isMoved) {
-                out.markPartlyDone();
-            }
+            final boolean isMoved = admin.transfer(id);
             out.add("shards", new Json().with("shard", shard).with("transferred", isMoved));
             return isMoved ? "handed over" + (id == 0 ? "" : " to member " + id)
                     : "member " + id + " is already the leader";
@@ -51,6 +49,10 @@ public final class TransferCommand extends ClientVerb {
             throw CommandFailedException.of(e, e.summary() + remedy(e.reason()));
         } catch (final ClientException e) {
             throw CommandFailedException.of(e, e.summary());
+        } finally {
+            if (admin.mayHaveActed()) {
+                out.markPartlyDone();
+            }
         }
     }
 

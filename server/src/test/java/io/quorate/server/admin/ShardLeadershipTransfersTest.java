@@ -36,36 +36,37 @@ class ShardLeadershipTransfersTest {
 
     @Test
     void aShardThatRefusesDoesNotStopTheOthers() {
-        assertEquals(List.of("3 of 4 shards kept their leader; you can run the command again",
+        assertEquals(List.of(
+                "the transfer failed for 3 of 4 shards; you can run the command again",
                 "shards 0, 2: behind", "shard 1: no leader"),
                 refusalOf("behind", "no leader", "behind", DONE));
-        assertEquals(List.of("shard 0: not handed over", "shard 1: not handed over",
-                "shard 2: not handed over", "shard 3: handed over"),
-                out.toString().lines().toList());
+        assertEquals(List.of("shard 0: failed", "shard 1: failed", "shard 2: failed",
+                "shard 3: handed over"), out.toString().lines().toList());
     }
 
     @Test
     void aRefusalOfAllShardsIsSaidOnce() {
-        assertEquals(List.of("3 of 3 shards kept their leader; you can run the command again",
+        assertEquals(List.of(
+                "the transfer failed for 3 of 3 shards; you can run the command again",
                 "all shards: no voter"), refusalOf("no voter", "no voter", "no voter"));
     }
 
     @ParameterizedTest
-    @CsvSource({"NO_LEADER, NO_LEADER, NO_LEADER", "IN_DOUBT, NO_LEADER, FAILED",
-        "NO_LEADER, IN_DOUBT, IN_DOUBT"})
-    void theExitCodeSaysThatNothingWasDoneOnlyIfNoShardCanHaveMoved(final CommandFailureCode first,
-            final CommandFailureCode second, final CommandFailureCode ofCommand) {
+    @CsvSource({"IN_DOUBT, NO_LEADER", "NO_LEADER, IN_DOUBT"})
+    void theCommandFailsWithTheCodeOfTheLastFailure(final CommandFailureCode first,
+            final CommandFailureCode last) {
         final ShardLeadershipTransfers transfers = new ShardLeadershipTransfers(2, shard -> {
-            throw new CommandFailedException(shard == 0 ? first : second, "it failed");
+            throw new CommandFailedException(shard == 0 ? first : last, "it failed");
         }, failure -> false);
 
-        assertEquals(ofCommand,
-                text.codeOf(assertThrows(CommandFailedException.class, () -> transfers.run(text))));
+        assertEquals(last,
+                assertThrows(CommandFailedException.class, () -> transfers.run(text)).failure());
     }
 
     @Test
     void noFurtherShardWaitsForAMemberThatIsDown() {
-        assertEquals(List.of("2 of 3 shards kept their leader; you can run the command again",
+        assertEquals(List.of(
+                "the transfer failed for 2 of 3 shards; you can run the command again",
                 "shard 1: " + DOWN,
                 "the remaining shards were not tried, because they would fail in the same way"),
                 refusalOf(DONE, DOWN, DONE));
