@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -164,12 +165,26 @@ class ReadTableTest {
         assertTrue(longestNs <= 2 * InlineCluster.HEARTBEAT, "a read took " + longestNs + " ns");
     }
 
+    /** A leader that leaves too may step down before it has announced the commit. */
+    @Test
+    void aFollowerRefusesReadsWithoutWaitingToHearThatItsRemovalIsCommitted() {
+        final NodeAgent member = member("follower");
+        cluster.leader().change(cluster.leader().membership().change().remove(cluster.id(member)));
+        cluster.runUntil(() -> member.raft().configuration().member(cluster.id(member)) == null);
+        cluster.transportOf(member).cut(true);
+        assertTrue(member.raft().commitIndex() < member.raft().lastIndex());
+        final long beganNs = cluster.nowNs();
+
+        assertEquals("NOT_LEADER", read(member, ReadLevel.LINEARIZABLE));
+        assertTrue(cluster.nowNs() - beganNs < InlineCluster.HEARTBEAT);
+    }
+
     @ParameterizedTest(name = "{0}")
     @CsvSource({"follower", "observer"})
     void aRemovedMemberStillAnswersLocalReads(final String who) {
         final NodeAgent member = member(who);
         cluster.leader().change(cluster.leader().membership().change().remove(cluster.id(member)));
-        cluster.runUntil(() -> member.raft().membership().hasLeft(member.raft().commitIndex()));
+        cluster.run(InlineCluster.TIMEOUT_MAX);
 
         assertEquals("ANSWERED 1", read(member, ReadLevel.LOCAL));
     }

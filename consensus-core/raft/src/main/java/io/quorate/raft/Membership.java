@@ -79,10 +79,23 @@ public final class Membership {
         return quorum.includes(MemberSlots.SELF);
     }
 
-    /** Whether this member's removal is committed. Leaders then no longer send to it. */
+    /**
+     * Whether the newest configuration in the log lacks this member: it is being removed, or has
+     * not yet received the entry that adds it. A removed member cannot count on hearing from a
+     * leader again, not even that its removal is committed.
+     */
+    public boolean excludesSelf() {
+        return index() > 0 && current().member(slots.idOf(MemberSlots.SELF)) == null;
+    }
+
+    /**
+     * Whether this member's removal is committed.
+     *
+     * @deprecated a removed member may never learn that; use {@link #excludesSelf}
+     */
+    @Deprecated
     public boolean hasLeft(final long commitIndex) {
-        return index() > 0 && index() <= commitIndex
-                && current().member(slots.idOf(MemberSlots.SELF)) == null;
+        return index() <= commitIndex && excludesSelf();
     }
 
     /**

@@ -80,7 +80,7 @@ final class ForwardedRequests {
     /** Sends a request to the leader; {@link Outcome#ACCEPTED} if a reply will follow. */
     Outcome forward(final IncomingRequest request) {
         expire(nowNs);
-        if (leaderId == 0 || raft.membership().hasLeft(raft.commitIndex())) {
+        if (leaderId == 0 || raft.membership().excludesSelf()) {
             return Outcome.NOT_LEADER;
         }
         if (next - first == PLACES || !send(request)) {

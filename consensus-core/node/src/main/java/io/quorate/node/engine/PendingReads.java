@@ -43,7 +43,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * </pre>
  * The queue is limited, and refuses reads beyond that. When term, role or leader change, all
  * waiting reads are refused, and the reply names the leader to retry with. So are those of a
- * follower that has been removed, because its leader stops answering it without saying so.
+ * follower whose log does not list it as a member, because a leader stops answering a removed
+ * member without saying so.
  *
  * <p><b>Lease reads depend on a watched clock.</b> A leader holds a lease while the newest round
  * that a quorum acknowledged was sent less than 90 % of the promise ago. The 10 % cover clocks
@@ -257,14 +258,14 @@ final class PendingReads {
         if (reads.epoch() != epoch) {
             epoch = reads.epoch();
             gate.nextEpoch();
-        } else if (waitingReads == 0 || !isRemovedFollower()) {
+        } else if (waitingReads == 0 || !isExcludedFollower()) {
             return 0;
         }
         return waiting.consume(onRefused, Integer.MAX_VALUE);
     }
 
-    private boolean isRemovedFollower() {
-        return raft.role() == Role.FOLLOWER && raft.membership().hasLeft(raft.commitIndex());
+    private boolean isExcludedFollower() {
+        return raft.role() == Role.FOLLOWER && raft.membership().excludesSelf();
     }
 
     private void refuse(final Outcome outcome) {
