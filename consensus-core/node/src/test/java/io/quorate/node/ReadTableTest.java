@@ -169,7 +169,7 @@ class ReadTableTest {
     @Test
     void aFollowerRefusesReadsWithoutWaitingToHearThatItsRemovalIsCommitted() {
         final NodeAgent member = member("follower");
-        cluster.leader().change(cluster.leader().membership().change().remove(cluster.id(member)));
+        final CompletableFuture<ChangeAnswer> removal = remove(member);
         cluster.runUntil(() -> member.raft().configuration().member(cluster.id(member)) == null);
         cluster.transportOf(member).cut(true);
         assertTrue(member.raft().commitIndex() < member.raft().lastIndex());
@@ -177,14 +177,20 @@ class ReadTableTest {
 
         assertEquals("NOT_LEADER", read(member, ReadLevel.LINEARIZABLE));
         assertTrue(cluster.nowNs() - beganNs < InlineCluster.HEARTBEAT);
+        cluster.runUntil(removal::isDone);
+        assertEquals(ChangeState.DONE, removal.join().state());
+    }
+
+    private CompletableFuture<ChangeAnswer> remove(final NodeAgent member) {
+        final NodeAgent leader = cluster.leader();
+        return leader.change(leader.membership().change().remove(cluster.id(member)));
     }
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({"follower", "observer"})
     void aRemovedMemberStillAnswersLocalReads(final String who) {
         final NodeAgent member = member(who);
-        cluster.leader().change(cluster.leader().membership().change().remove(cluster.id(member)));
-        cluster.run(InlineCluster.TIMEOUT_MAX);
+        cluster.runUntil(remove(member)::isDone).run(InlineCluster.TIMEOUT_MAX);
 
         assertEquals("ANSWERED 1", read(member, ReadLevel.LOCAL));
     }
