@@ -250,11 +250,12 @@ class OperationsPageTest {
     /** What only looks may meet an election, or a member that is still starting. */
     private void lookUntilShown(final String host, final Step step, final String line) {
         final long deadlineNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
-        Run run = hosts.type(host, line);
+        final Run first = hosts.type(host, line);
+        Run run = first;
         while (!isShown(step, run) && System.nanoTime() - deadlineNs < 0) {
             run = hosts.type(host, line);
         }
-        assertShown(step, line, run);
+        assertShown(step, line + ": " + first + ", and at last", run);
     }
 
     private static boolean isShown(final Step step, final Run run) {

@@ -59,6 +59,42 @@ class FirstStartTest {
                 refusal(1));
     }
 
+    /** Lets member 2 win the election, and then lose touch with member 3, its only follower. */
+    private CompletableFuture<Void> foundAndLoseTheMajority() {
+        cluster.node(1).stop();
+        final CompletableFuture<Void> founded = cluster.node(2).found();
+        cluster.runUntil(() -> cluster.node(3).raft().votedFor() == 2);
+        cluster.transportOf(cluster.node(3)).cut(true);
+        cluster.runUntil(() -> cluster.leader() != null);
+        cluster.runUntil(() -> cluster.leader() == null);
+        assertEquals(0, cluster.node(2).raft().commitIndex());
+        return founded;
+    }
+
+    @Test
+    void theCallSucceedsIfOnlyALaterLeaderCommitsTheFirstEntry() {
+        final CompletableFuture<Void> founded = foundAndLoseTheMajority();
+        cluster.run(5 * TIMEOUT_MAX).transportOf(cluster.node(3)).cut(false);
+        cluster.runUntil(founded::isDone);
+
+        assertNull(founded.join());
+        assertEquals(2, cluster.id(cluster.leader()));
+    }
+
+    @Test
+    void theCallEndsWithAWarningIfTheMajorityStaysAwayAfterTheElection() {
+        final CompletableFuture<Void> founded = foundAndLoseTheMajority();
+        cluster.run(21 * TIMEOUT_MAX);
+
+        assertEquals("a leader was elected, but nothing is committed yet; the cluster will be"
+                + " founded once a majority answers again, so the silent members must never have"
+                + " held data of this cluster",
+                assertThrows(CompletionException.class, () -> founded.getNow(null)).getCause()
+                        .getMessage());
+        cluster.transportOf(cluster.node(3)).cut(false);
+        cluster.runUntil(() -> cluster.node(3).raft().commitIndex() > 0);
+    }
+
     @Test
     void aMinorityIsToldHowManyItTakes() {
         cluster.node(1).stop();

@@ -25,6 +25,7 @@ import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.Raft;
+import io.quorate.raft.RaftConfig;
 import io.quorate.raft.RefusalReason;
 import io.quorate.raft.Role;
 import io.quorate.raft.TransferOutcome;
@@ -48,6 +49,7 @@ final class AdminRequestHandler {
     private static final int TASKS_MAX = 1024;           // clients' requests beyond it are refused
     private static final String VERSION = Quorate.version();
 
+    private final RaftConfig config;
     private final int self;
     private final Raft raft;
     private final LogStorage log;
@@ -64,7 +66,8 @@ final class AdminRequestHandler {
     AdminRequestHandler(final NodeDescription node, final Raft raft,
             final RequestPipeline pipeline, final ApplyPipeline apply,
             final PeerAddresses addresses, final MemberReporter reporter, final long nowNs) {
-        self = node.config().self();
+        config = node.config();
+        self = config.self();
         log = node.storage().log();
         applier = apply.applier;
         counters = node.counters();
@@ -111,7 +114,8 @@ final class AdminRequestHandler {
 
     /** Any thread: founds the cluster without its silent members. */
     CompletableFuture<Void> found() {
-        return mailbox.post(new ForcedBootstrapTask(self, raft, () -> reporter.report(cycleNs)));
+        return mailbox.post(new ForcedBootstrapTask(config, raft, () -> cycleNs,
+                () -> reporter.report(cycleNs)));
     }
 
     /** Any thread: upgrades the cluster. */

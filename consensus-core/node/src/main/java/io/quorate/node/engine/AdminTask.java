@@ -13,6 +13,7 @@ import io.quorate.raft.FormatUpgradeAttempt;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.Raft;
+import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Refusal;
 import io.quorate.raft.RefusalReason;
 import io.quorate.raft.Role;
@@ -23,6 +24,7 @@ import io.quorate.wire.SessionEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -203,18 +205,28 @@ abstract class AdminTask<T> {
 
     /**
      * An order to found the cluster without its silent members. It completes when the cluster has
-     * committed its first entry. Orders that come while one is under way share its outcome.
+     * committed its first entry, even if that takes several elections, as it can while members are
+     * starting on a busy host. Orders that come while one is under way share its outcome.
      */
     static final class ForcedBootstrapTask extends AdminTask<Void> {
+        /** How many of the longest election timeouts the first commit may take. */
+        private static final int TIMEOUTS = 20;
+
         private final int self;
+        private final long patienceNs;
         private final Raft raft;
+        private final LongSupplier nowNs;
         private final Supplier<MemberReport> report;
         private final List<ForcedBootstrapTask> sharing = new ArrayList<>(List.of(this));
         private boolean isBegun;
+        private long beganNs;
 
-        ForcedBootstrapTask(final int self, final Raft raft, final Supplier<MemberReport> report) {
-            this.self = self;
+        ForcedBootstrapTask(final RaftConfig config, final Raft raft, final LongSupplier nowNs,
+                final Supplier<MemberReport> report) {
+            self = config.self();
+            patienceNs = TIMEOUTS * config.electionTimeoutNsMax();
             this.raft = raft;
+            this.nowNs = nowNs;
             this.report = report;
         }
 
@@ -228,14 +240,16 @@ abstract class AdminTask<T> {
         protected void poll() {
             if (!isBegun) {
                 isBegun = true;
+                beganNs = nowNs.getAsLong();
                 if (!raft.founding().order()) {
                     end("no cluster was founded: " + whyNoOrder());
                 }
             } else if (raft.commitIndex() > 0) {
                 sharing.forEach(order -> order.complete(null));
-            } else if (raft.lastIndex() > 0 && raft.leaderId() == 0) {
-                end("a leader was elected, but lost leadership before its first commit; the members"
-                        + " that have its log will continue automatically");
+            } else if (raft.lastIndex() > 0 && nowNs.getAsLong() - beganNs > patienceNs) {
+                end("a leader was elected, but nothing is committed yet; the cluster will be"
+                        + " founded once a majority answers again, so the silent members must"
+                        + " never have held data of this cluster");
             } else if (raft.lastIndex() == 0 && !raft.founding().isOrderOpen()) {
                 raft.founding().withdrawOrder();
                 end("no cluster was founded: " + report.get().whyNotFounded());
