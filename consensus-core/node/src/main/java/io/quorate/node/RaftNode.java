@@ -205,9 +205,9 @@ public final class RaftNode implements AutoCloseable {
      *
      * @return completed by the node's thread once the first entry is committed; or exceptionally,
      *         with the reason, if a member has a log or lists others, or too few answer within the
-     *         shortest election timeout. If a leader was elected, it waits twenty of the longest
-     *         election timeouts for that commit, which may still follow after a failure. An inline
-     *         node must be run meanwhile
+     *         shortest election timeout. If a leader was elected, it waits at most twenty of the
+     *         longest election timeouts for that commit, which may still follow after a failure. An
+     *         inline node must be run meanwhile
      */
     public CompletableFuture<Void> found() {
         return GuardedFuture.of(agent.found(), thread());

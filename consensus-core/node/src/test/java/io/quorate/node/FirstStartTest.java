@@ -86,8 +86,8 @@ class FirstStartTest {
         final CompletableFuture<Void> founded = foundAndLoseTheMajority();
         cluster.run(21 * TIMEOUT_MAX);
 
-        assertEquals("a leader was elected, but nothing is committed yet; the cluster will be"
-                + " founded once a majority answers again, so the silent members must never have"
+        assertEquals("a leader was elected, but this member knows of no commit; the members that"
+                + " have its log go on founding the cluster, so the silent members must never have"
                 + " held data of this cluster",
                 assertThrows(CompletionException.class, () -> founded.getNow(null)).getCause()
                         .getMessage());

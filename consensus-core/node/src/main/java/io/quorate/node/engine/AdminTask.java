@@ -247,8 +247,8 @@ abstract class AdminTask<T> {
             } else if (raft.commitIndex() > 0) {
                 sharing.forEach(order -> order.complete(null));
             } else if (raft.lastIndex() > 0 && nowNs.getAsLong() - beganNs > patienceNs) {
-                end("a leader was elected, but nothing is committed yet; the cluster will be"
-                        + " founded once a majority answers again, so the silent members must"
+                end("a leader was elected, but this member knows of no commit; the members that"
+                        + " have its log go on founding the cluster, so the silent members must"
                         + " never have held data of this cluster");
             } else if (raft.lastIndex() == 0 && !raft.founding().isOrderOpen()) {
                 raft.founding().withdrawOrder();
