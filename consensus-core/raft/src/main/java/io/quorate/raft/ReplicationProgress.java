@@ -13,6 +13,10 @@ import io.quorate.wire.BatchLimit;
  * Entries are sent again only after the peer has rejected a message. If it makes no progress, it
  * gets a <i>loss check</i>: an append without entries, behind those in flight. It accepts that if
  * they were only slow, and rejects it if any was lost.
+ *
+ * <p>Once entries have been sent, PROBE lasts until the peer accepts an entry. A heartbeat must not
+ * end it, because it can overtake old messages. Their rejections would then look like a new loss,
+ * and the leader would send a whole window twice.
  */
 final class ReplicationProgress {
     /** How entries are sent to a peer. */
@@ -89,6 +93,12 @@ final class ReplicationProgress {
         snapshotTransfer.end();
     }
 
+    /** Starts probing after the entries up to {@code sentIndex} may have been sent in vain. */
+    private void probeAgain(final long from, final long sentIndex) {
+        becomeProbe(from);
+        resumeIndex = Math.min(from, sentIndex);
+    }
+
     /** Starts to send a snapshot, as the peer lacks entries that this log no longer has. */
     void becomeSnapshot(final Snapshot snapshot) {
         state = State.SNAPSHOT;
@@ -143,6 +153,7 @@ final class ReplicationProgress {
         if (state == State.PROBE) {
             isProbing = true;
             probeEnd = lastIndex;
+            resumeIndex = nextIndex;
         } else {
             nextIndex = lastIndex + 1;
             window.add(lastIndex, bytes);
@@ -201,7 +212,7 @@ final class ReplicationProgress {
             matchIndex = 0;
             agreedIndex = 0;
             if (state != State.SNAPSHOT) {
-                becomeProbe(probeAt);
+                probeAgain(probeAt, lastSentIndex());
             }
         }
         return !isReopened;
@@ -217,8 +228,7 @@ final class ReplicationProgress {
                         && rejectedPrev != lastSentIndex();
         if (!isStale) {
             agreedIndex = matchIndex;          // entries that were not on its disk may be gone
-            becomeProbe(Math.max(Math.min(probeAt, nextIndex - 1), matchIndex) + 1);
-            resumeIndex = Math.min(nextIndex, rejectedPrev);
+            probeAgain(Math.max(Math.min(probeAt, nextIndex - 1), matchIndex) + 1, rejectedPrev);
         }
     }
 

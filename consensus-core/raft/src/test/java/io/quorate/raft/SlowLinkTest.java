@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 class SlowLinkTest {
     private static final long MESSAGE_NS = 5 * HEARTBEAT;
     private static final int ENTRIES = 600;
+    private static final int MISSED = 200;
     private static final long[] LOG = LongStream.generate(() -> 1).limit(ENTRIES).toArray();
 
     private final TestMember leader = new TestMember(1, 3, LOG);
@@ -59,16 +60,43 @@ class SlowLinkTest {
         assertTrue(carried < 1.1 * length, carried + " bytes for " + length);
     }
 
+    /** Loss checks that were meant for the old process reach the new one after its heartbeats. */
+    @Test
+    void aRestartedFollowerGetsWhatItMissedOnce() {
+        catchUp();
+        far.cycle().outbox.take().forEach(this::send);
+        for (int i = 0; i < MISSED; i++) {
+            leader.propose();
+            runWithoutFar(HEARTBEAT);
+        }
+        far.restart();
+        leader.cycle(HEARTBEAT);
+        carried = 0;
+        runUntilFarHasAll();
+        assertEquals(MISSED * EntryFrame.frameLength(8), carried);
+    }
+
     private static long entryBytes() {
         return (long) ENTRIES * EntryFrame.HEADER_LENGTH;
     }
 
     private void catchUp() {
         leader.becomeLeader();
-        for (long nowNs = 0; far.raft().lastIndex() <= ENTRIES; nowNs += MS) {
+        runUntilFarHasAll();
+    }
+
+    private void runWithoutFar(final long forNs) {
+        for (long nowNs = 0; nowNs < forNs; nowNs += MS) {
+            List.of(leader, near).forEach(member -> member.cycle(MS).outbox.take().stream()
+                    .filter(message -> message.to() != far.id).forEach(this::send));
+        }
+    }
+
+    private void runUntilFarHasAll() {
+        for (long nowNs = 0; far.raft().lastIndex() < leader.raft().lastIndex(); nowNs += MS) {
             assertTrue(nowNs < 20_000 * MS, "the member has not caught up");
             members.forEach(member -> member.cycle(MS).outbox.take().forEach(this::send));
-            if (nowNs % MESSAGE_NS == 0) {
+            if (nowNs % MESSAGE_NS == MESSAGE_NS - MS) {
                 carryOne();
             }
         }
