@@ -208,7 +208,8 @@ final class ReplicationProgress {
         if (isReopened) {
             firstRound = nextRound;
             delivery.begin();
-            final long probeAt = matchIndex + 1;
+            // While probing, the match index can still be 0 although the peer has the whole log.
+            final long probeAt = state == State.PROBE ? nextIndex : matchIndex + 1;
             matchIndex = 0;
             agreedIndex = 0;
             if (state != State.SNAPSHOT) {

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
 
-/** The reply to a heartbeat ends a probe only if no older message can still be rejected. */
+/** Where a probe begins and when it ends, so that a peer gets no entries that it has already. */
 class ReplicationProgressTest {
     private static final int BYTES = 100;
 
@@ -46,6 +46,26 @@ class ReplicationProgressTest {
         restart();
         peer.accepted(5, 5);
         assertEquals(REPLICATE, peer.state());
+    }
+
+    @Test
+    void aRestartDuringAProbeDoesNotMoveItToTheStartOfTheLog() {
+        peer.begin(601, 0, 0);
+        assertTrue(peer.checkIncarnation(1, 1, 2));
+        peer.sent(601, BYTES);
+        restart();
+        assertEquals(601, peer.nextIndex());
+        assertTrue(peer.isDue(601), "the probe is sent again");
+    }
+
+    @Test
+    void aPeerThatLostEntriesInARestartMovesTheProbeBack() {
+        peer.begin(601, 0, 0);
+        assertTrue(peer.checkIncarnation(1, 1, 2));
+        restart();
+        peer.sent(601, BYTES);
+        peer.rejected(600, 400);
+        assertEquals(401, peer.nextIndex());
     }
 
     private void replicateUpTo(final long index) {
