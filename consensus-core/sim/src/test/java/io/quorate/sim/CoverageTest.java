@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 /** The simulator's faults find nodes in every part that they can play, while members change. */
 @Tag("long")
 class CoverageTest {
-    private static final int SEEDS = 96;
+    /** Any change to the core alters every run, so a small sample misses a rare pair by chance. */
+    private static final int SEEDS = 384;
+    private static final int STRIKES_MIN = 4;
 
     /** What strikes any node that is up. */
     private static final Set<Fault> OF_ANYBODY = EnumSet.of(Fault.LOSS, Fault.DUPLICATION,
@@ -38,25 +40,25 @@ class CoverageTest {
         Seeds.from(1, SEEDS, seed -> Simulation.of(seed).churn(true).ambushes(true).minutes(1).run()
                 .coverage()).forEach(coverage::add);
         new CoverageTable(coverage).lines().forEach(System.out::println);
-        final List<String> empty = new ArrayList<>();
+        final List<String> rare = new ArrayList<>();
         for (final Fault fault : OF_ANYBODY) {
-            require(coverage, fault, LASTING, false, empty);
-            require(coverage, fault, IN_JOINT, true, empty);
+            require(coverage, fault, LASTING, false, rare);
+            require(coverage, fault, IN_JOINT, true, rare);
         }
         for (final Fault fault : FREQUENT) {
-            require(coverage, fault, EnumSet.of(Part.CANDIDATE), false, empty);
+            require(coverage, fault, EnumSet.of(Part.CANDIDATE), false, rare);
         }
         for (final Fault fault : OF_LEADERS) {
-            require(coverage, fault, EnumSet.of(Part.LEADER), false, empty);
+            require(coverage, fault, EnumSet.of(Part.LEADER), false, rare);
         }
-        assertEquals(List.of(), empty);
+        assertEquals(List.of(), rare);
     }
 
     private static void require(final Coverage coverage, final Fault fault, final Set<Part> parts,
-            final boolean isJoint, final List<String> empty) {
+            final boolean isJoint, final List<String> rare) {
         for (final Part part : parts) {
-            if (coverage.of(fault, part, isJoint) == 0) {
-                empty.add(fault + " of a " + part + (isJoint ? " in a joint configuration" : ""));
+            if (coverage.of(fault, part, isJoint) < STRIKES_MIN) {
+                rare.add(fault + " of a " + part + (isJoint ? " in a joint configuration" : ""));
             }
         }
     }
