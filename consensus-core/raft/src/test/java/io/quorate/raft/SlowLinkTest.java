@@ -73,7 +73,7 @@ class SlowLinkTest {
         leader.cycle(HEARTBEAT);
         carried = 0;
         runUntilFarHasAll();
-        assertEquals(MISSED * EntryFrame.frameLength(8), carried);
+        assertEquals((long) MISSED * EntryFrame.frameLength(8), carried);
     }
 
     private static long entryBytes() {
