@@ -580,6 +580,20 @@
                 </oldVersion>
               </configuration>
             </execution>
+            <execution>
+              <id>compatible-with-7da6097a</id>
+              <phase>verify</phase>
+              <goals>
+                <goal>cmp</goal>
+              </goals>
+              <configuration>
+                <oldVersion>
+                  <file>
+                    <path>${maven.multiModuleProjectDirectory}/.ci/api/7da6097a/${project.artifactId}.jar</path>
+                  </file>
+                </oldVersion>
+              </configuration>
+            </execution>
           </executions>
         </plugin>
       </plugins>

@@ -15,6 +15,7 @@
   <description>Clients and members over TCP, with the sockets of the JDK.</description>
 
   <properties>
+    <api.first-releases.phase>none</api.first-releases.phase>
     <maven.deploy.skip>false</maven.deploy.skip>
   </properties>
 
@@ -76,6 +77,17 @@
           <!-- Without test.jit: the JDK's selector allocates until it is fully compiled. -->
           <argLine>${jvm.flags}</argLine>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>com.github.siom79.japicmp</groupId>
+        <artifactId>japicmp-maven-plugin</artifactId>
+        <executions>
+          <!-- This module was first released with 7da6097a. -->
+          <execution>
+            <id>compatible-with-b527f619</id>
+            <phase>none</phase>
+          </execution>
+        </executions>
       </plugin>
     </plugins>
   </build>

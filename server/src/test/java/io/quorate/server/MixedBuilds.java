@@ -2,14 +2,10 @@ package io.quorate.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.JvmFlags;
-import io.quorate.client.NotAllowedException;
-import io.quorate.client.QuorateClient;
 import io.quorate.node.FreePorts;
 import java.io.File;
 import java.io.IOException;
@@ -23,13 +19,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 
 /** Members as processes, each of today's build or of a released one, on the same files. */
 final class MixedBuilds implements AutoCloseable {
-    /** The members that found the cluster; one more may join. */
+    /** The members that found the cluster. */
     static final int FOUNDERS = 3;
 
     /** Which build a process runs. */
@@ -45,7 +40,7 @@ final class MixedBuilds implements AutoCloseable {
     private final Path released;
     private final Path directory;
     private final long clusterId = ThreadLocalRandom.current().nextLong(1, Long.MAX_VALUE);
-    private final List<Integer> ports = FreePorts.find(FOUNDERS + 1);
+    private final List<Integer> ports = FreePorts.find(FOUNDERS);
     private final Map<Integer, Process> members = new HashMap<>();
     private final List<String> jvmOptions =
             new ArrayList<>(List.of(QUICK_COMPILER, "-XX:+UseSerialGC", "-Xmx256m"));
@@ -59,18 +54,15 @@ final class MixedBuilds implements AutoCloseable {
     MixedBuilds(final Path released, final Path directory, final String common) throws IOException {
         this.released = released;
         this.directory = directory;
-        for (int id = 1; id <= FOUNDERS + 1; id++) {
+        for (int id = 1; id <= FOUNDERS; id++) {
             Files.writeString(file(id), common + settings(id));
         }
     }
 
-    /**
-     * Returns the folder of a released build, which that variable of the environment names. Without
-     * it the test is skipped, or fails in CI.
-     */
-    static Path released(final String variable, final String commit) {
-        final String folder = System.getenv(variable);
-        final String remedy = "set " + variable + "=$(.ci/released " + commit + ")";
+    /** Returns the folder of the last release. Without it the test is skipped, or fails in CI. */
+    static Path lastRelease() {
+        final String folder = System.getenv("QUORATE_LAST_RELEASE");
+        final String remedy = "set QUORATE_LAST_RELEASE=$(.ci/released 7da6097a)";
         assertFalse(folder == null && "true".equals(System.getenv("CI")), remedy);
         assumeTrue(folder != null, remedy);
         return Path.of(folder);
@@ -80,8 +72,8 @@ final class MixedBuilds implements AutoCloseable {
         final StringBuilder text = new StringBuilder();
         text.append("cluster.id = " + clusterId + "\nmember.id = " + self + "\n");
         text.append("directory = " + directory.resolve("member-" + self) + "\n");
-        text.append(self <= FOUNDERS ? "bootstrap = true\n" : "join = true\n");
-        for (int id = 1; id <= Math.max(FOUNDERS, self); id++) {
+        text.append("bootstrap = true\n");
+        for (int id = 1; id <= FOUNDERS; id++) {
             text.append("member." + id + " = " + address(id) + "\n");
         }
         return text.toString();
@@ -187,16 +179,6 @@ final class MixedBuilds implements AutoCloseable {
         }
         final PrintWriter out = new PrintWriter(printed, true);
         return Main.run(out, out, all.toArray(String[]::new)) + " " + printed.toString().strip();
-    }
-
-    /**
-     * Returns why the leader refuses an upgrade. The client must ask only the leader: any other may
-     * reach an old follower first, and then names that member alone.
-     */
-    static String refusalOfUpgrade(final QuorateClient ofLeader) {
-        return assertInstanceOf(NotAllowedException.class,
-                assertThrows(CompletionException.class, ofLeader.upgrade()::join).getCause())
-                .getMessage();
     }
 
     /** Fails with its output if a member that was not stopped has ended. */

@@ -71,7 +71,7 @@ public record ProcessCpuTime(long otherNs, long compilerNs) implements Serializa
 
     private static ProcessCpuTime ofThread(final Path thread) {
         try {
-            // Not by JitThreadDetector.cpuNs: this also runs on the last release, which lacks it.
+            // Not by JitThreadDetector.cpuNs: this also runs on release b527f619, which lacks it.
             final long ns = Long.parseLong(
                     Files.readString(thread.resolve("schedstat")).split(" ", 2)[0]);
             return JitThreadDetector.isCompiler(thread) ? new ProcessCpuTime(0, ns)

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -36,6 +37,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Timeout(300)
 public abstract class GoldenContract {
+    static final List<String> RELEASES = List.of("d93fde2", "0e15c26a", "b527f619", "7da6097a");
+
     @TempDir
     private Path directory;
 
@@ -123,28 +126,28 @@ public abstract class GoldenContract {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"d93fde2", "0e15c26a", "b527f619"})
+    @FieldSource("RELEASES")
     void aMemberThatWasStoppedHasAllItsKeys(final String commit) throws IOException {
         unpack(commit, "fsync-stopped");
         assertWholeTwice(Durability.FSYNC);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"d93fde2", "0e15c26a", "b527f619"})
+    @FieldSource("RELEASES")
     void aMemberThatWasKilledHasAllItsKeys(final String commit) throws IOException {
         unpack(commit, "fsync-killed");
         assertWholeTwice(Durability.FSYNC);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"d93fde2", "0e15c26a", "b527f619"})
+    @FieldSource("RELEASES")
     void aSnapshotAndTheLogBehindItMakeAllKeys(final String commit) throws IOException {
         unpack(commit, "snapshot");
         assertWholeTwice(Durability.FSYNC);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"d93fde2", "0e15c26a", "b527f619"})
+    @FieldSource("RELEASES")
     void theSessionsOfClientsAreThere(final String commit) throws IOException {
         unpack(commit, "sessions");
         try (GoldenMember member = GoldenMember.launch(config(1, 1, Durability.FSYNC))) {
@@ -155,7 +158,7 @@ public abstract class GoldenContract {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"d93fde2", "0e15c26a", "b527f619"})
+    @FieldSource("RELEASES")
     void aChangeOfMembersThatWasUnderWayIsEnded(final String commit) throws IOException {
         unpack(commit, "change");
         try (GoldenMember member = GoldenMember.launch(config(1, 2, Durability.FSYNC))) {
@@ -169,7 +172,7 @@ public abstract class GoldenContract {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0e15c26a", "b527f619"})
+    @ValueSource(strings = {"0e15c26a", "b527f619", "7da6097a"})
     void whatWasLeftToThePageCacheOpensAfterARestartOfTheHostIfItWasStopped(final String commit)
             throws IOException {
         unpack(commit, "page-cache-stopped");
@@ -203,12 +206,14 @@ public abstract class GoldenContract {
         }
     }
 
-    @Test
-    void aDirectoryOfTheLastReleaseKeepsItsVersionUntilTheNextUpgrade() throws IOException {
-        unpack("b527f619", "snapshot");
+    @ParameterizedTest
+    @CsvSource({"b527f619, 6", "7da6097a, 7"})
+    void anUpgradedDirectoryKeepsItsVersionUntilTheNextUpgrade(final String commit,
+            final int version) throws IOException {
+        unpack(commit, "snapshot");
         try (GoldenMember member = GoldenMember.launch(config(1, 1, Durability.FSYNC))) {
             member.put(1, 1);
-            assertEquals(6, hardStateVersion());
+            assertEquals(version, hardStateVersion());
             final CompletableFuture<Void> upgraded = member.node().upgrade();
             member.runUntil(upgraded::isDone);
             upgraded.join();
@@ -223,7 +228,8 @@ public abstract class GoldenContract {
     /** Commit d93fde2 left no mark of a clean stop: a stopped member looks like a killed one. */
     @ParameterizedTest
     @CsvSource({"d93fde2, page-cache-stopped", "d93fde2, page-cache-killed",
-        "0e15c26a, page-cache-killed", "b527f619, page-cache-killed"})
+        "0e15c26a, page-cache-killed", "b527f619, page-cache-killed",
+        "7da6097a, page-cache-killed"})
     void whatWasLeftToThePageCacheOpensAfterARestartOfTheHostByTheExplicitCommand(
             final String commit, final String state) throws IOException {
         unpack(commit, state);

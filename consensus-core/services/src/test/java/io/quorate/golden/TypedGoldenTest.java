@@ -22,13 +22,14 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** Typed logs and snapshots that b527f619 has written, with the state that it gave them. */
+/** Typed logs and snapshots that releases have written, with the state that they gave them. */
 class TypedGoldenTest {
     private static final TypedLedger.Nested NULLS =
             new TypedLedger.Nested(null, null, null, Optional.empty());
     private static final TypedLedger.Sent ZEROS = new TypedLedger.Sent(0, 0, List.of(), 0, 0);
+    private static final String LAST_OF_FORMAT_1 = "b527f619";
     /** How a record of two entries begins in format 2. */
     private static final String FORMAT_2 =
             new String(HexFormat.of().parseHex("d9d9f7a2"), StandardCharsets.ISO_8859_1);
@@ -36,15 +37,16 @@ class TypedGoldenTest {
     @TempDir
     private Path directory;
 
-    private String unpack(final String state) throws IOException {
-        GoldenContract.unpack("/golden/b527f619/typed-" + state + ".zip", directory);
+    private String unpack(final String commit, final String state) throws IOException {
+        GoldenContract.unpack("/golden/" + commit + "/typed-" + state + ".zip", directory);
         return Files.readString(directory.resolve("state.txt"));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"log", "snapshot"})
-    void theStateIsTheSameBeforeAndAfterTheUpgrade(final String state) throws IOException {
-        final String expected = unpack(state);
+    @CsvSource({"b527f619, log", "b527f619, snapshot", "7da6097a, log", "7da6097a, snapshot"})
+    void theStateIsTheSameBeforeAndAfterTheUpgrade(final String commit, final String state)
+            throws IOException {
+        final String expected = unpack(commit, state);
 
         assertEquals(expected, TypedLedger.run(directory, c -> c.untyped().upgrade().join()));
         assertEquals(expected, TypedLedger.run(directory, TypedLedger::takeSnapshot));
@@ -54,7 +56,7 @@ class TypedGoldenTest {
 
     @Test
     void nothingIsStoredInTheNewFormatBeforeTheUpgrade() throws IOException {
-        unpack("log");
+        unpack(LAST_OF_FORMAT_1, "log");
 
         final String state = TypedLedger.run(directory, client -> {
             client.submit(ZEROS).join();
@@ -69,7 +71,7 @@ class TypedGoldenTest {
 
     @Test
     void aValueThatTheOldFormatWouldChangeFailsUntilTheUpgrade() throws IOException {
-        final String before = unpack("log");
+        final String before = unpack(LAST_OF_FORMAT_1, "log");
 
         final String after = TypedLedger.run(directory, client -> {
             assertNeedsUpgrade(client.submit(NULLS));
@@ -84,7 +86,7 @@ class TypedGoldenTest {
 
     @Test
     void aClientThatOnlyRepeatsOneCommandNoticesTheUpgrade() throws IOException {
-        unpack("log");
+        unpack(LAST_OF_FORMAT_1, "log");
 
         final String state = TypedLedger.run(directory, client -> {
             client.submit(ZEROS).join();

@@ -129,8 +129,11 @@ final class TypedLedger extends TypedStateMachine {
                 new Nested(List.of(), Set.of(), Map.of(), Optional.of(Optional.empty())),
                 new Nested(Arrays.asList(null, zeros), new LinkedHashSet<>(List.of("z", "a")),
                         Collections.singletonMap(null, null), Optional.of(Optional.of(0L))),
-                new Sent(0, 0, List.of("a", "a"), 0.1, null), new Sent(5, 6, null, 0, 7))
+                new Sent(5, 6, null, 0, 7))
                 .forEach(command -> client.submit(command).join());
+        // Only b527f619 executes this one. Later builds refuse to change its values.
+        client.submit(new Sent(0, 0, List.of("a", "a"), 0.1, null)).exceptionally(refusal -> 0)
+                .join();
     }
 
     /** Writes a directory, and the state after a restart. Arguments: log or snapshot; a folder. */
