@@ -36,9 +36,14 @@ final class CipherWarmup {
 
     /** Starts the cipher's warm-up in the background, once per JVM. Any thread may call it. */
     static void begin() {
-        if (!HAS_BEGUN.get() && !HAS_BEGUN.getAndSet(true)) {
+        if (!HAS_BEGUN.get() && !HAS_BEGUN.getAndSet(true) && hasOptimizingCompiler()) {
             HandshakeThreads.daemon(CipherWarmup::run, "quorate-cipher-rehearsal").start();
         }
+    }
+
+    /** False with {@code -XX:TieredStopAtLevel=1}, which HotSpot reports in these words. */
+    private static boolean hasOptimizingCompiler() {
+        return !System.getProperty("java.vm.info", "").contains("emulated-client");
     }
 
     private static void run() {
