@@ -15,6 +15,8 @@ public final class Await {
     public static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     private static final long LOOK_NS = 50_000;
+    /** A longer wait is usually for a timeout, and looking that often would take a processor. */
+    private static final long EAGER_NS = 200_000_000;
 
     private Await() {}
 
@@ -30,7 +32,7 @@ public final class Await {
                 throw new AssertionError("waited " + TIMEOUT.toSeconds() + " s in vain for "
                         + what);
             }
-            LockSupport.parkNanos(LOOK_NS);
+            LockSupport.parkNanos(System.nanoTime() - startNs < EAGER_NS ? LOOK_NS : 10 * LOOK_NS);
         }
     }
 

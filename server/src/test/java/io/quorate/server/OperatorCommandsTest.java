@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code quorate client} over UDP, while files, logs and running members do not agree. */
+@Tag("ci")
 @Timeout(180)
 class OperatorCommandsTest {
     private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(1);
@@ -124,7 +125,13 @@ class OperatorCommandsTest {
     /** Starts a cluster of one member, with the same {@code cluster.id} as all others here. */
     private void launchAlone(final int self) throws IOException {
         launch(self, self, self);
-        assertSays("0 ", "ok", client(file(self), "put key value --timeout 1m"));
+        awaitIdentities();
+    }
+
+    /** A new cluster takes writes a moment before its log tells it apart from others. */
+    private void awaitIdentities() {
+        Eventually.until("each cluster's identity", () -> nodes.values().stream().allMatch(
+                node -> node.membership().configuration().isClusterIdentityCommitted()));
     }
 
     @Test
@@ -145,7 +152,7 @@ class OperatorCommandsTest {
     void aFileMeansTheClusterThatMostOfItsAddressesAnswerFor() throws IOException {
         launchAlone(1);
         List.of(2, 3).forEach(id -> launch(id, 2, 3));
-        assertSays("0 ", "ok", client(file(2, 3), "put key value --timeout 1m"));
+        awaitIdentities();
 
         final String said = client(file(1, 2, 3), "members");
 

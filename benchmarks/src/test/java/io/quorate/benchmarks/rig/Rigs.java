@@ -12,6 +12,12 @@ public final class Rigs {
         return ClusterRig.launch(config(more));
     }
 
+    /** Starts the first election at once. The members would else wait for a timeout. */
+    public static ClusterRig electAtOnce(final ClusterRig rig) {
+        final var unused = rig.member(1).node().found();     // refused if a timeout came first
+        return rig;
+    }
+
     /** What such a cluster is made of. */
     public static RigConfig config(final String... more) {
         final Map<String, String> params = new TreeMap<>(Map.of("transport", "loopback",

@@ -108,6 +108,7 @@ public abstract class NetworkedClientContract {
             members.forEach(config::member);
             nodes.add(RaftNode.launch(timing.apply(config).build(), stateMachines.apply(id)));
         }
+        final var unused = nodes.get(0).found();         // saves the wait for a first timeout
     }
 
     @AfterEach
@@ -227,6 +228,7 @@ public abstract class NetworkedClientContract {
      * them. That takes longer on a busy host, and it depends on what else the JVM has run.
      */
     @Test
+    @Tag("ci")
     @Tag("own-jvm")
     void offeredCommandsAreExecutedInOrderAndAllocateNothing() {
         final long[] answered = new long[1];

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.Await;
 import io.quorate.port.Durability;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
@@ -12,34 +11,32 @@ import io.quorate.raft.MembershipChange;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Refusal;
 import io.quorate.raft.Role;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Predicate;
-import java.util.function.UnaryOperator;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 
-/** Nodes come to a cluster that runs, and leave it, as an operator makes them. */
-@Timeout(300)
+/** Nodes come to a cluster that runs, and leave it, as an operator makes them. In virtual time. */
 class JoiningTest {
     private static final long CLUSTER = 90_314;
+    private static final long MS = InlineCluster.MS;
 
     private final List<RaftNode> nodes = new ArrayList<>();
+    private long nowNs;
 
     private RaftNode launch(final int id, final int listed, final boolean isJoining) {
         final NodeConfigBuilder config = NodeConfig.builder().cluster(CLUSTER).self(id)
                 .transport("loopback").storage("memory", Durability.MEMORY)
-                .heartbeat(Duration.ofMillis(20))
-                .electionTimeout(Duration.ofSeconds(4), Duration.ofSeconds(5)).join(isJoining)
+                .threading(Threading.INLINE).set("breaker.heap", "100").join(isJoining)
                 .member(id, "");
         for (int member = 1; member <= listed; member++) {
             config.member(member, "");
         }
-        final RaftNode node = RaftNode.launch(config.build(), InlineCluster.ECHO);
+        final RaftNode node = RaftNode.launch(config.build(), InlineCluster.ECHO,
+                NodeParts.standard().clocks(new Clocks(() -> nowNs, () -> nowNs / MS)));
         nodes.add(node);
         return node;
     }
@@ -49,100 +46,106 @@ class JoiningTest {
         nodes.forEach(RaftNode::close);
     }
 
-    /** Who leads in the newest term; another may not know yet that it leads no more. */
-    private RaftNode leader() {
-        return Await.found("a leader", () -> nodes.stream()
-                .filter(node -> node.role() == Role.LEADER)
-                .max(Comparator.comparingLong(JoiningTest::term)).orElse(null));
-    }
-
-    private static long term(final RaftNode node) {
-        return node.counters().get(NodeCounter.TERM);
-    }
-
-    private Configuration configuration() {
-        return leader().membership().configuration();
-    }
-
-    /** Until it is so: an election that comes between, as after a standstill, may end it. */
-    private void change(final Predicate<Configuration> isSo,
-            final UnaryOperator<MembershipChange> change) throws Exception {
-        ChangeAnswer answer = null;
-        while (answer == null || !answer.isDone()) {
-            final MembershipChange now = now();
-            if (isSo.test(configuration())) {
-                return;                              // its successor ended what was joint
-            }
-            answer = change(change.apply(now));
+    private void runUntil(final String what, final BooleanSupplier condition) {
+        final long endNs = nowNs + 60_000 * MS;
+        while (!condition.getAsBoolean()) {
+            assertTrue(nowNs < endNs, "waited a virtual minute for " + what);
+            nowNs += MS;
+            nodes.forEach(RaftNode::doWork);
         }
-        assertTrue(isSo.test(configuration()));
     }
 
-    private ChangeAnswer change(final MembershipChange change) throws Exception {
-        ChangeAnswer answer;
-        do {
-            answer = leader().change(change).get(60, TimeUnit.SECONDS);
-        } while (answer.code() == Raft.BACK_PRESSURED         // an identity is being bound
-                || answer.code() == Raft.NOT_LEADER);
-        return answer;
+    /** Waits for a leader that has recorded every disk, so that it changes nothing by itself. */
+    private RaftNode leader() {
+        runUntil("a leader", () -> nodes.stream().anyMatch(JoiningTest::leadsAtRest));
+        return nodes.stream().filter(JoiningTest::leadsAtRest).findFirst().orElseThrow();
     }
 
-    /** As soon as every member's storage is bound, nothing else changes the configuration. */
-    private MembershipChange now() {
-        Await.until("every member's identity", () -> configuration().members().stream()
-                .mapToLong(Configuration.Member::identity).allMatch(identity -> identity != 0));
+    private static boolean leadsAtRest(final RaftNode node) {
+        final Configuration configuration = node.membership().configuration();
+        return node.role() == Role.LEADER && hasCommittedItsMembers(node)
+                && configuration.isClusterIdentityCommitted()
+                && configuration.members().stream().allMatch(
+                        member -> member.identity() != 0 || member.after() == MemberRole.LEARNER);
+    }
+
+    private static boolean hasCommittedItsMembers(final RaftNode node) {
+        return node.counters().get(NodeCounter.COMMIT_INDEX) >= node.membership().index();
+    }
+
+    private MembershipChange members() {
         return leader().membership().change();
     }
 
+    private ChangeAnswer change(final MembershipChange change) {
+        final CompletableFuture<ChangeAnswer> answer = leader().change(change);
+        runUntil("the answer to a change", answer::isDone);
+        return answer.join();
+    }
+
+    private void assertChanges(final MembershipChange change) {
+        final ChangeAnswer answer = change(change);
+        assertTrue(answer.isDone(), answer::toString);
+    }
+
+    private Outcome writeAt(final RaftNode node) {
+        try (Submitter submitter = node.submitter(1)) {
+            final Outcome[] outcome = {submitter.submit(1, new UnsafeBuffer(new byte[8]), 0, 8)};
+            runUntil("the answer to a write", () -> {
+                submitter.poll(answer -> outcome[0] = answer.outcome(), 1);
+                return outcome[0] != Outcome.ACCEPTED;
+            });
+            return outcome[0];
+        }
+    }
+
     @Test
-    void aNodeJoinsAClusterThatRunsAndTheFirstLeaderLeavesIt() throws Exception {
+    void aNodeJoinsAClusterThatRunsAndTheFirstLeaderLeavesIt() {
         for (int id = 1; id <= 3; id++) {
             launch(id, 3, false);
         }
         final int first = leader().leaderId();
         final RaftNode joiner = launch(4, 3, true);
-        change(now -> now.member(4) != null && now.member(first) == null,
-                change -> change.add(4, MemberRole.VOTER, "").remove(first));
-        Await.until("another leader", () -> leader().leaderId() != first
+
+        assertChanges(members().add(4, MemberRole.VOTER, "").remove(first));
+
+        runUntil("another leader", () -> leader().leaderId() != first
                 && joiner.membership().configuration().member(first) == null);
-        assertEquals(3, configuration().members().size());
-        Await.until("a command agreed on by those who are left", () -> {
-            try (Caller caller = leader().caller()) {
-                return caller.call(new byte[8], Duration.ofSeconds(10)).outcome()
-                        == Outcome.COMMITTED;
-            }
-        });
+        final Configuration after = leader().membership().configuration();
+        assertEquals(3, after.members().size());
+        assertEquals(MemberRole.VOTER, after.member(4).after());
+        assertEquals(Outcome.COMMITTED, writeAt(leader()));
     }
 
     /** Its leader does not tell it any more who leads: a client must not wait for that. */
     @Test
-    void whoHasLeftSendsNoWriteOn() throws Exception {
+    void aMemberThatHasLeftForwardsNoWrite() {
         for (int id = 1; id <= 3; id++) {
             launch(id, 3, false);
         }
         final int leaver = leader().leaderId() % 3 + 1;
-        change(now -> now.member(leaver) == null, change -> change.remove(leaver));
         final RaftNode gone = nodes.get(leaver - 1);
-        Await.until("its knowing of it", () -> gone.role() == Role.FOLLOWER
+
+        assertChanges(members().remove(leaver));
+
+        runUntil("the member to learn of its removal", () -> gone.role() == Role.FOLLOWER
                 && gone.membership().configuration().member(leaver) == null
-                && gone.counters().get(NodeCounter.COMMIT_INDEX) >= gone.membership().index());
-        try (Caller caller = gone.caller()) {
-            assertEquals(Outcome.NOT_LEADER,
-                    caller.call(new byte[8], Duration.ofSeconds(10)).outcome());
-        }
+                && hasCommittedItsMembers(gone));
+        assertEquals(Outcome.NOT_LEADER, writeAt(gone));
     }
 
     @Test
-    void aChangeThatIsRefusedSaysWhy() throws Exception {
+    void aChangeThatIsRefusedSaysWhy() {
         launch(1, 1, false);
-        final MembershipChange change = now();
-        change(now -> now.member(2) != null, with -> with.add(2, MemberRole.LEARNER, ""));
+        final MembershipChange change = members();
+        assertChanges(members().add(2, MemberRole.LEARNER, ""));
+
         final ChangeAnswer stale = change(change);
         assertEquals(Refusal.STALE_CONFIGURATION, stale.code());
         assertTrue(stale.toString().startsWith("STALE_CONFIGURATION"), stale::toString);
         assertThrows(IllegalArgumentException.class, () -> change.remove(1));
+
         nodes.get(0).close();
-        assertEquals(Raft.NOT_LEADER,
-                nodes.get(0).change(change).get(60, TimeUnit.SECONDS).code());
+        assertEquals(Raft.NOT_LEADER, nodes.get(0).change(change).getNow(stale).code());
     }
 }

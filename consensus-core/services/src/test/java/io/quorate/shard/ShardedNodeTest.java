@@ -22,6 +22,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
@@ -69,6 +70,7 @@ class ShardedNodeTest {
     }
 
     @Test
+    @Tag("ci")
     void allShardsAnswerWhileAMemberIsAwayAndItsLeadersReturnAfterwards() {
         final List<ShardedNode> nodes = launchThree();
         final ShardedClient client = connect();
@@ -79,9 +81,10 @@ class ShardedNodeTest {
                         group -> group.counters().get(NodeCounter.COMMIT_INDEX) > 1));
 
         nodes.get(0).close();
-        for (int i = 0; i < 100; i++) {
-            client.submit(("key-" + i).getBytes(UTF_8), KeyValue.put("key-" + i, "" + i)).join();
-        }
+        CompletableFuture.allOf(IntStream.range(0, 100)  // at once: each shard waits for a timeout
+                .mapToObj(i -> client.submit(("key-" + i).getBytes(UTF_8),
+                        KeyValue.put("key-" + i, "" + i)))
+                .toArray(CompletableFuture<?>[]::new)).join();
         final ShardedNode returned = launch(1);
 
         Await.until("the returned member leads 4 shards again", () -> returned.led() == SHARDS / 3);
