@@ -18,12 +18,14 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The client and three members in virtual time. Connections refuse commands, replies are lost,
  * leaders die, and the client is suspended until its sessions end.
  */
+@Tag("ci")
 class ExactlyOnceTest {
     private static final long MS = 1_000_000;
     private static final int SEEDS = 30;

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.TestInfo;
 
 /**
@@ -50,7 +51,12 @@ final class BugHunt {
      * the bug either.
      */
     void assertFound(final String rule, final PlantedBug plant) {
-        assertFound(rule, seed -> Simulation.of(seed).minutes(1).plant(plant));
+        assertFound(rule, () -> plant);
+    }
+
+    /** A bug with state is made anew for each seed, or a recorded seed would not replay alone. */
+    void assertFound(final String rule, final Supplier<PlantedBug> plant) {
+        assertFound(rule, seed -> Simulation.of(seed).minutes(1).plant(plant.get()));
     }
 
     void assertFound(final String rule, final LongFunction<Simulation> planted) {
@@ -59,6 +65,10 @@ final class BugHunt {
             if (!IS_LONG_RUN && verdict(rule, planted, recorded)
                     .filter(sentence -> breaks(rule, sentence)).isPresent()) {
                 return;
+            }
+            if (!IS_LONG_RUN) {
+                System.out.println("WARNING: seed " + recorded + " no longer finds " + bug
+                        + ", so each run must search; -Dquorate.record=true records another");
             }
         }
         for (long seed = 1; seed <= SEEDS; seed++) {

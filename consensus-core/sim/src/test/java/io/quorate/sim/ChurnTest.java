@@ -2,6 +2,7 @@ package io.quorate.sim;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -12,6 +13,7 @@ class ChurnTest {
     private static final long FIRST = Long.getLong("quorate.churn.first", 1);
 
     @Test
+    @Tag("ci")
     void membersChangeUnderAllTroubleAndEveryRuleHolds() {
         final Coverage coverage = new Coverage();
         Seeds.from(FIRST, SEEDS, seed -> Simulation.of(seed).churn(true).minutes(2).run()

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A seed gives the same run on every machine and JDK. */
@@ -34,6 +35,7 @@ class DeterminismTest {
     }
 
     @Test
+    @Tag("ci")
     void anotherJvmWithOtherIdentityHashesRunsTheSame() throws Exception {
         final Process other = new ProcessBuilder(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an embedder does with a simulation. */
@@ -47,6 +48,7 @@ class EmbeddedSimulationTest {
     }
 
     @Test
+    @Tag("ci")
     void everyNumberOfNodesAndEveryDurabilityComesToAGoodEnd() {
         for (int nodes = 1; nodes <= 7; nodes++) {
             for (final Durability durability : Durability.values()) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 class FaultSwitchesTest {
     private static final long SEED = 3;
 
+    @Tag("ci")
     @ParameterizedTest
     @EnumSource(value = Fault.class, names = {"HALF_MENDED", "LONG_ROUND_TRIP", "MIXED_SETTINGS",
         "WALL_CLOCK_STEP", "LONG_ANSWER", "SLOW_RESTORE", "QUIET_HOURS", "LONG_OUTAGE"})

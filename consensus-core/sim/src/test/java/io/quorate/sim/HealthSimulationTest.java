@@ -13,9 +13,11 @@ import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.settings.RunParameters;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Leaders with slow disks (F-15) and slow state machines (O-04), among all other trouble. */
+@Tag("ci")
 class HealthSimulationTest {
     private static final int SEEDS = 24;
     private static final HealthLimits LIMITS = new HealthLimits(50 * RunParameters.MILLIS,

@@ -3,9 +3,11 @@ package io.quorate.sim;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A lease is as good as the clocks: within the stated bound it holds, beyond it it does not. */
+@Tag("ci")
 class LeaseTest {
     static final long WITHIN_PPM = 20_000;               // 4 % apart: less than the lease leaves
     private static final long BEYOND_PPM = 400_000;

@@ -6,12 +6,14 @@ import io.quorate.port.StateMachine;
 import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Replies that are longer than a message of the simulated network reach their clients whole, while
  * messages are lost, reordered and refused, and leaders change.
  */
+@Tag("ci")
 class LongRepliesSimulationTest {
     private static final int LONGEST = 20_000;
     private static final int SEEDS = 6;

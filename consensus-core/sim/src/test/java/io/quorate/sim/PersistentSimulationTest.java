@@ -18,12 +18,14 @@ import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A state machine with a database of its own goes on from what that holds, whenever its process or
  * host ends. Each reply is made of all commands and timers so far, and the simulator compares them.
  */
+@Tag("ci")
 class PersistentSimulationTest {
     private static final int SEEDS = 12;
 

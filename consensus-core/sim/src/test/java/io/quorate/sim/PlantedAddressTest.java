@@ -12,15 +12,18 @@ import io.quorate.wire.MessageType;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
 /** Bugs of where a member looks for the others, and of which process it takes for a member. */
+@Tag("ci")
 class PlantedAddressTest {
     /** A newcomer sends its answers to where the oldest entries have its leader. */
     @Test
     void aNewcomerThatBelievesTheOldAddressesInItsLogIsFound(final TestInfo test) {
-        final PlantedBug plant = new PlantedBug() {
+        final Supplier<PlantedBug> plant = () -> new PlantedBug() {
             private final Map<Integer, Long> firstDisks = new HashMap<>();
 
             @Override
@@ -31,7 +34,7 @@ class PlantedAddressTest {
             }
         };
         new BugHunt(test).assertFound("I13 .*", seed -> Simulation.of(seed).minutes(1)
-                .with(Fault.MOVED_MEMBER, Fault.REPLACED_DISK).plant(plant));
+                .with(Fault.MOVED_MEMBER, Fault.REPLACED_DISK).plant(plant.get()));
     }
 
     /** Sends to the address in the log wherever that has one. */

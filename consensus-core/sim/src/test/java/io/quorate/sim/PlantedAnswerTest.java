@@ -9,10 +9,12 @@ import io.quorate.sim.faults.ObservedStateMachine;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
 /** Bugs that all members share, so that only what clients see can tell. */
+@Tag("ci")
 class PlantedAnswerTest {
     private static final int OP = ObservedStateMachine.PREFIX_LENGTH;
     private static final int EXPECTED_LENGTH = 8;

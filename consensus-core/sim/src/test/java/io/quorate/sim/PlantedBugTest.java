@@ -21,12 +21,14 @@ import java.util.SplittableRandom;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
 /**
  * The simulation bites: each bug planted here is found, by the rule it breaks, within 500 seeds.
  */
+@Tag("ci")
 class PlantedBugTest {
     @Test
     void aVoteThatIsToldBeforeItIsDurableIsFound(final TestInfo test) {
@@ -107,15 +109,14 @@ class PlantedBugTest {
 
     @Test
     void anAcknowledgementFromAnEarlierTermThatCountsInThisOneIsFound(final TestInfo test) {
-        final Map<Integer, Long> matches = new HashMap<>();
-        new BugHunt(test).assertFound("I6 .*", new MessageForger() {
+        new BugHunt(test).assertFound("I6 .*", () -> new MessageForger() {
+            private final Map<Integer, Long> matches = new HashMap<>();
+
             @Override
             boolean forge(final SimulatedNode node, final AppendReply reply) {
-                final int pair = node.id() << 8 | reply.from();
-                final long match = Math.max(reply.matchIndex(), matches.getOrDefault(pair, 0L));
-                matches.put(pair, match);
-                final long last = node.raft().lastIndex();
-                if (!reply.isRejected() && match <= last) {
+                final long match = Math.min(node.raft().lastIndex(),
+                        matches.merge(reply.from(), reply.matchIndex(), Math::max));
+                if (!reply.isRejected()) {
                     reply.match(match, Math.max(match, reply.agreedIndex()));
                 }
                 return true;
@@ -206,8 +207,9 @@ class PlantedBugTest {
 
     @Test
     void aSuffixThatOutlivesWhatReplacedItIsFound(final TestInfo test) {
-        final Map<Integer, byte[][]> removed = new HashMap<>();
-        new BugHunt(test).assertFound("I3 .*", new PlantedBug() {
+        new BugHunt(test).assertFound("I3 .*", () -> new PlantedBug() {
+            private final Map<Integer, byte[][]> removed = new HashMap<>();
+
             @Override
             public Storage storage(final SimulatedNode node, final Storage storage) {
                 return new Storage(

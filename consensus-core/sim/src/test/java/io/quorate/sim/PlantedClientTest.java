@@ -12,10 +12,12 @@ import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.wire.EntryType;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
 /** Bugs between clients and the log: in the client, in batches of commands, in sessions' time. */
+@Tag("ci")
 class PlantedClientTest {
     /**
      * Its session has ended, and the answer to its newest attempt was lost. The client then tells a

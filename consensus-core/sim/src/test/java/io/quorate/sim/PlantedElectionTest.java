@@ -5,10 +5,12 @@ import io.quorate.sim.cluster.PlantedBug;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.wire.VoteRefusal;
 import io.quorate.wire.VoteReply;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
 /** Bugs that let the wrong member lead, or nobody. */
+@Tag("ci")
 class PlantedElectionTest {
     /** Its log is empty, and it believes the same of all others. */
     @Test

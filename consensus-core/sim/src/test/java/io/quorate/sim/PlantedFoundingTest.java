@@ -2,10 +2,12 @@ package io.quorate.sim;
 
 import io.quorate.raft.PlantedRaft;
 import io.quorate.sim.cluster.SimulatedNode;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
 /** Bugs by which empty members found a second cluster. */
+@Tag("ci")
 class PlantedFoundingTest {
     /** The seed decides alone whether a standalone member is grown. */
     @Test

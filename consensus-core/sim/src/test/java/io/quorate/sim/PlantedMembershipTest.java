@@ -5,10 +5,12 @@ import io.quorate.raft.Raft;
 import io.quorate.sim.cluster.PlantedBug;
 import io.quorate.sim.cluster.SimulatedNode;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
 /** Bugs of quorums and of leadership transfers. */
+@Tag("ci")
 class PlantedMembershipTest {
     /** By a leader that lacks entries, or by a commit or a candidate without a quorum. */
     @Test

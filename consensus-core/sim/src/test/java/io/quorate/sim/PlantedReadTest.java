@@ -13,10 +13,12 @@ import io.quorate.wire.ReadReply;
 import io.quorate.wire.ReadRequest;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
 /** Bugs of reads: what a reader sees is too old, or was never to be relied on. */
+@Tag("ci")
 class PlantedReadTest {
     @Test
     void aReadThatAsksNoQuorumIsFound(final TestInfo test) {
@@ -47,8 +49,9 @@ class PlantedReadTest {
     /** An answer that was under way for longer than its question counts for the next one. */
     @Test
     void anAnswerThatConfirmsALaterReadIsFound(final TestInfo test) {
-        final Map<Integer, Long> asked = new HashMap<>();
-        new BugHunt(test).assertFound("I11 .*", new MessageForger() {
+        new BugHunt(test).assertFound("I11 .*", () -> new MessageForger() {
+            private final Map<Integer, Long> asked = new HashMap<>();
+
             @Override
             void onSent(final SimulatedNode node, final Message message) {
                 if (message instanceof ReadRequest request) {

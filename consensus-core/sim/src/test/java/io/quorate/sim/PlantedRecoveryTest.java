@@ -9,10 +9,12 @@ import io.quorate.wire.Message;
 import io.quorate.wire.ReadReply;
 import io.quorate.wire.VoteRefusal;
 import io.quorate.wire.VoteReply;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
 /** Bugs that show only after an operator has accepted a loss. */
+@Tag("ci")
 class PlantedRecoveryTest {
     private static void assertFound(final TestInfo test, final String rule, final PlantedBug bug) {
         final PlantedBug afterLoss = new PlantedBug() {

@@ -11,10 +11,12 @@ import io.quorate.wire.MessageType;
 import io.quorate.wire.SnapshotReply;
 import java.util.HashMap;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
 /** Bugs of what members remember of each other's storage when it is opened anew or replaced. */
+@Tag("ci")
 class PlantedReplacementTest {
     /** A power cut may have taken entries that were acknowledged. */
     @Test

@@ -8,14 +8,16 @@ import io.quorate.wire.EntryType;
 import io.quorate.wire.SessionEntry;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
 /** Bugs of sessions: what is executed twice, not at all, or not by everybody. */
+@Tag("ci")
 class PlantedSessionTest {
     @Test
     void aRepetitionThatIsKnownByItsNumberAloneIsFound(final TestInfo test) {
-        new BugHunt(test).assertFound("I12 .*", new PlantedBug() {
+        new BugHunt(test).assertFound("I12 .*", () -> new PlantedBug() {
             private long only;
 
             @Override

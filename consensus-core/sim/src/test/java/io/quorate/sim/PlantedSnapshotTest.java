@@ -8,10 +8,12 @@ import io.quorate.sim.cluster.PlantedBug;
 import io.quorate.sim.cluster.SimulatedNode;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
 /** Bugs of snapshots: what they hold, what comes back from them, and what is dropped for them. */
+@Tag("ci")
 class PlantedSnapshotTest {
     @Test
     void aLogThatIsPurgedTooFarIsFound(final TestInfo test) {

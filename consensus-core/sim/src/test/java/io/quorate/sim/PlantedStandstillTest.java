@@ -6,10 +6,12 @@ import io.quorate.sim.cluster.PlantedBug;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.wire.AppendEntries;
 import java.util.function.Consumer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
 /** Bugs that stop the commits although a majority is alive. */
+@Tag("ci")
 class PlantedStandstillTest {
     private static PlantedBug inEachCycle(final Consumer<Raft> bug) {
         return new MessageForger() {

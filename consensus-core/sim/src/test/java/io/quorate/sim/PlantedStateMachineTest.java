@@ -2,10 +2,12 @@ package io.quorate.sim;
 
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.wire.AppendReply;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
 /** Bugs in what state machines are promised: time to restore, and the date. */
+@Tag("ci")
 class PlantedStateMachineTest {
     /** The leader does not learn that a member restores, and takes its silence for a failure. */
     @Test

@@ -9,10 +9,12 @@ import io.quorate.storage.LogChunk;
 import io.quorate.wire.EntryFrame;
 import io.quorate.wire.EntryType;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
 /** Bugs that show only while members differ, in their builds or in their files. */
+@Tag("ci")
 class PlantedUpgradeTest {
     @Test
     void anOwnLimitThatIsAppliedToTheEntriesOfALeaderIsFound(final TestInfo test) {

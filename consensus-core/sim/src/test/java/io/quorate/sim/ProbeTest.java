@@ -13,6 +13,7 @@ import io.quorate.raft.Role;
 import io.quorate.sim.settings.RunParameters;
 import java.nio.file.Path;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Disks that stall while their nodes have nothing to be kept. */
@@ -62,6 +63,7 @@ class ProbeTest {
     }
 
     @Test
+    @Tag("ci")
     void amongAllOtherTroubleDisksAreAskedToo() {
         final HealthLimits limits = new HealthLimits(50 * RunParameters.MILLIS, 0, 0,
                 50 * RunParameters.MILLIS, 2 * RunParameters.SECONDS, 2);

@@ -13,16 +13,19 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Whatever happens, the rules hold. {@code -Dquorate.seed=N} replays one seed, and with
  * {@code -Dquorate.trace=true} tells all that happens in it; {@code -Dquorate.seeds=N} runs so many
- * instead of 300, from {@code -Dquorate.firstSeed=N} on.
+ * instead of 30, from {@code -Dquorate.firstSeed=N} on.
  */
 class SimulationTest {
     private static final Long REPLAYED = Long.getLong("quorate.seed");
-    private static final int SEEDS = Integer.getInteger("quorate.seeds", 300);
+    private static final int QUICK_SEEDS = 30;
+    private static final int SEEDS_FOR_EVERY_FAULT = 300;
+    private static final int SEEDS = Integer.getInteger("quorate.seeds", QUICK_SEEDS);
     private static final long FIRST = Long.getLong("quorate.firstSeed", 1);
     private static final int MINUTES = Integer.getInteger("quorate.minutes", 5);
     private static final String REPLAY =
@@ -32,21 +35,33 @@ class SimulationTest {
 
     private final AtomicInteger done = new AtomicInteger();
     private final Coverage coverage = new Coverage();
+    private int seeds;
     private long events;
     private long committed;
 
     @Test
-    void everyRuleHoldsInEverySeed() throws Exception {
+    void everyRuleHoldsInTheFirstSeeds() throws Exception {
         if (REPLAYED != null) {
             System.out.println(simulation(REPLAYED)
                     .trace(Boolean.getBoolean("quorate.trace") ? System.out::println : null)
                     .run());
-            return;
+        } else {
+            runSeeds(FIRST, SEEDS);
         }
+    }
+
+    @Test
+    @Tag("ci")
+    void everyFaultStrikesInTheNextSeedsAndEveryRuleHolds() throws Exception {
+        runSeeds(1 + QUICK_SEEDS, SEEDS_FOR_EVERY_FAULT);
+    }
+
+    private void runSeeds(final long first, final int count) throws Exception {
+        seeds = count;
         final ExecutorService cores =
                 Executors.newFixedThreadPool(Runtime.getRuntime().availableProcessors());
         try {
-            final List<Future<?>> runs = LongStream.range(FIRST, FIRST + SEEDS)
+            final List<Future<?>> runs = LongStream.range(first, first + count)
                     .<Future<?>>mapToObj(seed -> cores.submit(() -> run(seed))).toList();
             for (final Future<?> run : runs) {
                 await(run);
@@ -55,7 +70,7 @@ class SimulationTest {
             cores.shutdownNow();
         }
         System.out.println(this + "; struck: " + coverage);
-        if (SEEDS >= 300) {
+        if (count >= SEEDS_FOR_EVERY_FAULT) {
             assertEquals(List.of(), coverage.missing(), "faults that never struck");
             assertEveryRoleMetWhatItCanMeet();
         }
@@ -113,7 +128,7 @@ class SimulationTest {
     public String toString() {
         synchronized (coverage) {
             return String.format("simulation: %d of %d seeds, %,d events, %,d commands committed",
-                    done.get(), SEEDS, events, committed);
+                    done.get(), seeds, events, committed);
         }
     }
 }

@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -154,6 +155,7 @@ class TimersSimulationTest {
         assertTrue(Simulation.of(718).minutes(5).run().coverage().of(Fault.QUIET_HOURS) > 0);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void timeTimersAndMembersAreTheSameOnAllMembersUnderFaults(final long seed) {

@@ -8,6 +8,7 @@ import io.quorate.sim.SimulationFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The simulator runs the handlers of a typed state machine, or says why it cannot. */
@@ -36,6 +37,7 @@ class TypedSimulationTest {
     }
 
     @Test
+    @Tag("ci")
     void aDeterministicOnePassesWithTimersSizesAndSnapshots() {
         for (int seed = 1; seed <= Integer.getInteger("typed.seeds", 3); seed++) {
             final List<Mailbox> lives = new ArrayList<>();
