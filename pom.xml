@@ -76,15 +76,18 @@
       --sun-misc-unsafe-memory-access=allow
     </jvm.flags>
 
-    <!-- "mvn -DskipTests install" only builds: no tests, no Error Prone, no checkstyle. -->
+    <!-- "mvn -DskipTests install" only builds: no tests, and no check of the calls. -->
     <skipTests>false</skipTests>
 
-    <!-- Tests with @Tag("long") run with -Plong only. -->
-    <excluded.tags>long</excluded.tags>
-    <quorate.long>false</quorate.long>
+    <!-- The quick tier. The profiles "ci" and "long" select the others; see CONTRIBUTING.md. -->
+    <test.tags>!ci &amp; !long</test.tags>
     <test.jvms>2</test.jvms>
-    <!-- Flags for the compilers of test JVMs. Modules whose tests need the optimizing one ignore them. -->
-    <test.jit/>
+    <!-- Most test JVMs end before the optimizing compiler pays off. -->
+    <test.jit>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jit>
+    <!-- For the tests of allocation, which need that compiler. Empty means the JVM's defaults. -->
+    <test.jit.transports>${test.jit}</test.jit.transports>
+    <test.launcher>POSIX_SPAWN</test.launcher>
+    <quorate.long>false</quorate.long>
     <error-prone.excluded>generated-sources|src/test</error-prone.excluded>
 
     <!-- "mvn verify" looks at the format; "mvn -Pfix" mends it. -->
@@ -475,9 +478,11 @@
             <argLine>${jvm.flags} ${test.jit}</argLine>
             <!-- Many tests wait for timeouts and disks: a second JVM works meanwhile. -->
             <forkCount>${test.jvms}</forkCount>
-            <excludedGroups>${excluded.tags}</excludedGroups>
+            <groups>${test.tags}</groups>
             <systemPropertyVariables>
               <quorate.long>${quorate.long}</quorate.long>
+              <quorate.tags>${test.tags}</quorate.tags>
+              <jdk.lang.Process.launchMechanism>${test.launcher}</jdk.lang.Process.launchMechanism>
             </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
@@ -728,11 +733,40 @@
       </build>
     </profile>
 
-    <!-- The tests tagged "long" too, more seeds for those that draw them, and Error Prone on tests. -->
+    <!--
+      A test of the quick tier may not start a process. Given a way to launch one that it does not
+      know, the JDK throws an Error that begins with this text. Only on Linux, because libraries
+      start processes to learn about other systems. The next two profiles undo it.
+    -->
+    <profile>
+      <id>no-processes</id>
+      <activation>
+        <os>
+          <name>Linux</name>
+        </os>
+      </activation>
+      <properties>
+        <test.launcher>Give this test @Tag("ci"), because the quick tier starts no process. "None"</test.launcher>
+      </properties>
+    </profile>
+
+    <!-- Only the tests tagged "ci", which .ci/run adds to the quick tier. -->
+    <profile>
+      <id>ci</id>
+      <properties>
+        <test.tags>ci &amp; !long</test.tags>
+        <test.jit.transports/>
+        <test.launcher>POSIX_SPAWN</test.launcher>
+      </properties>
+    </profile>
+
+    <!-- All tests, on JVMs with default flags, and with more seeds for those that draw them. -->
     <profile>
       <id>long</id>
       <properties>
-        <excluded.tags/>
+        <test.tags>any() | none()</test.tags>
+        <test.jit/>
+        <test.launcher>POSIX_SPAWN</test.launcher>
         <quorate.long>true</quorate.long>
         <error-prone.excluded>generated-sources</error-prone.excluded>
       </properties>
@@ -796,15 +830,15 @@
     </profile>
 
     <!--
-      Error Prone's newest releases do not run on 17, and this one not on 25: 17 keeps watch. It
-      doubles the time of a build, so a build without tests (-DskipTests) goes without it.
+      "mvn -Dlint clean compile" adds Error Prone, which with -Plong checks the tests too. Its
+      newest releases do not run on 17, and this one not on 25, so only 17 runs it.
     -->
     <profile>
       <id>error-prone</id>
       <activation>
         <jdk>17</jdk>
         <property>
-          <name>!skipTests</name>
+          <name>lint</name>
         </property>
       </activation>
       <build>

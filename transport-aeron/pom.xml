@@ -81,14 +81,13 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Without test.jit: Aeron allocates nothing only once it is fully compiled. -->
-          <argLine>${jvm.flags}</argLine>
+          <argLine>${jvm.flags} ${test.jit.transports}</argLine>
         </configuration>
         <executions>
           <execution>
             <id>default-test</id>
             <configuration>
-              <excludedGroups>own-jvm,${excluded.tags}</excludedGroups>
+              <excludedGroups>own-jvm</excludedGroups>
             </configuration>
           </execution>
           <!--
@@ -101,7 +100,7 @@
               <goal>test</goal>
             </goals>
             <configuration>
-              <groups>own-jvm</groups>
+              <groups>own-jvm &amp; (${test.tags})</groups>
               <reuseForks>false</reuseForks>
               <reportNameSuffix>own-jvm</reportNameSuffix>
               <failIfNoSpecifiedTests>false</failIfNoSpecifiedTests>

@@ -74,8 +74,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Without test.jit: the JDK's selector allocates until it is fully compiled. -->
-          <argLine>${jvm.flags}</argLine>
+          <argLine>${jvm.flags} ${test.jit.transports}</argLine>
         </configuration>
       </plugin>
       <plugin>

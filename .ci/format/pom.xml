@@ -57,38 +57,53 @@
           </execution>
         </executions>
       </plugin>
-      <plugin>
-        <artifactId>maven-checkstyle-plugin</artifactId>
-        <version>${checkstyle-plugin.version}</version>
-        <dependencies>
-          <dependency>
-            <groupId>com.puppycrawl.tools</groupId>
-            <artifactId>checkstyle</artifactId>
-            <version>${checkstyle.version}</version>
-          </dependency>
-        </dependencies>
-        <executions>
-          <execution>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-            <configuration>
-              <skip>${skipTests}</skip>
-              <configLocation>${maven.multiModuleProjectDirectory}/.ci/checkstyle.xml</configLocation>
-              <sourceDirectories>
-                <sourceDirectory>${maven.multiModuleProjectDirectory}</sourceDirectory>
-              </sourceDirectories>
-              <includes>*/src/**/*.java,*/*/src/**/*.java</includes>
-              <excludes>examples/**</excludes>
-              <includeTestSourceDirectory>false</includeTestSourceDirectory>
-              <includeResources>false</includeResources>
-              <includeTestResources>false</includeTestResources>
-              <violationSeverity>warning</violationSeverity>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- "mvn -Dlint clean compile". The linter's first run takes as long as compiling everything. -->
+    <profile>
+      <id>checkstyle</id>
+      <activation>
+        <property>
+          <name>lint</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-checkstyle-plugin</artifactId>
+            <version>${checkstyle-plugin.version}</version>
+            <dependencies>
+              <dependency>
+                <groupId>com.puppycrawl.tools</groupId>
+                <artifactId>checkstyle</artifactId>
+                <version>${checkstyle.version}</version>
+              </dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <phase>compile</phase>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+                <configuration>
+                  <configLocation>${maven.multiModuleProjectDirectory}/.ci/checkstyle.xml</configLocation>
+                  <sourceDirectories>
+                    <sourceDirectory>${maven.multiModuleProjectDirectory}</sourceDirectory>
+                  </sourceDirectories>
+                  <includes>*/src/**/*.java,*/*/src/**/*.java</includes>
+                  <excludes>examples/**</excludes>
+                  <includeTestSourceDirectory>false</includeTestSourceDirectory>
+                  <includeResources>false</includeResources>
+                  <includeTestResources>false</includeTestResources>
+                  <violationSeverity>warning</violationSeverity>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

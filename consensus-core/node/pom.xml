@@ -14,11 +14,6 @@
   <name>Quorate core: node</name>
   <description>The member that runs Raft and a state machine, and its client.</description>
 
-  <properties>
-    <!-- Several of its test classes do little but wait for election timeouts. -->
-    <test.jvms>3</test.jvms>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

@@ -14,11 +14,6 @@
   <name>Quorate core: services</name>
   <description>Typed commands, keys and values, shards and backups.</description>
 
-  <properties>
-    <!-- Several of its test classes do little but wait for election timeouts. -->
-    <test.jvms>3</test.jvms>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

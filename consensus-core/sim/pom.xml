@@ -14,6 +14,13 @@
   <name>Quorate core: sim</name>
   <description>The simulator and the history checker.</description>
 
+  <properties>
+    <!-- The optimizing compiler pays off here, and a quarter sooner if it inlines less. -->
+    <test.jit>-XX:FreqInlineSize=60 -XX:+UseSerialGC</test.jit>
+    <!-- Each JVM must compile the whole core, and the longer tests use all processors. -->
+    <test.jvms>1</test.jvms>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.quorate</groupId>

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,6 +27,7 @@ import org.openjdk.jmh.runner.IterationType;
 import org.openjdk.jmh.runner.WorkloadParams;
 import org.openjdk.jmh.runner.options.TimeValue;
 
+@Tag("ci")
 @Timeout(120)
 class LaggingFollowerTest {
     private static final int PAYLOAD = 1024;
@@ -48,6 +50,7 @@ class LaggingFollowerTest {
         }
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"baseline", "taken", "installed"})
     void noCommandOfTheSetUpIsOutstandingWhenTheTimedPartBegins(final String method) {
@@ -61,6 +64,7 @@ class LaggingFollowerTest {
         }
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void aFewMegabytesOfUnmeasuredCommandsPurgeTheLogsOfAnyState(final int megabytes) {
@@ -79,6 +83,7 @@ class LaggingFollowerTest {
         }
     }
 
+    @Tag("long")
     @Test
     void theShortSegmentsOfASnapshotBenchmarkHoldCommandsOfAMegabyte() {
         final SnapshotBenchmark benchmark = startSnapshots("baseline", 1,
@@ -127,6 +132,7 @@ class LaggingFollowerTest {
         }
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(ints = {0, 10, 3000})
     void aWideWindowFillsTheLogWithExactlyTheMissedCommands(final int behind) {

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +49,7 @@ class JvmFlagsTest {
     }
 
     @Test
+    @Tag("ci")
     void aJvmStartedWithoutFlagsNamesEachMissingOne() throws Exception {
         final String output = runBare(List.of());
 
@@ -58,6 +60,7 @@ class JvmFlagsTest {
 
     /** Else an embedder would learn of one flag at each start, or of none at the last. */
     @Test
+    @Tag("ci")
     void whoeverLacksOneFlagIsToldAllThatAreMissing() throws Exception {
         final List<String> told = flagsIn(runBare(List.of(), "jdk.internal.misc"));
 
@@ -66,6 +69,7 @@ class JvmFlagsTest {
     }
 
     @Test
+    @Tag("ci")
     void aProcessThatIsOnlyAClientIsToldItsFlags() throws Exception {
         final List<String> told = flagsIn(run(List.of(), "-cp",
                 System.getProperty("java.class.path"), OnlyClient.class.getName()));
@@ -86,6 +90,7 @@ class JvmFlagsTest {
     }
 
     @Test
+    @Tag("ci")
     void aModularApplicationIsToldTheModulesThatNeedAFlag(@TempDir Path folder) throws Exception {
         final Path core = folder.resolve("quorate-core.jar");
         final String requirer = Requirer.class.getName().replace('.', '/') + ".class";
@@ -120,6 +125,7 @@ class JvmFlagsTest {
     }
 
     @Test
+    @Tag("ci")
     void aJvmStartedWithTheListedFlagsSaysNothing() throws Exception {
         assertEquals("", runBare(JvmFlags.list()));
     }

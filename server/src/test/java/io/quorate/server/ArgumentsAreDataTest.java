@@ -135,6 +135,7 @@ class ArgumentsAreDataTest {
         assertEquals(ExitCode.BAD_INPUT, run("get --base64", "not Base64").code());
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"lock", "lead"})
     void aGuardedCommandGetsItsArgumentsAndTheLocksName(final String verb) throws IOException {
@@ -154,6 +155,7 @@ class ArgumentsAreDataTest {
     }
 
     @Test
+    @Tag("ci")
     @EnabledOnOs(OS.LINUX)
     void bytesPassTheJvm() throws IOException, InterruptedException {
         assertBytesPassTheJvm("C.UTF-8");

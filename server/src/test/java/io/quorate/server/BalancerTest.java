@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Uses three processes through HAProxy, with the configuration of docs/NETWORK.md, while leaders
  * are killed. A Java client and the example in Python each check that every write ran exactly once.
  */
+@Tag("ci")
 @Timeout(400)
 class BalancerTest {
     private static final Path HAPROXY = Path.of("/usr/sbin/haproxy");

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -196,6 +197,7 @@ class ClientCommandTest {
     }
 
     @Test
+    @Tag("ci")
     @EnabledOnOs(OS.LINUX)
     void aFullDiskFailsAReadButNotAChangeThatWasMade() throws Exception {
         assertEquals(0, exitCodeOnFullDisk("client", file.toString(), "put", "full", "value"));

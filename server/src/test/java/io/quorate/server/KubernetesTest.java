@@ -38,6 +38,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,6 +89,7 @@ class KubernetesTest {
     }
 
     @Test
+    @Tag("ci")
     void eachPodBecomesTheMemberThatItsNameMeans() throws Exception {
         final int replicas = set.getSpec().getReplicas();
         final List<String> names = IntStream.range(0, replicas).mapToObj(this::nameOf).toList();
@@ -138,6 +140,7 @@ class KubernetesTest {
     }
 
     @Test
+    @Tag("ci")
     void aNodeIsStartedAsTheImageStartsItWithTheFileThatWasWritten() throws Exception {
         final Start start = started(1);
         final List<String> words = new ArrayList<>(entryPoint());
@@ -147,6 +150,7 @@ class KubernetesTest {
     }
 
     @Test
+    @Tag("ci")
     void allPortsAreTheMembers() throws Exception {
         final Set<String> ports = Set.of("members UDP " + portOfMembers(), "link TCP "
                 + portOfMembers(), "clients TCP " + (portOfMembers() + Integer.parseInt(
@@ -163,6 +167,7 @@ class KubernetesTest {
     }
 
     @Test
+    @Tag("ci")
     void onlyReadinessAsksForALeaderAndAllProbesAskWhereTheMemberListens() throws Exception {
         final ContainerPort port = node.getPorts().get(3);
 
@@ -181,6 +186,7 @@ class KubernetesTest {
     }
 
     @Test
+    @Tag("ci")
     void theDirectoryIsAnEmptyOneOnTheVolumeThatStays() throws Exception {
         final StatefulSetSpec spec = set.getSpec();
         assertEquals(1, spec.getVolumeClaimTemplates().size());
@@ -239,6 +245,7 @@ class KubernetesTest {
     }
 
     @Test
+    @Tag("ci")
     void eachPodUsesItsKeyFromTheSecretAndDoesNotStartWithoutIt() throws Exception {
         manifest = new Manifest(text.replace("# security = required", "security = required"));
         assertThrows(ConfigException.class, () -> NodeConfig.load(started(0).file()));

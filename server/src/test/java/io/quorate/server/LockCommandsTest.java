@@ -27,6 +27,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The verbs of locks and watches, with a member in this JVM. */
+@Tag("ci")
 class LockCommandsTest {
     @TempDir
     static Path directory;

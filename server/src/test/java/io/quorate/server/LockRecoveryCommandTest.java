@@ -9,10 +9,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.ThreadLocalRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** An operator restores a backup with a token floor, and ends the wait for locks. */
+@Tag("ci")
 class LockRecoveryCommandTest {
     private static final long FLOOR = 3_000_000_000_000_000L;
     private static final long HIGHER_FLOOR = 4_000_000_000_000_000L;

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code quorate node} as a process of its own. */
+@Tag("ci")
 @Timeout(240)
 class NodeCommandTest {
     private static final String STANDALONE = """

@@ -9,6 +9,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -29,6 +30,7 @@ class PosixLocaleTest {
 
     /** The launcher starts a stand-in for java, which prints the character set that it is given. */
     @Test
+    @Tag("ci")
     @EnabledOnOs(OS.LINUX)
     void theLauncherGivesTheJvmUtf8(@TempDir final Path home) throws IOException {
         Files.createDirectory(home.resolve("lib"));

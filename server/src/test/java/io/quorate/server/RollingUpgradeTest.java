@@ -39,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A cluster that the last release has founded goes to today's build and back, member by member. All
  * the while, a client of each build writes and reads values of 32 bytes to 200 KiB.
  */
+@Tag("ci")
 @Timeout(1200)
 class RollingUpgradeTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);

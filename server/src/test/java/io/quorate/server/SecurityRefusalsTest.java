@@ -18,6 +18,7 @@ import java.util.List;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -52,6 +53,7 @@ class SecurityRefusalsTest {
         return KeyedProcesses.connect(cluster.file(key), Duration.ofMinutes(1), 1);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"read, put a 1", "read, cas a 1 2", "read, delete a", "read, locks --end-wait",
         "read, lock a -- true", "read, lead a -- true",

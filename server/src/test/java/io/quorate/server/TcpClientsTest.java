@@ -26,6 +26,7 @@ import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -79,6 +80,7 @@ class TcpClientsTest {
     }
 
     @Test
+    @Tag("ci")
     void aTunnelToAFollowerCarriesWritesReadsWatchesAndLocks() {
         client(tunneled, "put greeting hello");
 
@@ -121,6 +123,7 @@ class TcpClientsTest {
     }
 
     @Test
+    @Tag("ci")
     void aProgramThatIsOnlyATcpClientNeedsNoAeronAndOnlyTheFlagsOfTheManual() throws IOException {
         final String flags = Files.readAllLines(Path.of("../docs/NETWORK.md")).stream()
                 .filter(line -> line.startsWith("--add-opens")).findFirst().orElseThrow();

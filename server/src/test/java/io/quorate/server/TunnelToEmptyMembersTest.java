@@ -14,11 +14,13 @@ import java.util.ArrayList;
 import java.util.List;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A client that has only a tunnel first asks for member 1, which may have no log. */
+@Tag("ci")
 @Timeout(240)
 class TunnelToEmptyMembersTest {
     private final List<Integer> ports = FreePorts.find(3);

@@ -8,8 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.spi.ToolProvider;
+import org.junit.jupiter.api.Tag;
 
 /** The example provider, compiled and packed as its comment says. */
+@Tag("ci")
 class JarPeerTest extends PeerContract {
     JarPeerTest() {
         super(UserSuppliedPeers.of(List.of(jar(Path.of("target", "mine"))), List.of())

@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The example program for users' own systems, as a user would start it. */
+@Tag("ci")
 class LineProtocolPeerTest extends PeerContract {
     private static final Path EXAMPLES = Path.of("examples").toAbsolutePath();
 

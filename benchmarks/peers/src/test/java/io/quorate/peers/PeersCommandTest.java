@@ -83,6 +83,7 @@ class PeersCommandTest extends PeersCommandLine {
     }
 
     @Test
+    @Tag("long")
     void aSystemThatFailsGetsNoFurtherForkAndJmhRecordsTheOthers() throws IOException {
         assertEquals(1, run("peers --only aeron-cluster --durability memory --forks 2 --windows 64"
                 + " --seconds 0.1 --failovers 0 --program broken=false --peer "
@@ -107,6 +108,7 @@ class PeersCommandTest extends PeersCommandLine {
     }
 
     @Test
+    @Tag("ci")
     void whatAPeerDoesNotOfferIsADashWithItsReason() {
         assertEquals(0, run("peers --only aeron-cluster --durability memory"), err.toString());
 

@@ -9,6 +9,7 @@ import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ class ClientHistoryCommandTest {
     @TempDir
     Path directory;
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"aeron-udp", "tcp"})
     void aRealClusterUnderEveryKindOfFaultIsLinearizable(final String transport)

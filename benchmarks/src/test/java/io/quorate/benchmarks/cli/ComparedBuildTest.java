@@ -17,6 +17,7 @@ import java.util.jar.Attributes;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 import java.util.zip.ZipEntry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,12 +70,14 @@ class ComparedBuildTest {
     }
 
     @Test
+    @Tag("ci")
     void aForkThatLeavesNoResultFailsTheRunWithItsCause() throws IOException {
         final String message = failureOf(directory.resolve("failing.jar"));
 
         assertTrue(message.contains("\nmember 2 has died"), message);
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"copy/b.jar, ''", "before/benchmarks/target/benchmarks.jar, before"})
     void aJarFindsNoServerButItsOwnAndRelativePathsKeepTheirMeaning(final String jar,
@@ -125,6 +128,7 @@ class ComparedBuildTest {
                         .cases())).getMessage());
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"no-such-commit", "heartbeatMs=10", "no-such.jar", "--help"})
     void otherWordsNameNoBuild(final String word) {
@@ -132,6 +136,7 @@ class ComparedBuildTest {
     }
 
     @Test
+    @Tag("ci")
     void aBuildRunsWithTheStandardProfilersThatItHas() throws IOException {
         final String message = failureOf(directory.resolve("b.jar"));
 

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.jar.JarOutputStream;
 import java.util.zip.ZipEntry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ class DroppedSettingsTest {
         return said.toString();
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
         "compare wan wan --json --md; --md has no effect with --json",
@@ -117,6 +119,7 @@ class DroppedSettingsTest {
     }
 
     @Test
+    @Tag("ci")
     void filesOfTheSameNameAreSidesWithDifferentNames(@TempDir final Path a, @TempDir final Path b)
             throws IOException {
         final String said = said("compare --resume "

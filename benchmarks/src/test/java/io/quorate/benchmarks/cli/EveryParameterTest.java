@@ -32,6 +32,7 @@ import org.openjdk.jmh.runner.BenchmarkListEntry;
  * Sets up each benchmark of JMH's list with other values than its defaults, and finds each value in
  * what its timed method works on. {@code parameter-proofs.txt} says where to look.
  */
+@Tag("ci")
 class EveryParameterTest {
     private static final String HOME = "quorate.home";
     private static final String SLOW = "(Opening|Floor|Log\\w|Majority|SnapshotFile).*";

@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.server.BadInputException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class ForkJvmProbeTest {
     private static ForkJvmProbe of(final String... typed) {
         return ForkJvmProbe.of(JmhLauncher.parse(typed));

@@ -7,10 +7,12 @@ import io.quorate.benchmarks.cli.PlanRunner.ForkProcesses;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("ci")
 @Timeout(60)
 class ForkProcessesTest {
     private static Process forkOf(final Path run) throws IOException {

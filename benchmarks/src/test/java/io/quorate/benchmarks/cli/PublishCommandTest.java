@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,7 @@ class PublishCommandTest {
     }
 
     @Test
+    @Tag("ci")
     void thePagesShowWhatIsRecorded() throws IOException {
         for (final Map.Entry<Path, String> page : PublishCommand.pages(HOME).entrySet()) {
             assertEquals(page.getValue(), Files.readString(page.getKey()),
@@ -44,6 +46,7 @@ class PublishCommandTest {
         }
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
         "500;   Aeron Cluster | 1000 (1000 to 1000) | 5.4 times as fast",
@@ -70,6 +73,7 @@ class PublishCommandTest {
     }
 
     @Test
+    @Tag("ci")
     void nothingIsCopiedUnlessAllRunsCanBePublished(@TempDir final Path home) throws IOException {
         final RunFolder good = newRun(home, "good");
         good.finish();

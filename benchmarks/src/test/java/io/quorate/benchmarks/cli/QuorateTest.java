@@ -7,6 +7,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +57,7 @@ class QuorateTest {
         assertTrue(out.toString().contains("quorate " + verb), out.toString());
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "run NoSuchThing               | no benchmark's name matches NoSuchThing; \"quorate list\"",

@@ -23,11 +23,13 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A run records what its forks were and did, by running a benchmark of a few milliseconds. */
+@Tag("ci")
 @ExtendWith(OneJmhAtATime.class)
 class RecordedForksTest {
     private static final String HOME = "quorate.home";

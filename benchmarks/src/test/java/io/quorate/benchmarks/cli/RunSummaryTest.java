@@ -20,9 +20,11 @@ import java.util.Map;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("ci")
 class RunSummaryTest {
     private static final String PACKAGE = "io.quorate.benchmarks.";
     private static final Map<String, String> PARAMS =

@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -80,17 +81,20 @@ class SecondJmhTest {
     }
 
     @Test
+    @Tag("ci")
     void aComparisonSaysWhatIsWrongAndLeavesNoFolder() throws Exception {
         assertRefused("compare", "heartbeatMs=10", "heartbeatMs=20", "--ab-forks", "2",
                 "--trials", "1");
     }
 
     @Test
+    @Tag("ci")
     void aRunSaysWhatIsWrongAndLeavesNoFolder() throws Exception {
         assertRefused("run", "HarnessBenchmark", "-f", "1");
     }
 
     @Test
+    @Tag("ci")
     void aRunThatIsStillUnderWayIsNotTakenOverByResume() {
         final Path running = RunFolder.create(RunRecorder.results(), new RunPlan("run",
                 List.of("run", "--name", "run", "Crc"), new TreeMap<>(), 0, List.of()),

@@ -98,6 +98,7 @@ class TestHostLauncherTest {
     }
 
     @Test
+    @Tag("ci")
     void hostsThatWereAskedForAndCannotBeMadeAreRefusedWithTheReason() throws Exception {
         assertEquals(2, quorate("gate --deployed --links hosts", "echo not permitted; exit 1"));
         assertTrue(output.startsWith("quorate: cannot create test hosts on this machine"
@@ -106,6 +107,7 @@ class TestHostLauncherTest {
     }
 
     @Test
+    @Tag("ci")
     void aBuildThatKnowsNoLinksIsNotComparedOnOthersThanItsOwn() throws Exception {
         final Path old = home.resolve("old.jar");
         new JarOutputStream(Files.newOutputStream(old), new Manifest()).close();

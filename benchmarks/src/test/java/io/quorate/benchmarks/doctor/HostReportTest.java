@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ class HostReportTest {
     }
 
     @Test
+    @Tag("ci")
     void aReportCoversTimersDiskAndHostAndLeavesNothingBehind(@TempDir final Path directory)
             throws IOException {
         final List<String> told = new ArrayList<>();
@@ -50,6 +52,7 @@ class HostReportTest {
 
     /** Of what an idle host keeps to, a loaded one's leaders would be deposed. */
     @Test
+    @Tag("long")
     void theRecommendedTimeoutIsTenTimesTheLongestPauseUnderLoad(@TempDir final Path directory)
             throws IOException {
         final HostReport report = HostReport.of(directory, 2_000_000_000L, line -> {});
@@ -76,6 +79,7 @@ class HostReportTest {
     }
 
     @Test
+    @Tag("ci")
     void theVerbPrintsATableOrJson(@TempDir final Path directory) {
         assertTrue(doctor("--dir", directory.toString(), "--seconds", "1")
                 .contains("heartbeat and election timeout for this host, run ./quorate tune"));

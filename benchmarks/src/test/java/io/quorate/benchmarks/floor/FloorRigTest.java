@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.results.Links;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("ci")
 class FloorRigTest {
     @ParameterizedTest
     @CsvSource({"aeron-udp,2,false", "aeron-udp,4,false", "aeron-ipc,2,false", "aeron-ipc,4,false",

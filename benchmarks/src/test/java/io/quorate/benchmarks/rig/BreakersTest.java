@@ -8,8 +8,10 @@ import io.quorate.node.AdmissionLimits;
 import io.quorate.node.Breaker;
 import io.quorate.node.NodeConfig;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class BreakersTest {
     private static AdmissionLimits limits(final String label) {
         try (RigResources parts =

@@ -5,12 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members of a rig miss a crashed leader by their links, where they have any. */
+@Tag("ci")
 @Timeout(120)
 class CrashDetectionTest {
     @ParameterizedTest
@@ -60,8 +62,8 @@ class CrashDetectionTest {
 
     private static ClusterRig launch(final String evidence, final String threading,
             final int timeoutMs) {
-        return Rigs.launch("transport", "aeron-udp", "evidence", evidence,
+        return Rigs.electAtOnce(Rigs.launch("transport", "aeron-udp", "evidence", evidence,
                 "threading", threading, "electionTimeoutMinMs", Integer.toString(timeoutMs),
-                "electionTimeoutMaxMs", Integer.toString(2 * timeoutMs));
+                "electionTimeoutMaxMs", Integer.toString(2 * timeoutMs)));
     }
 }

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("ci")
 @Timeout(120)
 class DelayedLinkTest {
     private static final int ROUND_TRIP_MS = 20;

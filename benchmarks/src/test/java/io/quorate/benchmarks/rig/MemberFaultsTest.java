@@ -1,10 +1,12 @@
 package io.quorate.benchmarks.rig;
 
 import io.quorate.benchmarks.cluster.Fault;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("ci")
 @Timeout(120)
 class MemberFaultsTest {
     @ParameterizedTest

@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import io.quorate.node.AdmissionLimits;
 import io.quorate.port.ForwardingTransport;
 import io.quorate.port.Transport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("ci")
 class RigResourcesTest {
     @Test
     void longLinksAndBreakersGoTogether() {

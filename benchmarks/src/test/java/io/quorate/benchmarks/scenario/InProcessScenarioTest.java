@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The same scenarios with members of this JVM, in real time. */
+@Tag("ci")
 @Timeout(240)
 class InProcessScenarioTest {
     /** How late anybody was served is measured in virtual time: here the host may stand still. */
@@ -48,6 +49,7 @@ class InProcessScenarioTest {
     }
 
     /** Everybody follows and has applied the same in the end; when the load ends, need not yet. */
+    @Tag("long")
     @Execution(ExecutionMode.CONCURRENT)
     @ParameterizedTest
     @ValueSource(strings = {"crash", "pause", "partition", "one-way", "disk-stall", "slow-node",

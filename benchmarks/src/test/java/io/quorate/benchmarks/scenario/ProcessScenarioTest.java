@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The same scenarios with processes, killed and stopped by their ids, and cut off by a relay. */
+@Tag("ci")
 @Timeout(400)
 class ProcessScenarioTest {
     private static final String SHORT = "1s..2s";

@@ -14,9 +14,11 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Scenarios of clusters with shards, in virtual time. */
+@Tag("ci")
 class ShardScenarioTest {
     private static final String TWO_SHARDS = """
             version = 1

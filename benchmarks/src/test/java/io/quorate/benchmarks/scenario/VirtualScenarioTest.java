@@ -18,6 +18,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Scenarios in virtual time. */
+@Tag("ci")
 class VirtualScenarioTest {
     static List<String> shipped() {
         return ScenarioFinder.NAMES;
@@ -62,6 +64,7 @@ class VirtualScenarioTest {
                 near.failoverNs() + " and " + far.failoverNs());
     }
 
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({"response-timeout, java.lang.IllegalStateException",
         "call-timeout, io.quorate.server.BadInputException"})
@@ -78,6 +81,7 @@ class VirtualScenarioTest {
     }
 
     @Test
+    @Tag("long")
     void aMemberThatFailsDuringTheWarmUpIsNotMistakenForAShortTimeout() {
         final Scenario scenario = ScenarioFileParser.parse("calm", "calm", "version = 1\n")
                 .over(NetworkFiles.find("three-regions"));
@@ -213,6 +217,7 @@ class VirtualScenarioTest {
     }
 
     @Test
+    @Tag("long")
     void repeatedFaultsStrikeAllOverTheCheckInterval() {
         final Scenario scenario = ScenarioFileParser.parse("checks", "checks", """
                 version = 1

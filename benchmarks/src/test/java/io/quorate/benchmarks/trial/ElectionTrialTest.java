@@ -19,6 +19,7 @@ import io.quorate.results.run.Trial;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("ci")
 @Timeout(240)
 class ElectionTrialTest {
     /** A busy host causes needless elections, and the suite rightly misses a trial among them. */
@@ -91,12 +93,13 @@ class ElectionTrialTest {
     }
 
     @Execution(ExecutionMode.CONCURRENT)
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"leader-check", "phi", "rtt", "any(phi+leader-check)"})
     void aLeaderThatCrashesIsFoundOutByAnyDetector(final String detector) {
-        try (ClusterRig rig = Rigs.launch("detector", detector, "heartbeatMs", "50",
-                "electionTimeoutMinMs", "8000", "electionTimeoutMaxMs", "8001",
-                "checkTimeoutMs", "200")) {
+        try (ClusterRig rig = Rigs.electAtOnce(Rigs.launch("detector", detector,
+                "heartbeatMs", "50", "electionTimeoutMinMs", "8000", "electionTimeoutMaxMs", "8001",
+                "checkTimeoutMs", "200"))) {
             final ElectionTrial election = new ElectionTrial(rig, Cause.CRASH, 42);
             final Trial trial = firstMeasured(election);
 
@@ -125,6 +128,7 @@ class ElectionTrialTest {
         }
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"timeout", "connection"})
     void theVoteAndAnySignOfTheCrashTakeTheTimeOfALongLink(final String evidence) {

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("ci")
 @Timeout(240)
 class FailoverTrialTest {
     private static final List<Measure> PHASES = List.of(Measure.DETECT_NS, Measure.STAND_NS,
@@ -48,6 +49,7 @@ class FailoverTrialTest {
         }
     }
 
+    @Tag("long")
     @ParameterizedTest
     @ValueSource(strings = {"pause", "partition", "one-way", "one-way-out", "disk-stall",
         "slow-node", "clock-step", "transfer", "lossy-link"})
@@ -121,6 +123,7 @@ class FailoverTrialTest {
                 - of(trial, Measure.LAST_HEARD_NS);
     }
 
+    @Tag("long")
     @Test
     void onceItIsKnownWhatIsUsualATrialTellsWhenItIsSoAgain() {
         try (ClusterRig rig = Rigs.launch("threading", "thread-per-node")) {

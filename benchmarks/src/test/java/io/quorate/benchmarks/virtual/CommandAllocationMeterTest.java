@@ -2,9 +2,11 @@ package io.quorate.benchmarks.virtual;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("ci")
 class CommandAllocationMeterTest {
     private byte[] kept;
 

@@ -12,6 +12,7 @@ import io.quorate.results.election.ElectionModel;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.DoubleStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +30,7 @@ class VirtualElectionRunnerTest {
     }
 
     /** All that the node costs beyond its timeouts is the pre-vote's question and answer. */
+    @Tag("long")
     @ParameterizedTest
     @CsvSource({"3, 50, 100", "5, 50, 100", "5, 150, 300"})
     void theNodeElectsAsFastAsTheModelSays(final int nodes, final double min, final double max) {

@@ -34,6 +34,7 @@ class PaperReproductionsTest {
     }
 
     @Test
+    @Tag("long")
     void oneMoreFailureCostsWhatItCostsInTheThesis() {
         assertAllHold(papers.thesisWan());
         assertEquals(2, rows.size());

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledForJreRange;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each server runs in its own process, so that no other test opens or closes files in it. */
+@Tag("ci")
 @EnabledOnOs(OS.LINUX)
 @DisabledForJreRange(min = JRE.JAVA_18, max = JRE.JAVA_20)
 class InboundLinkThreadTest {

@@ -10,9 +10,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A JVM that grants less direct memory than a member takes says so at its start. */
+@Tag("ci")
 class LittleMemoryTest {
     @Test
     void aMemberThatTheJvmHasNoMemoryForIsRefusedWithTheOptionToRaise() throws Exception {

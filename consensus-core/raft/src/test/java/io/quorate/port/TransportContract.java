@@ -314,6 +314,7 @@ public abstract class TransportContract {
      * in every longer exchange, so ten short ones in a row count, without those that took long.
      */
     @Test
+    @Tag("ci")
     @Tag("own-jvm")
     void aSteadyExchangeAllocatesNothing() {
         cluster.open(1, 2).connectAll();

@@ -26,10 +26,12 @@ import java.util.stream.Stream;
 import org.agrona.IoUtil;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two members lose writes and are recovered; the third returns with a snapshot of those writes. */
+@Tag("ci")
 class LateMemberTest {
     private final Logger logger = Logger.getLogger(NodeEventLogger.NAME);
 

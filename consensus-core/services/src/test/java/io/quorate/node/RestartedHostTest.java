@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The members of the examples, which promise no more than the page cache, are stopped; then their
  * host is restarted, or their directories are brought to another one.
  */
+@Tag("ci")
 @Timeout(300)
 class RestartedHostTest {
     private static final int KEYS = 50;

@@ -61,6 +61,7 @@ class LockSimulationTest {
         assertEquals(first.hash(), second.hash());
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @EnumSource(names = "NONE", mode = EnumSource.Mode.EXCLUDE)
     void aPlantedHoleIsFoundByItsRule(final Hole hole) {

@@ -15,9 +15,11 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.agrona.concurrent.YieldingIdleStrategy;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -87,6 +89,7 @@ class EndedStreamTest {
 
     /** The last to let go of it frees the memory, which could take a member 100 ms. */
     @Test
+    @Tag("ci")
     @EnabledOnOs(OS.LINUX)
     void theMemoryOfAnEndedStreamIsKeptUntilNobodyElseHasIt() {
         try (Transport listener = open(2)) {
@@ -104,6 +107,7 @@ class EndedStreamTest {
             Await.until("a page of them to be kept", () -> mappingsOfOnePage("(deleted)") > 0);
             Await.until("nothing of them to be left", () -> {
                 listener.poll(DEAF, 10);
+                LockSupport.parkNanos(10_000_000);       // it takes seconds, and a look is costly
                 return mappingsOfOnePage("(deleted)") == 0;
             });
         }

@@ -12,10 +12,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member with mapped files and its client, over UDP, in a JVM that has only what it asks for. */
+@Tag("ci")
 class FewestFlagsTest {
     @TempDir
     Path directory;

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** The answers to a sender's socket stop arriving for good, so that only a new socket helps. */
+@Tag("ci")
 @Timeout(120)
 class StuckSocketTest {
     private static final Transport.FrameHandler DEAF = (buffer, offset, length) -> {};

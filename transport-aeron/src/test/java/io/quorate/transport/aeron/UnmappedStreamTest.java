@@ -18,10 +18,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A member cannot open the file of a peer's stream for a moment, as at the open file limit. */
+@Tag("ci")
 class UnmappedStreamTest {
     private static final Transport.FrameHandler DEAF = (buffer, offset, length) -> {};
 

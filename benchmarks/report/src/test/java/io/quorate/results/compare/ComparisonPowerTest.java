@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import org.apache.commons.statistics.distribution.BinomialDistribution;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * How often a comparison is right, on runs whose truth is known: what {@code results/README.md}
  * says of it. Every draw is seeded. The spread is that of forks of one build, as a share.
  */
+@Tag("long")
 class ComparisonPowerTest {
     private static final int EXPERIMENTS = 400;
     private static final int TABLES = 2000;          // of equal things

@@ -25,6 +25,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Opens pages in a real browser, all figures of which have to be drawn, in both themes and each of
  * their choices. Skipped where no browser is installed, but for CI, which has one.
  */
+@Tag("ci")
 class BrowserTest {
     /** Runs behind the page's own script: notes which figures have drawn all of their series. */
     private static final String LOOK = """

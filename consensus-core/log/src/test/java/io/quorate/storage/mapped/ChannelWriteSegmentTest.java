@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -125,6 +126,7 @@ class ChannelWriteSegmentTest {
     }
 
     @Test
+    @Tag("ci")
     void aFileThatHasLeftThePageCacheIsNotReadInOrderToBeWritten() throws Exception {
         assumeTrue(Files.isReadable(COUNTS), "the kernel does not count a thread's reads");
         publish(KIB_BATCH, 1);

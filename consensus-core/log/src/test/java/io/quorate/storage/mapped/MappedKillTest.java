@@ -1,7 +1,9 @@
 package io.quorate.storage.mapped;
 
 import io.quorate.storage.StorageKillContract;
+import org.junit.jupiter.api.Tag;
 
+@Tag("ci")
 class MappedKillTest extends StorageKillContract {
     @Override
     protected String storageName() {

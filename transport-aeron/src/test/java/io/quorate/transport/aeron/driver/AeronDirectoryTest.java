@@ -26,6 +26,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +44,7 @@ class AeronDirectoryTest {
     }
 
     @Test
+    @Tag("ci")
     void onlyTheDirectoriesOfKilledProcessesAreRemoved(@TempDir final Path parent)
             throws Exception {
         final Path orphan = Files.createDirectory(parent.resolve(
@@ -59,6 +61,7 @@ class AeronDirectoryTest {
     }
 
     @Test
+    @Tag("ci")
     void aLockedDirectoryStaysWhateverItsFileTimes(@TempDir final Path parent)
             throws Exception {
         final Path unseen = Files.createDirectory(parent.resolve(
@@ -81,6 +84,7 @@ class AeronDirectoryTest {
     }
 
     @Test
+    @Tag("ci")
     void theDirectoryOfADriverKilledDuringItsStartIsRemovedLater(@TempDir final Path parent)
             throws Exception {
         final Path begun = Files.createDirectory(parent.resolve(
@@ -95,6 +99,7 @@ class AeronDirectoryTest {
     }
 
     @Test
+    @Tag("ci")
     void aDriverThatNeverRanIsNotAlive(@TempDir final Path directory) throws Exception {
         Files.write(directory.resolve("cnc.dat"), new byte[1 << 20]);
         final TransportException refusal = assertThrows(TransportException.class,
@@ -105,6 +110,7 @@ class AeronDirectoryTest {
 
     /** Three containers shared /dev/shm, and the node was process 1 in each of them. */
     @Test
+    @Tag("ci")
     void theDirectoryOfALiveProcessWithTheSameIdStays(@TempDir final Path memory)
             throws Exception {
         final Path others = Files.createDirectory(memory.resolve(
@@ -169,6 +175,7 @@ class AeronDirectoryTest {
 
     /** Found where three members started at once after a kill, and one of them refused to. */
     @Test
+    @Tag("ci")
     void severalMembersMayRemoveTheSameDirectoriesAtOnce(@TempDir final Path places)
             throws Exception {
         final Path memory = Files.createDirectory(places.resolve("memory"));

@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.agrona.concurrent.YieldingIdleStrategy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,6 +67,7 @@ class SharedMemorySpaceCheckTest {
     }
 
     @Test
+    @Tag("ci")
     void theFilesOfEachNewStreamAreAllocatedSoon() {
         try (AeronDriver driver = AeronDriver.embedded(YieldingIdleStrategy.INSTANCE);
                 Transport one = open(driver, 1);

@@ -18,9 +18,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A path that drops long datagrams does not hold back the short messages behind them for ever. */
+@Tag("ci")
 class LastingGapTest {
     private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
     private static final int HEARTBEAT = 32;
