@@ -35,6 +35,7 @@ public final class NodeConfigBuilder {
     private final Map<Integer, Integer> priorities = new HashMap<>();
     private final Map<String, String> options = new HashMap<>();
     private boolean isLinkedByDefault;
+    private boolean isForClient;
     private Keyring keyring;                             // null: read from the named files
 
     NodeConfigBuilder() {
@@ -49,6 +50,7 @@ public final class NodeConfigBuilder {
         copy.priorities.putAll(priorities);
         copy.options.putAll(options);
         copy.isLinkedByDefault = isLinkedByDefault;
+        copy.isForClient = isForClient;
         copy.keyring = keyring;
         return copy;
     }
@@ -194,6 +196,7 @@ public final class NodeConfigBuilder {
 
     /** Adapts the settings to a client, which needs no storage and no member id. */
     NodeConfigBuilder forClient() {
+        isForClient = true;
         set(Settings.STORAGE, NodeConfig.Disk.MEMORY);
         set(Settings.DURABILITY, Durability.MEMORY.label());
         settings.remove(Settings.JOIN.key());
@@ -220,12 +223,24 @@ public final class NodeConfigBuilder {
     public NodeConfig build() {
         final List<Peer> peers = peers();
         return new NodeConfig(clusterId(), memberId(), peers,
-                new Roles(observers, priorities, values.get(Settings.JOIN)), values.timing(),
+                new Roles(observers, priorities, values.get(Settings.JOIN)), timing(),
                 values.disk(), wire(), values.limits(), values.snapshots(), values.health(),
                 values.get(Settings.THREADING), values.get(Settings.IDLE),
                 values.given(Settings.SEED, ThreadLocalRandom.current().nextLong()),
                 values.get(Settings.SHARDS).intValue(),
                 keyring != null ? keyring : Settings.keyring(settings));
+    }
+
+    private NodeConfig.Timing timing() {
+        final NodeConfig.Timing timing = values.timing();
+        try {
+            if (!isForClient) {
+                timing.detection().detector().requireLoadable();
+            }
+        } catch (final IllegalArgumentException e) {
+            throw new ConfigException(e.getMessage(), e);
+        }
+        return timing;
     }
 
     private List<Peer> peers() {

@@ -65,6 +65,17 @@ class NodeConfigTest {
     }
 
     @Test
+    void aMemberNeedsTheClassOfItsDetectorButAClientDoesNot() {
+        final Path file =
+                write((GOOD + "detector = no.such.Detector\n").getBytes(StandardCharsets.UTF_8));
+
+        assertSentence(assertThrows(ConfigException.class, () -> NodeConfig.load(file))
+                .getMessage(),
+                "detector = no.such.Detector is not on the class path", "QUORATE_CLASS_PATH");
+        assertEquals(7, NodeConfig.loadCluster(file).clusterId());
+    }
+
+    @Test
     void detectionIsReadByTheSameKeys() {
         final Detection detection = load(GOOD + """
                 detector = any(phi,leader-check)

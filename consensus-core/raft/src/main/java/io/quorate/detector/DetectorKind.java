@@ -51,8 +51,8 @@ public enum DetectorKind {
                 return kind;
             }
         }
-        throw new IllegalArgumentException("must be election-timeout, leader-check, phi, rtt or"
-                + " several of them as any(phi,leader-check)");
+        throw new IllegalArgumentException("must be election-timeout, leader-check, phi, rtt, a"
+                + " class with its package, or several of them as any(phi,leader-check)");
     }
 
     /** The text that {@link #parse} reads as these detectors. */

@@ -2,7 +2,10 @@ package io.quorate.detector;
 
 import io.quorate.Internal;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The settings of all failure detectors. Times are nanoseconds. Each detector uses only its own.
@@ -14,10 +17,13 @@ import java.util.SplittableRandom;
  * @param phiThreshold    suspicion level: silence with a probability of 10^-threshold; 1 to 16
  * @param phiPauseNs      silence tolerated beyond the measured intervals; 0 or more
  * @param rttLosses       heartbeats in a row that may be lost; 0 or more
+ * @param customClass     the name of a {@link CustomDetector} that may suspect too; empty for none
  */
 public record DetectorSettings(List<DetectorKind> kinds, long checkIntervalNs, long checkTimeoutNs,
-        int checkRetries, double phiThreshold, long phiPauseNs, int rttLosses) {
+        int checkRetries, double phiThreshold, long phiPauseNs, int rttLosses,
+        String customClass) {
     private static final long MS = 1_000_000;
+    private static final String CLASS_NAME = "[\\p{L}_$][\\p{L}\\d_$]*(\\.[\\p{L}\\d_$]+)+";
 
     /** Raft's own detector. */
     public static final DetectorSettings ELECTION_TIMEOUT = new DetectorSettings(
@@ -26,13 +32,51 @@ public record DetectorSettings(List<DetectorKind> kinds, long checkIntervalNs, l
     /** Keeps a copy of the kinds, and checks the ranges. */
     public DetectorSettings {
         kinds = List.copyOf(kinds);
-        require(!kinds.isEmpty(), "at least one detector must be named");
+        require(!kinds.isEmpty() || !customClass.isEmpty(), "at least one detector must be named");
         require(checkIntervalNs > 0, "the check interval must be more than 0");
         require(checkTimeoutNs > 0, "the check timeout must be more than 0");
         require(checkRetries >= 1, "the check retries must be 1 or more");
         require(phiThreshold >= 1 && phiThreshold <= 16, "the phi threshold must be 1 to 16");
         require(phiPauseNs >= 0, "the phi pause must be 0 or more");
         require(rttLosses >= 0, "the number of heartbeats that may be lost must be 0 or more");
+    }
+
+    /** Creates settings without a detector of your own. */
+    public DetectorSettings(final List<DetectorKind> kinds, final long checkIntervalNs,
+            final long checkTimeoutNs, final int checkRetries, final double phiThreshold,
+            final long phiPauseNs, final int rttLosses) {
+        this(kinds, checkIntervalNs, checkTimeoutNs, checkRetries, phiThreshold, phiPauseNs,
+                rttLosses, "");
+    }
+
+    /**
+     * Returns a copy with the detectors that a value of the setting {@code detector} names. It
+     * loads no class.
+     *
+     * @throws IllegalArgumentException whose message continues a sentence that starts with the text
+     */
+    @Internal
+    public DetectorSettings named(final String text) {
+        final boolean isAny = text.startsWith("any(") && text.endsWith(")");
+        final Map<Boolean, List<String>> names = (isAny
+                ? Stream.of(text.substring(4, text.length() - 1).split("[,+]", -1))
+                : Stream.of(text)).map(String::trim)
+                .collect(Collectors.partitioningBy(name -> name.matches(CLASS_NAME)));
+        final List<String> classes = names.get(true);
+        require(classes.size() < 2, "must not name more than one class");
+        return new DetectorSettings(classes.isEmpty() ? DetectorKind.parse(text)
+                : names.get(false).isEmpty() ? List.of()
+                : DetectorKind.parse("any(" + String.join(",", names.get(false)) + ")"),
+                checkIntervalNs, checkTimeoutNs, checkRetries, phiThreshold, phiPauseNs, rttLosses,
+                String.join("", classes));
+    }
+
+    /** Throws an {@link IllegalArgumentException} if {@link #customClass} cannot be used. */
+    @Internal
+    public void requireLoadable() {
+        if (!customClass.isEmpty()) {
+            final var unused = LoadedDetector.create(customClass);
+        }
     }
 
     private static void require(final boolean holds, final String otherwise) {
@@ -45,7 +89,7 @@ public record DetectorSettings(List<DetectorKind> kinds, long checkIntervalNs, l
      * Whether the detector suspects at random times, so that members rarely suspect simultaneously.
      */
     public boolean isRandom() {
-        return kinds.equals(ELECTION_TIMEOUT.kinds);
+        return kinds.equals(ELECTION_TIMEOUT.kinds) && customClass.isEmpty();
     }
 
     /** Whether a leader checks its followers, too. */
@@ -70,7 +114,7 @@ public record DetectorSettings(List<DetectorKind> kinds, long checkIntervalNs, l
     @Internal
     public FailureDetector detector(final long heartbeatNs, final long timeoutNsMin,
             final long timeoutNsMax, final SplittableRandom random, final long nowNs) {
-        final FailureDetector[] detectors = kinds.stream().map(kind -> switch (kind) {
+        final Stream<FailureDetector> builtIn = kinds.stream().map(kind -> switch (kind) {
             case ELECTION_TIMEOUT ->
                 new ElectionTimeout(timeoutNsMin, timeoutNsMax, random, nowNs);
             case LEADER_CHECK ->
@@ -78,12 +122,19 @@ public record DetectorSettings(List<DetectorKind> kinds, long checkIntervalNs, l
             case PHI -> new PhiAccrual(heartbeatNs, phiPauseNs, phiThreshold, nowNs);
             case RTT -> new RttAdaptive(heartbeatNs, rttLosses, checkIntervalNs,
                     Math.min(checkTimeoutNs, timeoutNsMax), nowNs);
-        }).toArray(FailureDetector[]::new);
+        });
+        final FailureDetector[] detectors = Stream.concat(builtIn, customClass.isEmpty()
+                ? Stream.empty()
+                : Stream.of(new LoadedDetector(customClass, heartbeatNs, timeoutNsMin, nowNs)))
+                .toArray(FailureDetector[]::new);
         return detectors.length == 1 ? detectors[0] : new AnyOf(nowNs, detectors);
     }
 
     @Override
     public String toString() {
-        return DetectorKind.label(kinds);
+        return customClass.isEmpty() ? DetectorKind.label(kinds)
+                : kinds.isEmpty() ? customClass
+                : kinds.stream().map(DetectorKind::label)
+                        .collect(Collectors.joining(",", "any(", "," + customClass + ")"));
     }
 }

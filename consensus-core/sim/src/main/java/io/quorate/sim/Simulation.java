@@ -1,5 +1,7 @@
 package io.quorate.sim;
 
+import io.quorate.detector.Detection;
+import io.quorate.detector.DetectorSettings;
 import io.quorate.node.HealthLimits;
 import io.quorate.port.Durability;
 import io.quorate.port.StateMachine;
@@ -45,6 +47,7 @@ public final class Simulation {
     Boolean isAmbushed;
     HealthLimits health;
     Long probeNs;
+    private String detector;
     final FaultSwitches faults;
     private final Map<String, String> set = new LinkedHashMap<>();     // for a replay
     private String replay;
@@ -91,6 +94,29 @@ public final class Simulation {
         set.put("ambushes", Boolean.toString(isAmbushed));
         this.isAmbushed = isAmbushed;
         return this;
+    }
+
+    /**
+     * Gives all members this value of the setting {@code detector}, such as the name of your
+     * {@link io.quorate.detector.CustomDetector}. The seed still draws all intervals.
+     */
+    public Simulation detector(final String name) {
+        final DetectorSettings named;
+        try {
+            named = DetectorSettings.ELECTION_TIMEOUT.named(name);
+        } catch (final IllegalArgumentException e) {
+            throw new IllegalArgumentException("detector = " + name + " " + e.getMessage(), e);
+        }
+        named.requireLoadable();
+        set.put("detector", '"' + name + '"');
+        detector = name;
+        return this;
+    }
+
+    /** Returns what a seed has drawn, with the {@link #detector} if one was set. */
+    Detection chosen(final Detection drawn) {
+        return detector == null ? drawn
+                : new Detection(drawn.detector().named(detector), drawn.election());
     }
 
     /** Sets the members' durability. With {@code MEMORY} no process is crashed. */

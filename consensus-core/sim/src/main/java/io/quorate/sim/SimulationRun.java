@@ -66,7 +66,8 @@ final class SimulationRun {
         random = new SeededRandom(simulation.seed);
         final RunParameters conditions = parameters();
         sim = new SimulationContext(conditions, simulation.faults,
-                RandomSettings.detection(new SeededRandom(~simulation.seed), conditions.cluster()),
+                simulation.chosen(RandomSettings.detection(new SeededRandom(~simulation.seed),
+                        conditions.cluster())),
                 simulation.health != null ? simulation.health
                         : RandomSettings.health(randomOf(HEALTH), conditions.cluster()),
                 simulation.traceListener, random.fork());
@@ -80,6 +81,7 @@ final class SimulationRun {
                 .with(faults.unkeptReplies.limit(SessionClients.limits(sim.faults)))
                 .with(RandomSettings.admission(randomOf(OVERLOADS), longest));
         sim.plant = simulation.plant;
+        sim.chosenDetection = simulation::chosen;
         sim.links = SimulatedLiveness.draw(sim, randomOf(LINKS));
         final SeededRandom ofProbes = randomOf(PROBES);
         sim.probes = SimulatedDiskProbe.every(simulation.probeNs != null ? simulation.probeNs

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.detector.CustomDetector;
 import io.quorate.port.Durability;
 import io.quorate.port.StateMachine;
 import java.util.ArrayList;
@@ -11,6 +12,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.Tag;
@@ -36,6 +39,40 @@ class EmbeddedSimulationTest {
                     Long::sum));
             return Long.BYTES;
         }
+    }
+
+    /** A detector that lets a leader be silent for a day. */
+    public static final class Careless implements CustomDetector {
+        private long heardNs;
+
+        @Override
+        public void start(final long heartbeatNs, final long electionTimeoutNs, final long nowNs) {
+            heardNs = nowNs;
+        }
+
+        @Override
+        public void onHeard(final long nowNs) {
+            heardNs = nowNs;
+        }
+
+        @Override
+        public long deadlineNs() {
+            return heardNs + TimeUnit.DAYS.toNanos(1);
+        }
+    }
+
+    @Test
+    void aDetectorOfOnesOwnDecidesWhenMembersSuspectTheirLeader() {
+        final Supplier<Simulation> simulation = () -> Simulation.of(5).nodes(5).minutes(1);
+
+        assertTrue(suspicions(simulation.get().detector(Careless.class.getName()))
+                < suspicions(simulation.get().detector("election-timeout")) / 2);
+    }
+
+    private static long suspicions(final Simulation simulation) {
+        final long[] count = {0};
+        simulation.trace(line -> count[0] += line.contains(" is CANDIDATE ") ? 1 : 0).run();
+        return count[0];
     }
 
     @Test

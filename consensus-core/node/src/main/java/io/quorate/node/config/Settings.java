@@ -2,7 +2,6 @@ package io.quorate.node.config;
 
 import io.quorate.Idle;
 import io.quorate.detector.Detection;
-import io.quorate.detector.DetectorKind;
 import io.quorate.detector.DetectorSettings;
 import io.quorate.detector.ElectionSettings;
 import io.quorate.node.ConfigException;
@@ -66,10 +65,13 @@ public final class Settings {
                     + " before it suspects that the leader has failed. Each wait is chosen at"
                     + " random between MIN and MAX. The default tolerates nine lost heartbeats, or"
                     + " a pause of half a second.", Range::parse);
-    static final Setting<List<DetectorKind>> DETECTOR = new Setting<>("detector",
-            "election-timeout or leader-check or phi or rtt, or any(a,b)", "election-timeout",
-            "How a member decides that its leader has failed. With `any(a,b)`, it suspects the"
-                    + " leader as soon as one of the listed detectors does.", DetectorKind::parse);
+    static final Setting<String> DETECTOR = new Setting<>("detector",
+            "election-timeout or leader-check or phi or rtt or a class, or any(a,b)",
+            "election-timeout", "How a member decides that its leader has failed. A class is the"
+                    + " full name of your own `CustomDetector`. With `any(a,b)`, the member"
+                    + " suspects the leader as soon as one of the listed detectors does.",
+            text -> DetectorSettings.ELECTION_TIMEOUT.named(text).toString());
+
     public static final Setting<String> LINK = Setting.choice("detector.link",
             new String[] {NodeConfig.Wire.NO_LINK, "tcp"}, String::valueOf, NodeConfig.Wire.NO_LINK,
             "Whether members and clients keep a TCP connection to each member, to notice at once"
@@ -392,10 +394,11 @@ public final class Settings {
                     + " must not be below election.initial = " + Units.duration(initialNs));
         }
         return new Detection(
-                new DetectorSettings(values.get(DETECTOR), values.get(CHECK_INTERVAL),
+                new DetectorSettings(DetectorSettings.ELECTION_TIMEOUT.kinds(),
+                        values.get(CHECK_INTERVAL),
                         values.get(CHECK_TIMEOUT), values.get(CHECK_RETRIES).intValue(),
                         values.get(PHI_THRESHOLD), values.get(PHI_PAUSE),
-                        values.get(RTT_LOSSES).intValue()),
+                        values.get(RTT_LOSSES).intValue()).named(values.get(DETECTOR)),
                 new ElectionSettings(values.get(ELECTION), initialNs,
                         values.get(ELECTION_BACK_OFF), maxNs, values.get(ELECTION_DURATION)));
     }
@@ -407,13 +410,14 @@ public final class Settings {
         }
     }
 
-    static boolean isKnown(final String key) {
+    /** Returns whether a file may have that key. */
+    public static boolean isKnown(final String key) {
         return key.startsWith(TRANSPORT_OPTION) || key.matches("(member|priority)\\.\\d+")
                 || !key.equals(MEMBERS.key()) && !key.equals(PRIORITIES.key()) && isListed(key);
     }
 
     /** Throws if the text is outside the range of the setting with that key. */
-    static void check(final String key, final String text) {
+    public static void check(final String key, final String text) {
         ALL.stream().filter(setting -> setting.key().equals(key))
                 .forEach(setting -> setting.parse(text));
     }

@@ -77,7 +77,7 @@ public final class MemberSettings {
         return RaftConfig.of(RunParameters.CLUSTER_ID, id, listed, heartbeatNs, minNs, maxNs,
                 chanceSeed).withPromise(own.chance(0.5) ? cluster.promiseNs() : 0)
                 .withLimits(1 << own.below(7), (int) own.logUniform(64, 1 << 16),
-                        (int) own.logUniform(4, 2000)).with(detection)
+                        (int) own.logUniform(4, 2000)).with(sim.chosenDetection.apply(detection))
                 .withLeading(90, holdNs(id));
     }
 

@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,6 +51,8 @@ public final class SimulationContext {
     public final OldBuildSimulator builds = new OldBuildSimulator();
     /** What a test puts between the nodes and their parts. */
     public PlantedBug plant = PlantedBug.NONE;
+    /** Replaces the detector that a member has drawn, if the run was given one. */
+    public UnaryOperator<Detection> chosenDetection = UnaryOperator.identity();
     /** Creates the state machine for one start of a node. */
     public Function<SimulatedNode, StateMachine> machines;
     /** By which processes watch each other. */
