@@ -1,5 +1,7 @@
 package io.quorate.benchmarks;
 
+import io.quorate.benchmarks.input.Measures.Trait;
+import io.quorate.benchmarks.input.Measures;
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.load.RecordedClosedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
@@ -46,15 +48,16 @@ import org.openjdk.jmh.infra.IterationParams;
 @Fork(5)
 @Warmup(iterations = 12)
 @Measurement(iterations = 5)
+@Measures(traits = Trait.STOPS_FOLLOWER)
 public class CatchUpBenchmark extends ClusterParams {
     @Param({"50"})
-    public int heartbeatMs;
+    public double heartbeatMs;
 
     @Param({"3000"})
-    public int electionTimeoutMinMs;
+    public double electionTimeoutMinMs;
 
     @Param({"6000"})
-    public int electionTimeoutMaxMs;
+    public double electionTimeoutMaxMs;
 
     @Param({"1"})
     public int window;
@@ -83,7 +86,7 @@ public class CatchUpBenchmark extends ClusterParams {
         fastTarget = MemberLoadTarget.commands(rig, pace.fillWindow());
         fast = new ClosedLoop(fastTarget, pace.fillWindow(), payload);
         isCatchUp = params.getBenchmark().endsWith(".catchUp");
-        live = new RecordedClosedLoop(isCatchUp ? "catch-up" : "catch-up-none", params, liveTarget,
+        live = new RecordedClosedLoop(params, liveTarget,
                 window,
                 payload);
     }
@@ -101,11 +104,13 @@ public class CatchUpBenchmark extends ClusterParams {
     }
 
     @Benchmark
+    @Measures(histogram = "catch-up-none", ignores = "behind")
     public void baseline() {
         live.complete(pace.baseline());
     }
 
     @Benchmark
+    @Measures(histogram = "catch-up")
     public void catchUp() {
         pace.runUntil(rig, live, "the follower to catch up", away::hasCaughtUp);
     }

@@ -1,6 +1,9 @@
 package io.quorate.benchmarks;
 
+import io.quorate.benchmarks.input.Declaration;
 import io.quorate.benchmarks.input.JmhParamsConverter;
+import io.quorate.benchmarks.input.Measures;
+import io.quorate.benchmarks.input.Members;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.results.network.Network;
@@ -16,6 +19,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * benchmark or by {@link LoadParams}.
  */
 @State(Scope.Benchmark)
+@Measures(members = Members.RIG)
 public abstract class ClusterParams {
     @Param({"3"})
     public int nodes;
@@ -51,10 +55,13 @@ public abstract class ClusterParams {
     @Param({"42"})
     public int seed;
 
+    /** Any settings of the members, such as {@code heartbeat=5ms check.interval=20ms}. */
+    @Param({""})
+    public String settings;
+
     /** Launches the cluster that JMH's parameters describe. */
     static ClusterRig launch(final BenchmarkParams params) {
-        ParameterRanges.check(params);
-        return ClusterRig.launch(config(JmhParamsConverter.of(params)));
+        return ClusterRig.launch(config(params, Map.of()));
     }
 
     /**
@@ -66,9 +73,12 @@ public abstract class ClusterParams {
                 : usual;
     }
 
-    /** Returns the configuration that these parameters describe, with the seed of this fork. */
-    static RigConfig config(final Map<String, String> params) {
-        final RigConfig ofRun = RigConfig.of(params);
+    /** Checks a fork's parameters, and returns their configuration, with {@code more} of them. */
+    static RigConfig config(final BenchmarkParams params, final Map<String, String> more) {
+        ParameterRanges.check(params);
+        final Map<String, String> all = JmhParamsConverter.of(params);
+        all.putAll(more);
+        final RigConfig ofRun = RigConfig.of(Declaration.of(params.getBenchmark()), all);
         return ofRun.withSeed(ForkSeed.ofThisFork(ofRun.seed()));
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks;
 
+import io.quorate.benchmarks.input.Measures;
 import io.quorate.benchmarks.load.RecordedClosedLoop;
 import io.quorate.benchmarks.load.RecordedOpenLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
@@ -39,6 +40,7 @@ import org.openjdk.jmh.infra.IterationParams;
 @Fork(2)
 @Warmup(iterations = LoadParams.WARMUP_SECONDS / 2, time = 2)
 @Measurement(iterations = 5, time = 2)
+@Measures(histogram = "open")
 public class CommitLatencyBenchmark extends LoadParams {
     private static final int OUTSTANDING = 1 << 14;
 
@@ -55,7 +57,7 @@ public class CommitLatencyBenchmark extends LoadParams {
         rig = launch(params);
         target = MemberLoadTarget.commands(rig, OUTSTANDING);
         client = new RecordedOpenLoop(target, rate, OUTSTANDING, payload);
-        recorder = new RecordedClosedLoop("open", params, client);
+        recorder = new RecordedClosedLoop(params, client);
     }
 
     @Setup(Level.Iteration)

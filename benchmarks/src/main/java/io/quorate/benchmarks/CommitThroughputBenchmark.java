@@ -1,12 +1,12 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.input.JmhParamsConverter;
+import io.quorate.benchmarks.input.Measures.Trait;
+import io.quorate.benchmarks.input.Measures;
 import io.quorate.benchmarks.load.LoadTarget;
 import io.quorate.benchmarks.load.RecordedClosedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.MemberLoadTarget;
 import io.quorate.benchmarks.rig.NetworkLoadTarget;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -47,6 +47,7 @@ import org.openjdk.jmh.infra.IterationParams;
 @Fork(2)
 @Warmup(iterations = LoadParams.WARMUP_SECONDS / 2, time = 2)
 @Measurement(iterations = 5, time = 2)
+@Measures(traits = Trait.COUNTS_PER_CALL, histogram = "commit")
 public class CommitThroughputBenchmark extends LoadParams {
     private static final int COMMANDS = 1024;
 
@@ -72,18 +73,12 @@ public class CommitThroughputBenchmark extends LoadParams {
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        ParameterRanges.check(params);
-        rig = ClusterRig.launch(config(settings(params)));
+        rig = launch(params);
         rig.awaitLeader();
         target = client.equals("network") ? new NetworkLoadTarget(rig, window)
                 : MemberLoadTarget.commands(rig, window);
-        loop = new RecordedClosedLoop("commit", params, target, window, payload);
+        loop = new RecordedClosedLoop(params, target, window, payload);
         commands = perCall(params, COMMANDS);
-    }
-
-    /** Returns the parameters from which the cluster is configured. */
-    Map<String, String> settings(final BenchmarkParams params) {
-        return JmhParamsConverter.of(params);
     }
 
     @Setup(Level.Iteration)

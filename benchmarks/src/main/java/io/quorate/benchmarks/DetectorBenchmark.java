@@ -3,6 +3,8 @@ package io.quorate.benchmarks;
 import io.quorate.benchmarks.detect.ComparedDetector;
 import io.quorate.benchmarks.detect.DisturbanceKind;
 import io.quorate.benchmarks.detect.FalseSuspicionSimulation;
+import io.quorate.benchmarks.input.Measures;
+import io.quorate.benchmarks.input.Members;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -35,6 +37,7 @@ import org.openjdk.jmh.infra.Blackhole;
 @Fork(2)
 @Warmup(iterations = 2, time = 1)
 @Measurement(iterations = 3, time = 1)
+@Measures(members = Members.NONE)
 public class DetectorBenchmark {
     @Param({"election-timeout-500..1000", "leader-check-100-200-x3", "phi-8", "rtt-3"})
     public String contender;

@@ -1,13 +1,13 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.input.JmhParamsConverter;
+import io.quorate.benchmarks.input.Measures;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.benchmarks.trial.ElectionTrial.Cause;
 import io.quorate.benchmarks.trial.ElectionTrial;
-import io.quorate.benchmarks.trial.FailoverTrial;
 import io.quorate.benchmarks.trial.TrialRunner;
 import io.quorate.benchmarks.trial.WarmupMode;
+import java.util.Map;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Param;
@@ -30,14 +30,14 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * own, for the reason that {@link FailoverTimeBenchmark} gives.
  */
 @BenchmarkQuestion("How long does a cluster need to have a leader again?")
+@Measures(headline = "election")
 public class ElectionLatencyBenchmark extends LeaderLossBenchmarkBase {
     @Param({"crash"})
     public String cause;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        final RigConfig config = config(JmhParamsConverter.of(params));
-        FailoverTrial.requireFailoverPossible(config);
+        final RigConfig config = config(params, Map.of());
         final Cause why = Cause.ofLabel(cause);
         final WarmupMode path = WarmupMode.ofLabel(warm);
         rig = ClusterRig.launch(config);

@@ -1,13 +1,16 @@
 package io.quorate.benchmarks;
 
 import io.quorate.benchmarks.cluster.Fault;
-import io.quorate.benchmarks.input.JmhParamsConverter;
+import io.quorate.benchmarks.input.Measures;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.benchmarks.rig.RigCustomizer;
 import io.quorate.benchmarks.trial.FailoverTrial;
+import io.quorate.benchmarks.trial.OpenLoopClient;
 import io.quorate.benchmarks.trial.TrialRunner;
 import io.quorate.benchmarks.trial.WarmupMode;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.Param;
@@ -35,6 +38,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * timeouts of all survivors expire at the same moment.
  */
 @BenchmarkQuestion("How long are writes impossible when the leader fails?")
+@Measures(headline = "failover", ranges = "rate=1.." + OpenLoopClient.RATE_MAX)
 public class FailoverTimeBenchmark extends LeaderLossBenchmarkBase {
     @Param({"1000"})
     public int rate;
@@ -42,15 +46,19 @@ public class FailoverTimeBenchmark extends LeaderLossBenchmarkBase {
     @Param({"crash"})
     public String fault;
 
+    /** How much longer each trial watches for needless elections, before its fault. */
+    @Param({"0"})
+    public int calmMs;
+
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        final RigConfig config = config(JmhParamsConverter.of(params));
-        FailoverTrial.requireFailoverPossible(config);
+        final RigConfig config = config(params, Map.of());
         final WarmupMode path = WarmupMode.ofLabel(warm);
         final Fault struck = FailoverTrial.faultOf(fault);
         rig = ClusterRig.launch(config, RigCustomizer.forFault(struck));
         final FailoverTrial failover = new FailoverTrial(rig, struck, rate, config.seed());
         path.warm(rig, failover);
+        failover.watchFor(TimeUnit.MILLISECONDS.toNanos(calmMs));
         trials = new TrialRunner(failover, params, config.seed());
     }
 

@@ -1,6 +1,8 @@
 package io.quorate.benchmarks;
 
 import io.quorate.benchmarks.floor.FloorRig;
+import io.quorate.benchmarks.input.Measures;
+import io.quorate.benchmarks.input.Members;
 import io.quorate.benchmarks.load.RecordedClosedLoop;
 import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.results.Links;
@@ -43,6 +45,7 @@ import org.openjdk.jmh.infra.IterationParams;
 @Fork(2)
 @Warmup(iterations = LoadParams.WARMUP_SECONDS / 2, time = 2)
 @Measurement(iterations = 5, time = 2)
+@Measures(members = Members.NONE, histogram = "floor", ranges = "transport=aeron-udp|aeron-ipc")
 public class FloorBenchmark {
     private static final int COMMANDS = 1024;
 
@@ -76,7 +79,7 @@ public class FloorBenchmark {
         ParameterRanges.check(params);
         rig = new FloorRig(transport, Links.ofOneJvm(links), payload, legs,
                 driver.equals("own-thread"), TempDataDirectory.parent(dir));
-        client = new RecordedClosedLoop("floor", params, rig, window, payload);
+        client = new RecordedClosedLoop(params, rig, window, payload);
     }
 
     @Setup(Level.Iteration)

@@ -38,7 +38,7 @@ public final class ForkSeed {
      * @throws IllegalArgumentException if the property is no number of 1 or more
      */
     public static synchronized long ofThisFork(final long runSeed) {
-        if (thisFork == 0) {
+        if (thisFork == 0 || System.getProperty(PROPERTY) != null) {
             thisFork = number(System.getProperty(PROPERTY), System.out);
         }
         return of(runSeed, thisFork);

@@ -1,5 +1,7 @@
 package io.quorate.benchmarks;
 
+import io.quorate.benchmarks.input.Measures;
+import io.quorate.benchmarks.input.Members;
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.load.LoadTarget;
 import java.nio.ByteBuffer;
@@ -34,6 +36,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 @Fork(3)
 @Warmup(iterations = 3, time = 1)
 @Measurement(iterations = 5, time = 1)
+@Measures(members = Members.NONE, ignores = "payload")
 public class HarnessBenchmark {
     private static final int COMMANDS = 1024;
 
@@ -86,6 +89,7 @@ public class HarnessBenchmark {
 
     @Benchmark
     @OperationsPerInvocation(COMMANDS)
+    @Measures(ranges = "payload=0..")
     public long bare() {
         goal += COMMANDS;
         while (target.completed() < goal) {

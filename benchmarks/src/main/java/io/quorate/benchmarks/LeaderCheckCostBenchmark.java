@@ -1,8 +1,7 @@
 package io.quorate.benchmarks;
 
-import java.util.Map;
+import io.quorate.benchmarks.input.Measures;
 import org.openjdk.jmh.annotations.Param;
-import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
  * What do leader checks cost in commits? {@link CommitThroughputBenchmark}, which is its baseline,
@@ -10,18 +9,9 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * the shortest election timeout, so that no pause of the machine deposes the leader.
  */
 @BenchmarkQuestion("How much commit throughput do frequent leader checks cost?")
+@Measures(settings = "detector=leader-check")
 public class LeaderCheckCostBenchmark extends CommitThroughputBenchmark {
     /** With 0 there are no checks. */
     @Param({"10"})
-    public int checkIntervalMs;
-
-    @Override
-    Map<String, String> settings(final BenchmarkParams params) {
-        final Map<String, String> settings = super.settings(params);
-        if (checkIntervalMs != 0) {
-            settings.put("detector", "leader-check");
-            settings.put("checkTimeoutMs", Integer.toString(electionTimeoutMinMs));
-        }
-        return settings;
-    }
+    public double checkIntervalMs;
 }

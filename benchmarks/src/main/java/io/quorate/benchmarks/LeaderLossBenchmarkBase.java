@@ -1,5 +1,7 @@
 package io.quorate.benchmarks;
 
+import io.quorate.benchmarks.input.Measures.Trait;
+import io.quorate.benchmarks.input.Measures;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.trial.TrialRunner;
 import java.util.concurrent.TimeUnit;
@@ -29,15 +31,16 @@ import org.openjdk.jmh.infra.IterationParams;
 @Fork(5)
 @Warmup(iterations = 0)
 @Measurement(iterations = 40)
+@Measures(traits = Trait.STOPS_LEADER, trialSeconds = 0.4)
 public abstract class LeaderLossBenchmarkBase extends ClusterParams {
     @Param({"10"})
-    public int heartbeatMs;
+    public double heartbeatMs;
 
     @Param({"50"})
-    public int electionTimeoutMinMs;
+    public double electionTimeoutMinMs;
 
     @Param({"100"})
-    public int electionTimeoutMaxMs;
+    public double electionTimeoutMaxMs;
 
     @Param({"thread-per-node"})
     public String threading;
@@ -49,10 +52,10 @@ public abstract class LeaderLossBenchmarkBase extends ClusterParams {
     public String detector;
 
     @Param({"10"})
-    public int checkIntervalMs;
+    public double checkIntervalMs;
 
     @Param({"30"})
-    public int checkTimeoutMs;
+    public double checkTimeoutMs;
 
     @Param({"3"})
     public int checkRetries;

@@ -17,13 +17,13 @@ public abstract class LoadParams extends ClusterParams {
     public static final int WARMUP_SECONDS = 16;
 
     @Param({"50"})
-    public int heartbeatMs;
+    public double heartbeatMs;
 
     @Param({"1000"})
-    public int electionTimeoutMinMs;
+    public double electionTimeoutMinMs;
 
     @Param({"2000"})
-    public int electionTimeoutMaxMs;
+    public double electionTimeoutMaxMs;
 
     @Param({"inline"})
     public String threading;

@@ -1,7 +1,9 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.input.JmhParamsConverter;
+import io.quorate.benchmarks.input.Measures.Trait;
+import io.quorate.benchmarks.input.Measures;
 import io.quorate.benchmarks.rig.ClusterRig;
+import io.quorate.benchmarks.trial.OpenLoopClient;
 import io.quorate.benchmarks.trial.TrialRunner;
 import io.quorate.benchmarks.trial.VoterReplacementTrial;
 import java.util.Map;
@@ -44,15 +46,16 @@ import org.openjdk.jmh.infra.IterationParams;
 @Fork(5)
 @Warmup(iterations = 0)
 @Measurement(iterations = 20)
+@Measures(traits = Trait.ADDS_MEMBER, ranges = "rate=1.." + OpenLoopClient.RATE_MAX)
 public class MembershipChangeBenchmark extends ClusterParams {
     @Param({"10"})
-    public int heartbeatMs;
+    public double heartbeatMs;
 
     @Param({"500"})
-    public int electionTimeoutMinMs;
+    public double electionTimeoutMinMs;
 
     @Param({"1000"})
-    public int electionTimeoutMaxMs;
+    public double electionTimeoutMaxMs;
 
     @Param({"1000"})
     public int rate;
@@ -65,9 +68,7 @@ public class MembershipChangeBenchmark extends ClusterParams {
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        final Map<String, String> settings = JmhParamsConverter.of(params);
-        settings.put("spares", Integer.toString(nodes));
-        rig = ClusterRig.launch(config(settings));
+        rig = ClusterRig.launch(config(params, Map.of("spares", Integer.toString(nodes))));
         final long forkSeed = rig.config().seed();
         final VoterReplacementTrial replacement = new VoterReplacementTrial(rig, rate, forkSeed);
         trials = new TrialRunner(replacement, params, forkSeed);

@@ -1,5 +1,7 @@
 package io.quorate.benchmarks;
 
+import io.quorate.benchmarks.input.Measures.Trait;
+import io.quorate.benchmarks.input.Measures;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.ProducerThreads;
 import java.util.concurrent.TimeUnit;
@@ -34,6 +36,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 @Fork(2)
 @Warmup(iterations = LoadParams.WARMUP_SECONDS / 2, time = 2)
 @Measurement(iterations = 5, time = 2)
+@Measures(traits = Trait.COUNTS_PER_CALL)
 public class ProducersBenchmark extends LoadParams {
     private static final int COMMANDS = 1024;
 

@@ -1,15 +1,16 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.input.JmhParamsConverter;
+import io.quorate.benchmarks.input.Measures.Trait;
+import io.quorate.benchmarks.input.Measures;
 import io.quorate.benchmarks.load.RecordedClosedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.MemberLoadTarget;
+import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.benchmarks.rig.RigCustomizer;
 import io.quorate.node.ReadLevel;
 import io.quorate.raft.RaftConfig;
 import java.util.Locale;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
@@ -46,6 +47,7 @@ import org.openjdk.jmh.infra.IterationParams;
 @Fork(2)
 @Warmup(iterations = LoadParams.WARMUP_SECONDS / 2, time = 2)
 @Measurement(iterations = 5, time = 2)
+@Measures(traits = Trait.COUNTS_PER_CALL, histogram = "read", ignores = {"dir", "durability"})
 public class ReadBenchmark extends LoadParams {
     private static final int READS = 1024;
 
@@ -66,12 +68,13 @@ public class ReadBenchmark extends LoadParams {
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
         final MemberLoadTarget.At at = MemberLoadTarget.At.valueOf(member.toUpperCase(Locale.ROOT));
-        final Map<String, String> words = new TreeMap<>(JmhParamsConverter.of(params));
-        words.put("observers", at == MemberLoadTarget.At.OBSERVER ? "1" : "0");
-        rig = ClusterRig.launch(config(words), new WithLease());
+        final RigConfig config = config(params,
+                Map.of("observers", at == MemberLoadTarget.At.OBSERVER ? "1" : "0"));
+        rig = ClusterRig.launch(config,
+                config.isGiven("promise") ? RigCustomizer.BARE : new WithLease());
         target = MemberLoadTarget.reads(rig, ReadLevel.valueOf(level.toUpperCase(Locale.ROOT)), at,
                 window);
-        client = new RecordedClosedLoop("read", params, target, window, payload);
+        client = new RecordedClosedLoop(params, target, window, payload);
         reads = perCall(params, READS);
     }
 

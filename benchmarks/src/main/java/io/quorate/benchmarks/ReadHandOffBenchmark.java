@@ -1,5 +1,7 @@
 package io.quorate.benchmarks;
 
+import io.quorate.benchmarks.input.Measures;
+import io.quorate.benchmarks.input.Members;
 import io.quorate.benchmarks.load.RecordedClosedLoop;
 import io.quorate.benchmarks.load.RingBufferOnlyTarget;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +34,7 @@ import org.openjdk.jmh.infra.IterationParams;
 @Fork(2)
 @Warmup(iterations = LoadParams.WARMUP_SECONDS / 2, time = 2)
 @Measurement(iterations = 5, time = 2)
+@Measures(members = Members.NONE, histogram = "handOff")
 public class ReadHandOffBenchmark {
     private static final int READS = 1024;
 
@@ -45,7 +48,7 @@ public class ReadHandOffBenchmark {
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        client = new RecordedClosedLoop("handOff", params,
+        client = new RecordedClosedLoop(params,
                 new RingBufferOnlyTarget(window, payload), window, payload);
     }
 

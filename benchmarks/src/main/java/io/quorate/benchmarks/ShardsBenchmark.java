@@ -1,6 +1,11 @@
 package io.quorate.benchmarks;
 
+import io.quorate.benchmarks.input.Declaration;
 import io.quorate.benchmarks.input.JmhParamsConverter;
+import io.quorate.benchmarks.input.Measures.Trait;
+import io.quorate.benchmarks.input.Measures;
+import io.quorate.benchmarks.input.MemberSettings;
+import io.quorate.benchmarks.input.Members;
 import io.quorate.benchmarks.network.DelayingTransportFactory;
 import io.quorate.benchmarks.network.NetworkFiles;
 import io.quorate.benchmarks.process.TempDataDirectory;
@@ -53,6 +58,9 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 @Fork(2)
 @Warmup(iterations = LoadParams.WARMUP_SECONDS / 2, time = 2)
 @Measurement(iterations = 5, time = 2)
+@Measures(members = Members.NODES, traits = Trait.COUNTS_PER_CALL, ranges = "window=1..65536",
+        settings = {"storage=mapped", "durability=page-cache", "max-command=64KiB",
+    "election-timeout=2s..4s"})
 public class ShardsBenchmark {
     private static final int WRITES = 1024;
     private static final int MEMBERS = 3;
@@ -75,11 +83,15 @@ public class ShardsBenchmark {
     @Param({"1024"})
     public int window;
 
+    /** Any settings of the members, such as {@code heartbeat=5ms check.interval=20ms}. */
+    @Param({""})
+    public String settings;
+
     private final List<byte[]> keys = new ArrayList<>();
     private final List<byte[]> commands = new ArrayList<>();
     private final List<AutoCloseable> members = new ArrayList<>();
     private final Consumer<Reply> onReply = this::onReply;
-    private Map<String, String> ofNetwork;               // settings of members and client
+    private Map<String, String> ofMembers;               // and of the client
     private TempDataDirectory directory;
     private ShardedClient client;
     private Semaphore room;
@@ -98,9 +110,11 @@ public class ShardsBenchmark {
         directory = TempDataDirectory.in(TempDataDirectory.parent(""), "shards");
         room = new Semaphore(window);
         writes = ClusterParams.perCall(params, WRITES);
-        ofNetwork = DelayingTransportFactory.settings(
+        ofMembers = MemberSettings.of(Declaration.of(params.getBenchmark()),
+                JmhParamsConverter.of(params));
+        ofMembers.putAll(DelayingTransportFactory.settings(
                 NetworkFiles.of(JmhParamsConverter.of(params)),
-                ForkSeed.ofThisFork(ForkSeed.DEFAULT_RUN_SEED));
+                ForkSeed.ofThisFork(ForkSeed.DEFAULT_RUN_SEED)));
         final List<Peer> peers = FreePorts.members(MEMBERS);
         for (int member = 1; member <= MEMBERS; member++) {
             final NodeConfig config = config(peers, member);
@@ -127,11 +141,9 @@ public class ShardsBenchmark {
     private NodeConfig config(final List<Peer> peers, final int member) {
         final NodeConfigBuilder config = NodeConfig.builder().cluster(1).self(member)
                 .set("directory", directory.path().resolve("member-" + member).toString())
-                .set("bootstrap", "true").set("storage", "mapped").set("durability", "page-cache")
-                .set("max-command", "64KiB").set("election-timeout", "2s..4s")
-                .set("transport.aeron.mtu", Links.ofOneJvm(links).datagramBytes() + "B")
-                .set("shards", Integer.toString(shards));
-        ofNetwork.forEach(config::set);
+                .set("bootstrap", "true")
+                .set("transport.aeron.mtu", Links.ofOneJvm(links).datagramBytes() + "B");
+        ofMembers.forEach(config::set);
         peers.forEach(peer -> config.member(peer.id(), peer.address()));
         return config.build();
     }

@@ -1,9 +1,10 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.network.NetworkFiles;
+import io.quorate.benchmarks.input.Measures.Trait;
+import io.quorate.benchmarks.input.Measures;
+import io.quorate.benchmarks.input.Members;
 import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
-import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.benchmarks.process.ProcessCpuTime;
 import io.quorate.benchmarks.trial.FailoverTimer;
 import io.quorate.benchmarks.trial.FaultSchedule;
@@ -16,7 +17,6 @@ import io.quorate.node.MemberStatus;
 import io.quorate.results.Links;
 import io.quorate.shard.ShardedClient;
 import java.util.List;
-import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -53,6 +53,8 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 @Fork(1)
 @Warmup(iterations = 2)
 @Measurement(iterations = 7)
+@Measures(members = Members.PROCESSES, traits = Trait.STOPS_LEADER, trialSeconds = 12,
+        settings = "priority.hold=1s")
 public class ShardsFailoverBenchmark {
     private static final int MEMBERS = 3;
     private static final byte[] WRITE = KeyValue.put("key", "value");
@@ -79,6 +81,11 @@ public class ShardsFailoverBenchmark {
     @Param({"42"})
     public int seed;
 
+    /** Any settings of the members, such as {@code heartbeat=5ms check.interval=20ms}. */
+    @Param({""})
+    public String settings;
+
+    private FaultSchedule schedule;
     private SplittableRandom random;
     private ProcessCluster cluster;
     private ShardedClient client;
@@ -92,13 +99,10 @@ public class ShardsFailoverBenchmark {
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        ParameterRanges.check(params);
-        final long forkSeed = ForkSeed.ofThisFork(seed);
-        random = new SplittableRandom(forkSeed);
-        cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(MEMBERS)
-                .links(Links.ofLabel(links)).set("priority.hold", "1s")
-                .network(NetworkFiles.of(network, roundTripMs), () -> forkSeed)
-                .set("shards", Integer.toString(shards)));
+        final DeployedMembers members = new DeployedMembers(params);
+        schedule = members.schedule();
+        random = new SplittableRandom(members.seed());
+        cluster = new ProcessCluster(members.plan());
         client = cluster.connectToShards(UnaryOperator.identity());
     }
 
@@ -118,7 +122,7 @@ public class ShardsFailoverBenchmark {
         witnesses = IntStream.range(0, shards)
                 .mapToObj(shard -> new WitnessWrite(client.shard(shard), CompletableFuture::join))
                 .toList();
-        LockSupport.parkNanos(FaultSchedule.ofExamples().drawWaitNs(random));
+        LockSupport.parkNanos(schedule.drawWaitNs(random));
         cluster.await("all shards are GREEN after the idle period", this::isReady);
         killed = shards == 1 ? leaders[0] : killed % MEMBERS + 1;
         final List<QuorateClient> touched = IntStream.range(0, shards)
@@ -198,8 +202,8 @@ public class ShardsFailoverBenchmark {
 
     @TearDown(Level.Trial)
     public void stop() {
-        System.out.printf(Locale.ROOT, "%d shards: an idle member uses %.1f %% of a processor and"
-                + " %d MiB of memory%n", shards,
+        ForkRemark.print("%d shards: an idle member uses %.1f %% of a processor and"
+                + " %d MiB of memory", shards,
                 100 * idleShare, memoryBytes >> 20);
         client.close();
         try (ProcessCluster ending = cluster) {

@@ -1,5 +1,7 @@
 package io.quorate.benchmarks;
 
+import io.quorate.benchmarks.input.Measures.Trait;
+import io.quorate.benchmarks.input.Measures;
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.load.RecordedClosedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
@@ -65,9 +67,7 @@ public class SnapshotBenchmark extends LoadParams {
         pace = BackgroundLoadPace.of(rig.config(), window);
         target = MemberLoadTarget.commands(rig, window);
         isInstall = params.getBenchmark().endsWith(".installed");
-        client = new RecordedClosedLoop(isInstall ? "snapshot-installed"
-                : params.getBenchmark().endsWith(".taken") ? "snapshot-taken" : "snapshot-none",
-                params, target, window, payload);
+        client = new RecordedClosedLoop(params, target, window, payload);
         if (isInstall) {
             rig.prepareRestarts(() -> {});
         }
@@ -110,11 +110,13 @@ public class SnapshotBenchmark extends LoadParams {
     }
 
     @Benchmark
+    @Measures(histogram = "snapshot-none")
     public void baseline() {
         client.complete(pace.baseline());
     }
 
     @Benchmark
+    @Measures(histogram = "snapshot-taken")
     public void taken() {
         final Member member = target.member();
         final long before = member.snapshotIndex();
@@ -123,6 +125,7 @@ public class SnapshotBenchmark extends LoadParams {
     }
 
     @Benchmark
+    @Measures(traits = Trait.STOPS_FOLLOWER, histogram = "snapshot-installed")
     public void installed() {
         pace.runUntil(rig, client, "the follower to install a snapshot and catch up",
                 away::hasCaughtUp);

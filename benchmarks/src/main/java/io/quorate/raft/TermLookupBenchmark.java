@@ -1,6 +1,7 @@
 package io.quorate.raft;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
+import io.quorate.benchmarks.input.Measures;
 import io.quorate.benchmarks.micro.MicroBenchmark;
 import java.util.Random;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -54,6 +55,7 @@ public class TermLookupBenchmark extends MicroBenchmark {
     }
 
     @Benchmark
+    @Measures(ignores = "terms")
     public long array() {
         return all[next()];
     }

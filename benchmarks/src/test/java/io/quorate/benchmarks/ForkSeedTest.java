@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
@@ -44,11 +43,6 @@ class ForkSeedTest {
     void aForkKeepsItsNumberAndStillDependsOnTheSeedOfItsRun() {
         assertEquals(ForkSeed.ofThisFork(42), ForkSeed.ofThisFork(42));
         assertNotEquals(ForkSeed.ofThisFork(42), ForkSeed.ofThisFork(43));
-    }
-
-    @Test
-    void theClusterOfABenchmarkHasTheSeedOfItsFork() {
-        assertEquals(ForkSeed.ofThisFork(7), ClusterParams.config(Map.of("seed", "7")).seed());
     }
 
     @Test

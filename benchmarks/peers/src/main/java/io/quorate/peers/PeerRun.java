@@ -1,8 +1,8 @@
 package io.quorate.peers;
 
 import io.quorate.benchmarks.cli.BenchmarkCase;
-import io.quorate.benchmarks.cli.JmhLauncher;
 import io.quorate.benchmarks.cli.JmhStage;
+import io.quorate.benchmarks.cli.MachineLock;
 import io.quorate.benchmarks.cli.MeasurementPlan;
 import io.quorate.benchmarks.cli.PlanRunner;
 import io.quorate.benchmarks.cli.ProgressLine;
@@ -75,7 +75,7 @@ record PeerRun(String name, List<String> commandLine, List<BenchmarkCase> cases,
 
     private Map<BenchmarkCase, String> run(final PlanRunner runner) throws IOException {
         final Map<BenchmarkCase, String> failures = new LinkedHashMap<>();
-        final Closeable lock = JmhLauncher.lockMachine();
+        final Closeable lock = MachineLock.ofJmh();
         try (lock) {
             runner.measure(ProgressLine.of(runner.forksLeft()), (of, reason) -> {
                 failures.put(of, reason);

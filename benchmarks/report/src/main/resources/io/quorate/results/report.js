@@ -236,14 +236,15 @@
       section.append(element('h2', table.title), element('pre', table.text), tools);
       document.getElementById('tables').append(section);
     });
-    page.figures.forEach((figure) => {
+    const overviewAt = page.figures.findIndex((figure) => figure.id === 'overview');
+    page.figures.forEach((figure, at) => {
       const section = element('section', null, 'figure');
       section.id = figure.id;
       const chart = element('div', null, 'chart');
       const tools = element('div', null, 'tools');
       tools.append(tool('copy data', () => figure.data.table || JSON.stringify(figure.data)), tool('copy command', () => figure.command));
       section.append(element('h2', figure.title), element('p', figure.note), chart, tools);
-      document.getElementById(figure.id === 'overview' ? 'opening' : 'figures').append(section);
+      document.getElementById(at <= overviewAt ? 'opening' : 'figures').append(section);
       if (figure.kind === 'drawn') {
         chart.className = 'drawn';
         chart.innerHTML = figure.data.svg;

@@ -1,12 +1,13 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.ParameterRanges;
+import io.quorate.benchmarks.input.Members;
 import io.quorate.results.Links;
 import io.quorate.results.compare.NetworkSetup;
+import io.quorate.results.run.Series;
 import io.quorate.server.BadInputException;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,7 +21,6 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.runner.BenchmarkList;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.format.OutputFormatFactory;
-import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** Finds the benchmarks in this jar, and checks their parameters. */
@@ -41,7 +41,7 @@ final class BenchmarkCatalogue {
 
     /** A benchmark's name for people, such as {@code FailoverTime.failover}. */
     static String shortName(final BenchmarkListEntry benchmark) {
-        return benchmark.getUsername().replaceFirst(".*\\.(\\w+)Benchmark", "$1");
+        return Series.titleOf(benchmark.getUsername());
     }
 
     /** The names of all parameters of all benchmarks. */
@@ -57,22 +57,6 @@ final class BenchmarkCatalogue {
         benchmark.getParams().orElse(Map.of())
                 .forEach((name, values) -> defaults.put(name, List.of(values)));
         return defaults;
-    }
-
-    /** Returns a benchmark's parameters, with command-line values in place of the defaults. */
-    public static SortedMap<String, List<String>> params(final BenchmarkListEntry benchmark,
-            final Options typed) {
-        final SortedMap<String, List<String>> params = defaults(benchmark);
-        params.replaceAll((name, values) -> typed.getParameter(name).hasValue()
-                ? typed.getParameter(name).get().stream().distinct().toList()
-                : values);
-        return params;
-    }
-
-    /** The parameters of several benchmarks. */
-    public static List<SortedMap<String, List<String>>> params(
-            final Collection<BenchmarkListEntry> benchmarks, final Options typed) {
-        return benchmarks.stream().map(benchmark -> params(benchmark, typed)).toList();
     }
 
     /**
@@ -96,117 +80,72 @@ final class BenchmarkCatalogue {
         return common;
     }
 
-    /**
-     * Refuses parameters that no benchmark has, and those that contradict each other, before
-     * anything is started.
-     *
-     * @param names the names of the parameters that were typed
-     * @throws BadInputException if the input is invalid
-     */
-    static void check(final Collection<BenchmarkListEntry> benchmarks, final Options typed,
-            final List<String> names) {
-        requireKnown(benchmarks, names);
-        checkThreads(benchmarks, typed);
-        checkProfilers(benchmarks, typed);
-        for (final BenchmarkListEntry benchmark : benchmarks) {
-            for (final Map<String, String> params : combinations(params(benchmark, typed))) {
-                whyNot(benchmark, params).ifPresent(why -> {
-                    throw new BadInputException(why);
-                });
-            }
+    /** Refuses the first of these cases that cannot run, before anything is started. */
+    static void check(final List<BenchmarkCase> cases) {
+        for (final BenchmarkCase each : cases) {
+            checkOptions(each);
+            whyNot(each).ifPresent(why -> {
+                throw new BadInputException(why);
+            });
         }
     }
 
-    /** Refuses the first of these cases that cannot run. */
-    static void check(final List<BenchmarkCase> cases) {
-        cases.forEach(each -> check(List.of(each.benchmark()), each.ofOneFork(), List.of()));
-    }
-
-    /** Returns why a benchmark cannot run with these parameters; empty if it can. */
-    static Optional<String> whyNot(final BenchmarkListEntry benchmark,
-            final Map<String, String> params) {
+    /** Returns why a case cannot run with its parameters; empty if it can. */
+    static Optional<String> whyNot(final BenchmarkCase each) {
         try {
-            checkNumbers(benchmark, params);
-            ParameterRanges.check(benchmark.getUsername(), params);
+            each.furtherSettings().forEach((name, value) -> GivenParameters
+                    .requireTaken(List.of(each.benchmark()), Map.of(name, List.of(value))));
+            checkNumbers(each.benchmark(), each.params());
+            ParameterRanges.check(each.benchmark().getUsername(), each.params());
             return Optional.empty();
-        } catch (final IllegalArgumentException e) {
+        } catch (final IllegalArgumentException | BadInputException e) {
             return Optional.of(e.getMessage());
         }
     }
 
-    /** Refuses names of parameters that none of the benchmarks has. */
-    static void requireKnown(final Collection<BenchmarkListEntry> benchmarks,
-            final Collection<String> names) {
-        final Set<String> known = new TreeSet<>();
-        benchmarks.forEach(benchmark -> known.addAll(defaults(benchmark).keySet()));
-        for (final String name : names) {
-            if (!known.contains(name)) {
-                throw new BadInputException("no selected benchmark has a parameter " + name
-                        + "; their parameters are " + String.join(", ", known));
-            }
-        }
-    }
-
     /**
-     * Refuses JMH's {@code -t} for benchmarks that support only one thread.
-     *
-     * @throws BadInputException naming the first of them
+     * Refuses JMH's {@code -t} for a benchmark of ours that supports only one thread. Also refuses
+     * {@code -prof async} if the name of its output directory would be too long: JMH builds that
+     * name from all parameters, and would fail only after the measurement.
      */
-    static void checkThreads(final Collection<BenchmarkListEntry> benchmarks,
-            final Options typed) {
-        final int threads = typed.getThreads().orElse(1);
-        for (final BenchmarkListEntry benchmark : benchmarks) {
-            if (threads != 1 && benchmark.getThreadGroups().length < 2) {
-                throw new BadInputException("-t cannot be used with "
-                        + benchmark.getUsername().replaceFirst(".*\\.(\\w+\\.\\w+)$", "$1")
-                        + ", which is single-threaded; leave it out, or run ProducersBenchmark with"
-                        + " -p producers=1,2,4 for clients on several threads");
-            }
+    static void checkOptions(final BenchmarkCase each) {
+        final BenchmarkListEntry benchmark = each.benchmark();
+        if (each.options().getThreads().orElse(1) != 1 && benchmark.getThreadGroups().length < 2
+                && each.declaration().members() != Members.UNKNOWN) {
+            throw new BadInputException("-t cannot be used with "
+                    + benchmark.getUsername().replaceFirst(".*\\.(\\w+\\.\\w+)$", "$1")
+                    + ", which is single-threaded; leave it out, or run ProducersBenchmark with"
+                    + " -p producers=1,2,4 for clients on several threads");
         }
-    }
-
-    /**
-     * Refuses JMH's {@code -prof async} if the name of its output directory would be too long. JMH
-     * builds that name from all parameters, and would fail only after the measurement.
-     */
-    static void checkProfilers(final Collection<BenchmarkListEntry> benchmarks,
-            final Options typed) {
-        if (typed.getProfilers().stream().noneMatch(each -> each.getKlass().equals("async"))) {
-            return;
-        }
-        for (final BenchmarkListEntry benchmark : benchmarks) {
-            for (final Map<String, String> params : combinations(params(benchmark, typed))) {
-                final String name = params.entrySet().stream()
-                        .map(param -> "-" + param.getKey() + "-" + param.getValue())
-                        .collect(Collectors.joining("",
-                                benchmark.getUsername() + "-" + benchmark.getMode(), ""));
-                if (name.length() > LONGEST_FILE_NAME) {
-                    throw new BadInputException("-prof async cannot be used with "
-                            + benchmark.getUsername() + ", because JMH puts all parameters into a"
-                            + " directory name that would be too long; use \"quorate run --flame\","
-                            + " which includes async-profiler");
-                }
-            }
+        final String directory = each.paramsOfJmh().entrySet().stream()
+                .map(param -> "-" + param.getKey() + "-" + param.getValue()).collect(Collectors
+                        .joining("", benchmark.getUsername() + "-" + benchmark.getMode(), ""));
+        if (directory.length() > LONGEST_FILE_NAME && each.options().getProfilers().stream()
+                .anyMatch(profiler -> profiler.getKlass().equals("async"))) {
+            throw new BadInputException("-prof async cannot be used with " + benchmark.getUsername()
+                    + ", because JMH puts all parameters into a directory name that would be too"
+                    + " long; use \"quorate run --flame\", which includes async-profiler");
         }
     }
 
     /** Refuses a value that the parameter's field can't take. */
     private static void checkNumbers(final BenchmarkListEntry benchmark,
             final Map<String, String> params) {
-        stateFields(benchmark).filter(field -> params.containsKey(field.getName())
-                && (field.getType() == int.class || field.getType() == long.class))
-                .forEach(field -> {
-                    final String value = params.get(field.getName());
-                    try {
-                        final var unused = field.getType() == int.class
-                                ? Integer.parseInt(value) : Long.parseLong(value);
-                    } catch (final NumberFormatException e) {
-                        throw new IllegalArgumentException(field.getName() + "=" + value
-                                + " is not a whole number, or is too large; use only digits, such"
-                                + " as " + field.getName() + "="
-                                + field.getAnnotation(Param.class).value()[0], e);
-                    }
-                });
+        stateFields(benchmark).filter(field -> params.containsKey(field.getName()))
+                .forEach(field -> checkNumber(field, params.get(field.getName())));
+    }
+
+    private static void checkNumber(final Field field, final String value) {
+        try {
+            final var unused = field.getType() == int.class ? Integer.parseInt(value)
+                    : field.getType() == long.class ? Long.parseLong(value)
+                    : field.getType() == double.class ? Double.parseDouble(value) : 0;
+        } catch (final NumberFormatException e) {
+            throw new IllegalArgumentException(field.getName() + "=" + value + " is not a "
+                    + (field.getType() == double.class ? "number" : "whole number, or is too large")
+                    + "; use only digits, such as " + field.getName() + "="
+                    + field.getAnnotation(Param.class).value()[0], e);
+        }
     }
 
     /** Returns the {@code @Param} fields of a benchmark and of its state classes. */
@@ -241,18 +180,6 @@ final class BenchmarkCatalogue {
     }
 
     /**
-     * Keeps only the parameters that the benchmark has; a closed loop, for example, has no request
-     * rate.
-     */
-    static Map<String, List<String>> known(final Map<String, List<String>> params,
-            final String benchmark) {
-        final Map<String, List<String>> known = new TreeMap<>(params);
-        known.keySet().retainAll(matching(List.of(benchmark), List.of()).stream()
-                .flatMap(found -> defaults(found).keySet().stream()).toList());
-        return known;
-    }
-
-    /**
      * Parses the values of {@code -p}.
      *
      * @throws BadInputException if one is not {@code KEY=V1,V2}
@@ -260,7 +187,7 @@ final class BenchmarkCatalogue {
     static Map<String, List<String>> parse(final List<String> params) {
         final Map<String, List<String>> typed = new TreeMap<>();
         for (final String param : params) {
-            if (!param.matches("\\w+=[^,]+(,[^,]+)*")) {
+            if (!param.matches("[\\w.-]+=[^,]+(,[^,]+)*")) {
                 throw new BadInputException("-p " + param + " is not KEY=VALUES; for example: -p"
                         + " window=1,64");
             }

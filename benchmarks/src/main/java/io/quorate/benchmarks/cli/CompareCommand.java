@@ -2,8 +2,6 @@ package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.input.TomlFiles;
 import io.quorate.benchmarks.process.SshHosts;
-import io.quorate.benchmarks.process.TestHosts;
-import io.quorate.results.Links;
 import io.quorate.results.ResultsException;
 import io.quorate.results.compare.Comparison;
 import io.quorate.results.compare.ComparisonCsv;
@@ -19,6 +17,7 @@ import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -26,10 +25,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.openjdk.jmh.runner.BenchmarkListEntry;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -42,9 +42,10 @@ import picocli.CommandLine.Parameters;
         description = """
 
         Compares each side with the first. The sides must all be of one kind:
-          configurations   presets, TOML files, or lists such as heartbeatMs=10,nodes=5
+          configurations   presets, TOML files, members' .properties files, lists such as
+                           heartbeat=10ms,nodes=5, or JVM flags such as jvm=-XX:+UseZGC
           builds           checkouts, commits of this repository, or benchmark jars
-          recorded runs    folders of earlier runs, which are only read
+          recorded runs    folders of earlier runs, or JSON files of JMH, which are only read
 
         Configurations and builds are measured first, with their forks interleaved in a seeded
         ABBA order. All builds use the configuration from --config.
@@ -62,7 +63,9 @@ import picocli.CommandLine.Parameters;
 
         Examples:
           quorate compare raft-default raft-fast
-          quorate compare heartbeatMs=10 heartbeatMs=25 --ab-forks 4 --md
+          quorate compare mine.properties tuned.properties
+          quorate compare heartbeat=10ms heartbeat=25ms --ab-forks 4 --md
+          quorate compare jvm= 'jvm=-XX:+UseZGC -Xmx1g'
           quorate compare raft-default raft-fast --resume
           quorate compare main HEAD --benchmark ReadBenchmark
           quorate compare main HEAD --benchmark CommitThroughput -p window=1,1024 -i 3 -r 1s
@@ -71,6 +74,7 @@ import picocli.CommandLine.Parameters;
           quorate compare results/runs/A results/runs/latest --fail-on slower""")
 final class CompareCommand extends Verb {
     private static final String RESUME = "--resume";
+    private static final String BUDGET = "17m";
 
     /** What makes the exit code 1. */
     enum FailOn {
@@ -117,9 +121,9 @@ final class CompareCommand extends Verb {
             description = "The number of forks for each side; default: ${DEFAULT-VALUE}.")
     private int forks;
 
-    @Option(names = "--budget", paramLabel = "TIME", defaultValue = "17m",
-            description = "The time limit; default: ${DEFAULT-VALUE}. A round of forks that would"
-            + " exceed it is not started, but the first two rounds always run.")
+    @Option(names = "--budget", paramLabel = "TIME",
+            description = "The time limit; default: " + BUDGET + ", or none with -f. A round of"
+            + " forks that would exceed it is not started, but the first two rounds always run.")
     private String budget;
 
     @Option(names = "--seed", paramLabel = "N", defaultValue = "42",
@@ -144,23 +148,17 @@ final class CompareCommand extends Verb {
     private FailOn failOn;
 
     @Parameters(arity = "2..*", paramLabel = "A B",
-            description = "The sides to compare: configurations (presets, TOML files or key=value"
-            + " lists), builds, or folders of recorded runs.")
+            description = "The sides to compare: configurations, builds or recorded runs.")
     private List<String> sides;
 
-    private final List<String> notes = new ArrayList<>();
     private List<ComparedBuild> builds = List.of();
 
     @Override
     public Integer call() {
         final Comparison.Options options = options();    // throws before anything is measured
         final boolean hasHosts = hosts.count() > 0;
-        if (isJson) {
-            IgnoredOptions.note(spec, "with --json", "--csv", "--md", "--all");
-        } else if (isCsv) {
-            IgnoredOptions.note(spec, "with --csv", "--md", "--all");
-        } else if (isMarkdown) {
-            IgnoredOptions.note(spec, "with --md", "--all");
+        if (budget == null && !spec.commandLine().getParseResult().hasMatchedOption("-f")) {
+            budget = BUDGET;
         }
         builds = builds();
         final long folders = builds.isEmpty()
@@ -174,26 +172,40 @@ final class CompareCommand extends Verb {
                     + String.join(" ", sides) + "; name only one kind");
         }
         if (folders != 0) {
+            noteIgnoredFormats();
             IgnoredOptions.noteAllBut(spec, "with recorded runs, which are only read", "A B",
                     "--effect", "--headline", "--allow-different", "--fail-on", "--all", "--json",
                     "--csv", "--md");
             return compare(sides.stream().map(Path::of).toList(), options);
         }
-        if (hasHosts && !stages.hasBenchmark()) {
+        if (hasHosts && !stages.hasBenchmark() && sides.stream().noneMatch(MemberFile::isOne)) {
             throw new BadInputException("--hosts needs a benchmark whose members are processes; add"
                     + " --benchmark DeployedCommits, for example");
         }
-        final MeasurementPlan plan = prepare();
-        final OptionalInt bySsh =
-                SshHostLauncher.runIfNeeded(hosts, plan.cases(), typed(), words());
-        if (bySsh.isPresent()) {
-            return bySsh.getAsInt();
+        final PlanResolver resolver = new PlanResolver(hosts, typed());
+        final MeasurementPlan plan = plan(resolver);
+        final OptionalInt elsewhere = resolver.moveIfNeeded(!builds.isEmpty(), words());
+        if (elsewhere.isPresent()) {
+            return elsewhere.getAsInt();
         }
-        // Other builds run by their own jars, and each of those moves to the hosts by itself.
-        final OptionalInt onHosts = builds.isEmpty()
-                ? TestHostLauncher.runIfNeeded(BenchmarkCase.params(plan.cases()), typed())
-                : OptionalInt.empty();
-        return onHosts.isPresent() ? onHosts.getAsInt() : compareMeasured(run(plan), options);
+        noteIgnoredFormats();
+        if (builds.isEmpty()) {
+            IgnoredOptions.note(spec, "with configurations, because it applies only to builds",
+                    "--config");
+        }
+        plan.notes().forEach(note -> spec.commandLine().getErr().println("note: " + note));
+        spec.commandLine().getErr().flush();
+        return compareMeasured(run(plan), options);
+    }
+
+    private void noteIgnoredFormats() {
+        if (isJson) {
+            IgnoredOptions.note(spec, "with --json", "--csv", "--md", "--all");
+        } else if (isCsv) {
+            IgnoredOptions.note(spec, "with --csv", "--md", "--all");
+        } else if (isMarkdown) {
+            IgnoredOptions.note(spec, "with --md", "--all");
+        }
     }
 
     /** Only the runs show which rows exist and where the logs were, so a refusal can come late. */
@@ -244,59 +256,53 @@ final class CompareCommand extends Verb {
         }
         final List<ComparedBuild> found = sides.stream().map(ComparedBuild::of)
                 .flatMap(Optional::stream).toList();
+        if (found.size() < sides.size()) {
+            sides.stream()
+                    .filter(side -> !ParameterPreset.isOne(side) && !Files.exists(Path.of(side)))
+                    .findFirst().ifPresent(side -> ComparedBuild.refusalOfGit().ifPresent(said -> {
+                        throw new BadInputException(side + " is not a preset or a file, and git"
+                                + " cannot tell whether it is a commit; git says: " + said);
+                    }));
+        }
         return found.size() == sides.size() ? found : List.of();
     }
 
     private static boolean isRun(final String word) {
         final Path path = Path.of(word);
         return Files.isDirectory(path)
-                || Files.isRegularFile(path) && !TomlFiles.isToml(word);
+                || Files.isRegularFile(path) && !TomlFiles.isToml(word) && !MemberFile.isOne(word);
     }
 
-    /** Checks the input, builds what is compared, and settles the links. */
-    private MeasurementPlan prepare() {
+    /** Checks the input, and builds what is compared. */
+    MeasurementPlan plan(final PlanResolver resolver) {
         if (forks < 2) {
             throw new BadInputException("--ab-forks must be 2 or more, because a single fork cannot"
                     + " show how much results vary between JVMs");
         }
+        final Duration limit = budget == null ? MeasurementPlan.UNLIMITED : Durations.parse(budget);
         final ComparisonRoundPlan round = stages.stages(sides);
-        final MeasurementPlan asTyped =
-                withLinksOfRelay(plan(round, named(), SshHostLauncher.defaults(hosts)), round);
-        final List<String> ofHosts = SshHostLauncher.review(asTyped.cases(), hosts.count());
-        BenchmarkCatalogue.check(FailoverDelay.fitted(asTyped.cases(), typed(), note -> {}));
-        requireEqualDurability(asTyped);
-        ParameterEffects.replaced(stages.params()).forEach(this::note);
-        Stream.concat(sides.stream(), Stream.ofNullable(config)).forEach(side ->
-                ParameterEffects.replaced(List.of(side.split(",", -1))).forEach(this::note));
-        if (builds.isEmpty()) {
-            IgnoredOptions.note(spec, "with configurations, because it applies only to builds",
-                    "--config");
-            round.replacedDifferences(named()).forEach(key -> note("the sides differ in " + key
-                    + ", but -p sets the same value for all of them"));
+        final List<ParameterPreset> presets = named();
+        final List<PlanResolver.Side> asked = round.of(presets, forks, seed);
+        if (!builds.isEmpty()) {
+            new PlanResolver(hosts, typed()).resolve(asked);     // refuses before any is built
+            builds.forEach(this::prepare);
         }
-        builds.forEach(this::prepare);
-        ofHosts.forEach(this::note);
-        SshHostLauncher.notesOn(SshHosts.givenFacts()).forEach(this::note);
-        final MeasurementPlan plan = withPossibleDelay(defaultLinks(asTyped, round)
-                .map(links -> plan(round, named(), Map.of(Links.KEY, List.of(links.label()))))
-                .orElse(asTyped));
-        round.notes(named()).forEach(this::note);
-        builds.forEach(build -> noteLimits(build, plan.cases()));
-        return plan.withNotes(notes);
-    }
-
-    /** If one side has a relay, all that name no links run on loopback, so that they are alike. */
-    private MeasurementPlan withLinksOfRelay(final MeasurementPlan plan,
-            final ComparisonRoundPlan round) {
-        if (hosts.count() > 0 || !PlannedNetwork.needsLoopback(plan.cases())) {
-            return plan;
+        final OlderBuilds older = new OlderBuilds(builds, resolver::note);
+        final List<List<BenchmarkCase>> cases =
+                resolver.resolve(older.restrict(asked, round.typed().keySet()));
+        requireFair(presets, cases);
+        final List<MeasurementPlan.Side> planned = new ArrayList<>();
+        for (final ParameterPreset side : presets) {
+            planned.add(new MeasurementPlan.Side(side.name(), cases.get(planned.size()),
+                    builds.isEmpty() ? JmhFork.withFlags(side.jvmFlags())
+                            : builds.get(planned.size())));
+            side.notes().forEach(resolver::note);
         }
-        final MeasurementPlan onLoopback =
-                plan(round, named(), Map.of(Links.KEY, List.of(Links.LOOPBACK.label())));
-        if (!PlannedNetwork.needsLoopback(onLoopback.cases())) {     // or it is refused next
-            note(PlannedNetwork.SELECTS_LOOPBACK);
-        }
-        return onLoopback;
+        final MeasurementPlan plan = new MeasurementPlan(typedAtFirst(), planned, seed, limit);
+        ParameterEffects.replaced(stages.params()).forEach(resolver::note);
+        round.notes(presets, plan.cases()).forEach(resolver::note);
+        older.noteLimits(plan.cases());
+        return plan.withNotes(resolver.notes());
     }
 
     private void prepare(final ComparedBuild build) {
@@ -311,114 +317,30 @@ final class CompareCommand extends Verb {
         }
     }
 
-    /** Refuses now what {@link Comparison} would refuse after all forks have run. */
-    private void requireEqualDurability(final MeasurementPlan plan) {
-        final long kinds = plan.sides().stream().map(side -> side.cases().stream()
-                .map(each -> each.params().getOrDefault("durability", ""))
+    /** Refuses now what would mislead, or what {@link Comparison} would refuse after all forks. */
+    private void requireFair(final List<ParameterPreset> presets,
+            final List<List<BenchmarkCase>> cases) {
+        final long kinds = cases.stream().map(side -> side.stream()
+                .map(each -> each.settings().getOrDefault("durability", ""))
                 .collect(Collectors.toSet())).distinct().count();
         if (kinds > 1 && !isDifferentAllowed) {
             throw new BadInputException("the sides differ in durability; such runs are compared"
                     + " only with --allow-different");
         }
-    }
-
-    /** If the failovers of one side cannot have their round trip, those of no side have one. */
-    private MeasurementPlan withPossibleDelay(final MeasurementPlan plan) {
-        final Optional<String> obstacle = builds.stream().filter(build -> !build.delaysFailovers())
-                .map(build -> build.name() + " cannot delay them").findFirst()
-                .filter(why -> plan.cases().stream().anyMatch(FailoverDelay::isDelayedFailover))
-                .or(() -> FailoverDelay.obstacle(plan.cases(), typed()));
-        obstacle.map(FailoverDelay::note).ifPresent(this::note);
-        return obstacle.isEmpty() ? plan : new MeasurementPlan(plan.commandLine(),
-                plan.sides().stream().map(side -> new MeasurementPlan.Side(side.name(),
-                        FailoverDelay.without(side.cases()), side.starter())).toList(),
-                plan.seed(), plan.budget());
-    }
-
-    private MeasurementPlan plan(final ComparisonRoundPlan round,
-            final List<ParameterPreset> given, final Map<String, List<String>> defaults) {
-        final List<ParameterPreset> presets =
-                given.stream().map(side -> withDefaults(side, defaults)).toList();
-        final List<MeasurementPlan.Side> planned = new ArrayList<>();
-        for (final ParameterPreset side : presets) {
-            planned.add(new MeasurementPlan.Side(side.name(),
-                    JmhStage.cases(round.of(side, presets, forks, seed)),
-                    builds.isEmpty() ? new JmhFork() : builds.get(planned.size())));
+        final Set<String> differing = new TreeSet<>();
+        presets.forEach(side -> differing.addAll(side.params().keySet()));
+        differing.removeIf(key ->
+                presets.stream().map(side -> side.params().get(key)).distinct().count() == 1);
+        final Map<String, List<String>> values = new TreeMap<>();
+        presets.forEach(side -> side.params().forEach((key, given) -> values.merge(key, given,
+                (some, more) -> Stream.concat(some.stream(), more.stream()).toList())));
+        final List<BenchmarkListEntry> benchmarks =
+                cases.get(0).stream().map(BenchmarkCase::benchmark).toList();
+        values.keySet().retainAll(differing);
+        if (values.entrySet().stream().allMatch(param -> benchmarks.stream().allMatch(each ->
+                GivenParameters.whyLeftOut(each, param.getKey(), param.getValue()).isPresent()))) {
+            GivenParameters.requireTaken(benchmarks, values);    // no difference reaches any
         }
-        return new MeasurementPlan(typedAtFirst(), planned, seed, Durations.parse(budget));
-    }
-
-    private void noteLimits(final ComparedBuild build, final List<BenchmarkCase> cases) {
-        if (build.lackingParams(cases).contains(Links.KEY) && TestHostLauncher.needHosts(cases
-                .stream().map(each -> BenchmarkCatalogue.defaults(each.benchmark())).toList())) {
-            note("the benchmarks of " + build.name()
-                    + " do not notice if a member exits during a fork");
-        }
-        if (!build.profilers().equals(JmhFork.PROFILERS)) {
-            note(build.name() + " may not record noise or a missed rate");
-        }
-        if (!build.seedsItsForks()) {
-            noteFormerMethods(build, cases);
-        }
-    }
-
-    private void noteFormerMethods(final ComparedBuild build, final List<BenchmarkCase> cases) {
-        if (cases.stream()
-                .anyMatch(each -> "0".equals(each.params().get(ParameterEffects.CHECK_INTERVAL)))) {
-            throw new BadInputException(build.name() + " does not support checkIntervalMs=0;"
-                    + " compare once with checks, and once without that parameter");
-        }
-        if (cases.stream()
-                .anyMatch(each -> !each.isOfTrials() && each.params().containsKey("rate"))) {
-            note(build.name() + " counts a latency above 1 % of an iteration as a missed rate");
-        }
-        if (cases.stream().anyMatch(BenchmarkCase::isOfTrials)) {
-            note("the forks of " + build.name() + " all use the same random numbers, so the"
-                    + " confidence intervals of its trials are too narrow");
-        }
-    }
-
-    /** Says something that limits the answer, and keeps it for the record. */
-    private void note(final String sentence) {
-        notes.add(sentence);
-        say(sentence);
-    }
-
-    private void say(final String sentence) {
-        if (!TestHostLauncher.isSecondJvm()) {           // or it was said before the move there
-            spec.commandLine().getErr().println("note: " + sentence);
-            spec.commandLine().getErr().flush();
-        }
-    }
-
-    /** Returns the links that replace the benchmarks' own default, if that cannot be had. */
-    private Optional<Links> defaultLinks(final MeasurementPlan run,
-            final ComparisonRoundPlan plan) {
-        final List<String> asked = Stream.concat(Stream.of(plan.typed()),
-                named().stream().map(ParameterPreset::params))
-                .flatMap(params -> params.getOrDefault(Links.KEY, List.of()).stream()).toList();
-        final Optional<ComparedBuild> old = builds.stream().filter(build -> !build.hasLinks())
-                .findFirst();
-        if (old.isEmpty()) {
-            final boolean fallsBack = TestHostLauncher.needHosts(BenchmarkCase.params(run.cases()))
-                    && TestHosts.orLoopback(asked.contains(Links.HOSTS.label()),
-                            words()) != Links.HOSTS;
-            return fallsBack ? Optional.of(Links.LOOPBACK) : Optional.empty();
-        }
-        final String why = old.get().name() + " can only measure on "
-                + Links.LOOPBACK_64K.description();
-        if (!asked.stream().allMatch(Links.LOOPBACK_64K.label()::equals)) {
-            throw new BadInputException(why + "; leave out the parameter links");
-        }
-        note(why + ", so all builds use that");
-        return Optional.of(Links.LOOPBACK_64K);
-    }
-
-    private static ParameterPreset withDefaults(final ParameterPreset side,
-            final Map<String, List<String>> defaults) {
-        final SortedMap<String, List<String>> params = new TreeMap<>(defaults);
-        params.putAll(side.params());
-        return new ParameterPreset(side.name(), params);
     }
 
     /** Where messages go. JSON and CSV stand alone on the standard output. */
@@ -430,7 +352,7 @@ final class CompareCommand extends Verb {
         final PrintWriter words = words();
         try (PlanRunner runner = PlanRunner.open(plan, isResumed)) {
             words.println("Interleaved, " + forks + " forks each, about " + plan.seconds()
-                    + " s, at most about " + budget + ".");
+                    + " s" + (budget == null ? "." : ", at most about " + budget + "."));
             words.flush();
             runner.measure(new ProgressLine(isJson || isCsv ? System.err : System.out,
                     !isJson && !isCsv && QuickCommand.isTerminal(), runner.forksLeft()));
@@ -455,20 +377,25 @@ final class CompareCommand extends Verb {
         final Set<String> names = new HashSet<>();
         for (int i = 0; i < sides.size(); i++) {
             final ParameterPreset preset = builds.isEmpty() ? ParameterPreset.of(sides.get(i))
-                    : new ParameterPreset(builds.get(i).name(), paramsOfBuilds());
+                    : presetOfBuilds().named(builds.get(i).name());
             preset.single();
             String name = preset.name();
             for (int number = 2; !names.add(name); number++) {
                 name = preset.name() + "." + number;
             }
-            named.add(new ParameterPreset(name, preset.params()));
+            named.add(preset.named(name));
         }
         return named;
     }
 
-    private SortedMap<String, List<String>> paramsOfBuilds() {
-        return config == null && stages.hasBenchmark() ? new TreeMap<>()
-                : ParameterPreset.of(config == null ? "raft-default" : config).params();
+    private ParameterPreset presetOfBuilds() {
+        final ParameterPreset preset = config == null && stages.hasBenchmark()
+                ? new ParameterPreset("", new TreeMap<>())
+                : ParameterPreset.of(config == null ? "raft-default" : config);
+        if (!preset.jvmFlags().isEmpty()) {
+            throw new BadInputException("--config takes no JVM flags; set JDK_JAVA_OPTIONS");
+        }
+        return preset;
     }
 
     private Comparison.Options options() {

@@ -1,9 +1,11 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.results.run.Spellings;
 import io.quorate.server.BadInputException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 
 /** The options of {@code compare} that say what each fork runs; JMH's have JMH's names. */
@@ -57,12 +59,13 @@ final class CompareForkOptions {
         }
         final Map<String, List<String>> typed = BenchmarkCatalogue.parse(params);
         for (final String key : typed.keySet()) {
-            if (sides.stream().anyMatch(side -> ("," + side).contains("," + key + "="))) {
+            if (sides.stream().flatMap(side -> Stream.of(side.split(",", -1))).anyMatch(pair ->
+                    pair.contains("=") && Spellings.isSame(pair.replaceFirst("=.*", ""), key))) {
                 throw new BadInputException("-p " + key + " would replace the " + key
                         + " that is being compared; leave it out");
             }
         }
-        return new ComparisonRoundPlan(benchmark, typed,
+        return new ComparisonRoundPlan(benchmark, sides.stream().anyMatch(MemberFile::isOne), typed,
                 new ComparisonRoundPlan.Iterations(trials, warmups,
                         measured, seconds(warmupTime), seconds(time)));
     }

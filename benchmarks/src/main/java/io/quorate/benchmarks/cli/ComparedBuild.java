@@ -1,7 +1,6 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.JvmFlags;
-import io.quorate.benchmarks.ClusterParams;
 import io.quorate.benchmarks.ForkSeed;
 import io.quorate.benchmarks.process.SshHosts;
 import io.quorate.benchmarks.process.TempDataDirectory;
@@ -12,7 +11,9 @@ import io.quorate.results.run.Git;
 import io.quorate.results.run.InterruptedRun;
 import io.quorate.results.run.RunFolder;
 import io.quorate.results.run.RunPlan;
+import io.quorate.results.run.Spellings;
 import io.quorate.server.BadInputException;
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,7 +33,6 @@ import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.BenchmarkList;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.format.OutputFormat;
-import org.openjdk.jmh.util.ClassUtils;
 
 /**
  * A build of Quorate that is compared with others: a jar of benchmarks, a checkout, or a commit of
@@ -84,6 +84,14 @@ record ComparedBuild(String name, Path home, Path jar, Git git) implements ForkS
         return Optional.of(new ComparedBuild(git.label(), home, home.resolve(JAR), git));
     }
 
+    /** Returns what git says if it refuses to work in this repository. */
+    static Optional<String> refusalOfGit() {
+        final List<String> answer = new ArrayList<>();
+        return call(Path.of(System.getProperty("quorate.home", "")), answer,
+                List.of("git", "rev-parse", "--git-dir")) == 0 ? Optional.empty()
+                        : Optional.of(String.join(" ", answer).replaceAll("\\s+", " "));
+    }
+
     /** Checks out this build if it is a commit, and builds whatever is missing or out of date. */
     void prepare() {
         if (home == null) {
@@ -97,10 +105,10 @@ record ComparedBuild(String name, Path home, Path jar, Git git) implements ForkS
                 "benchmarks", "-am", "package"));
     }
 
-    /** Returns whether the benchmarks of this prepared build have the parameter {@code links}. */
-    boolean hasLinks() {
+    /** Returns whether a benchmark of this prepared build has that parameter. */
+    boolean hasParameter(final String parameter) {
         return benchmarks().stream()
-                .anyMatch(each -> BenchmarkCatalogue.defaults(each).containsKey(Links.KEY));
+                .anyMatch(each -> BenchmarkCatalogue.defaults(each).containsKey(parameter));
     }
 
     /** Returns whether this prepared build can delay the messages of a failover. */
@@ -124,26 +132,9 @@ record ComparedBuild(String name, Path home, Path jar, Git git) implements ForkS
         return JmhFork.PROFILERS.stream().filter(this::has).toList();
     }
 
-    /**
-     * Returns whether a benchmark of this prepared build calls {@link ClusterParams#perCall}, in
-     * its own class or a superclass. The benchmarks began to do so in different builds.
-     */
-    boolean countsPerCall(final BenchmarkCase of) {
-        return Stream.<Class<?>>iterate(ClassUtils.loadClass(of.benchmark().getUserClassQName()),
-                type -> type != null && type != ClusterParams.class, Class::getSuperclass)
-                .anyMatch(type -> classFile(type).orElse("").contains("perCall"));
-    }
-
     private boolean has(final Class<?> type) {
-        return classFile(type).isPresent();
-    }
-
-    /** Returns this build's file of a class, with a character for each byte. */
-    private Optional<String> classFile(final Class<?> type) {
         try (ZipFile classes = new ZipFile(jar.toFile())) {
-            final ZipEntry file = classes.getEntry(type.getName().replace('.', '/') + ".class");
-            return file == null ? Optional.empty() : Optional.of(new String(
-                    classes.getInputStream(file).readAllBytes(), StandardCharsets.ISO_8859_1));
+            return classes.getEntry(type.getName().replace('.', '/') + ".class") != null;
         } catch (final IOException e) {
             throw new BadInputException(jar + " is not a benchmark jar: " + e.getMessage(), e);
         }
@@ -160,6 +151,9 @@ record ComparedBuild(String name, Path home, Path jar, Git git) implements ForkS
         final Set<String> lacking = new TreeSet<>();
         for (final BenchmarkCase wanted : cases) {
             final String benchmark = wanted.benchmark().getUsername();
+            if (!benchmark.startsWith("io.quorate.")) {
+                continue;                                // the user's own, which each build gets
+            }
             final Set<String> known = BenchmarkCatalogue.defaults(own.stream()
                     .filter(each -> each.getUsername().equals(benchmark)).findAny()
                     .orElseThrow(() -> new BadInputException(name + " has no benchmark "
@@ -167,6 +161,7 @@ record ComparedBuild(String name, Path home, Path jar, Git git) implements ForkS
             final Map<String, List<String>> defaults =
                     BenchmarkCatalogue.defaults(wanted.benchmark());
             defaults.keySet().removeAll(known);
+            defaults.remove(Spellings.SETTINGS);         // the comparison has left those out
             defaults.forEach((key, usual) -> {
                 if (!key.equals(Links.KEY) && !key.equals("seed")
                         && !usual.contains(wanted.params().get(key))) {
@@ -228,9 +223,12 @@ record ComparedBuild(String name, Path home, Path jar, Git git) implements ForkS
         // it would find the server of whatever checkout this is.
         command.add("-Dquorate.home=" + (jar.endsWith(JAR) ? jar.getParent().getParent().getParent()
                 : result.toAbsolutePath().getParent()));
-        command.addAll(List.of("-jar", jar.toString()));
+        command.add("-D" + MachineLock.OF_A_RUN + "=true");
+        final String own = System.getenv().getOrDefault("QUORATE_CLASS_PATH", "");
+        command.addAll(own.isEmpty() ? List.of("-jar", jar.toString())
+                : List.of("-cp", jar + File.pathSeparator + own, Main.class.getName()));
         command.addAll(JmhProcess.arguments(of, flags, result));
-        if (countsPerCall(of)) {
+        if (hasParameter("idleClients")) {               // since then, all of them count per call
             command.addAll(JmhProcess.perCallArguments(of));
         }
         profilers().forEach(profiler -> command.addAll(List.of("-prof", profiler.getName())));

@@ -3,23 +3,23 @@ package io.quorate.benchmarks.cli;
 import static java.util.Objects.requireNonNullElse;
 
 import io.quorate.benchmarks.LoadParams;
+import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.results.compare.RunNotes;
 import io.quorate.results.network.Network;
 import io.quorate.results.page.HtmlReport;
 import io.quorate.results.page.Plot;
 import io.quorate.results.page.RunPlotBuilder;
 import io.quorate.results.run.RecordedRun;
+import io.quorate.results.run.Spellings;
 import io.quorate.results.stats.Quantiles.Quantile;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
@@ -54,6 +54,9 @@ final class ExperimentCommand extends Verb {
     /** The default intervals are multiplied by the round trip divided by this. */
     private static final double ROUND_TRIP_MS_PER_SCALE = 35;
     private static final int SCALE_MAX = 10;
+    private static final int INTERVAL_MS_MAX = 1000;
+    private static final String OF_THE_GRID =
+            "heartbeat|election-timeout|detector|check\\..*|" + Spellings.SETTINGS;
 
     @Option(names = "--short", description = "Runs a small grid with few trials, in 10 to 15"
             + " minutes: heartbeats 5,15,40, checks 0,10, 3 forks of 5 trials, storage=mapped.")
@@ -89,8 +92,9 @@ final class ExperimentCommand extends Verb {
 
     @Override
     public Integer call() {
-        final List<String> notes = new ArrayList<>();
-        final List<BenchmarkCase> cases = cases(notes::add);
+        final PlanResolver resolver = new PlanResolver(new HostsOptions(), typed());
+        final List<BenchmarkCase> cases = cases(resolver);
+        final List<String> notes = resolver.notes();
         notes.forEach(note -> out().println("note: " + note));
         final MeasurementPlan plan = MeasurementPlan.of(
                 typed().stream().filter(word -> !word.equals(RESUME)).toList(),
@@ -117,16 +121,17 @@ final class ExperimentCommand extends Verb {
     }
 
     /** Returns what is to run, and notes what has no effect in it. */
-    List<BenchmarkCase> cases(final Consumer<String> notes) {
-        final List<BenchmarkCase> cases = JmhStage.cases(stages());
+    List<BenchmarkCase> cases(final PlanResolver resolver) {
         final Map<String, List<String>> typed = BenchmarkCatalogue.parse(params);
         typed.putAll(asValues(network().params()));
-        ParameterEffects.replaced(params).forEach(notes);
-        ParameterEffects.notes(cases, typed).forEach(notes);
-        final List<BenchmarkCase> checked = cases.stream().filter(each -> ParameterEffects
-                .hasChecks(each.params().getOrDefault(ParameterEffects.DETECTOR, ""))).toList();
-        ParameterEffects.notes(checked, Map.of(ParameterEffects.CHECK_INTERVAL, List.of()))
-                .forEach(note -> notes.accept("--checks: " + note));
+        final List<BenchmarkCase> cases = JmhStage.cases(stages());
+        GivenParameters.requireTaken(cases.stream().map(BenchmarkCase::benchmark).toList(), typed);
+        ParameterEffects.replaced(params).forEach(resolver::note);
+        resolver.accept(cases, GivenParameters.of(typed));
+        final List<BenchmarkCase> checked = cases.stream().filter(each -> MemberSettings
+                .hasChecks(each.settings().getOrDefault(MemberSettings.DETECTOR, ""))).toList();
+        ParameterEffects.notes(checked, Map.of(MemberSettings.CHECK_INTERVAL, List.of()))
+                .forEach(note -> resolver.note("--checks: " + note));
         return cases;
     }
 
@@ -157,118 +162,38 @@ final class ExperimentCommand extends Verb {
         final int nodes = given.matches("\\d") ? Integer.parseInt(given) : 0;    // refused later
         final int scale = (int) Math.max(1, Math.min(SCALE_MAX,
                 Math.round(network.longestRoundTripMs(nodes) / ROUND_TRIP_MS_PER_SCALE)));
-        return new ExperimentGrid(
-                requireNonNullElse(heartbeatsMs,
-                        isShort ? scaled(scale, 5, 15, 40) : scaled(scale, 5, 10, 25, 50, 100)),
-                requireNonNullElse(checksMs,
-                        isShort ? scaled(scale, 0, 10) : scaled(scale, 0, 10, 50)),
-                requireNonNullElse(trials, isShort ? 5 : 15), isShort ? 1 : 3, typed,
-                network.allowanceMs(nodes)).stages(rounds);
+        final List<Integer> heartbeats = requireNonNullElse(heartbeatsMs,
+                isShort ? scaled(scale, 5, 15, 40) : scaled(scale, 5, 10, 25, 50, 100));
+        final List<Integer> checks = requireNonNullElse(checksMs,
+                isShort ? scaled(scale, 0, 10) : scaled(scale, 0, 10, 50));
+        final int crashes = requireNonNullElse(trials, isShort ? 5 : 15);
+        check(heartbeats, checks, crashes, typed);
+        return new IntervalPlan(heartbeats.stream().flatMap(heartbeat -> checks.stream()
+                .map(check -> new IntervalPlan.Cell(heartbeat, check))).distinct().toList(), rounds,
+                crashes, LoadParams.WARMUP_SECONDS, isShort ? 1 : 3, 1, typed,
+                network.allowanceMs(nodes)).stages();
+    }
+
+    private static void check(final List<Integer> heartbeats, final List<Integer> checks,
+            final int crashes, final Map<String, List<String>> typed) {
+        if (heartbeats.stream().anyMatch(ms -> ms < 1 || ms > INTERVAL_MS_MAX)
+                || checks.stream().anyMatch(ms -> ms < 0 || ms > INTERVAL_MS_MAX)) {
+            throw new BadInputException("--heartbeats must be 1 to 1000, and --checks 0 to 1000");
+        }
+        if (crashes < Quantile.needed(0.5)) {
+            throw new BadInputException("--trials must be " + Quantile.needed(0.5) + " or more,"
+                    + " so that each fork has a median");
+        }
+        typed.forEach((key, values) -> {
+            if (Spellings.name(key).matches(OF_THE_GRID) || values.size() > 1) {
+                throw new BadInputException("-p " + key + " is not allowed: the grid is set by"
+                        + " --heartbeats and --checks, which also set the timeouts and the"
+                        + " detector, and any other parameter takes only one value");
+            }
+        });
     }
 
     private static List<Integer> scaled(final int scale, final int... millis) {
         return IntStream.of(millis).mapToObj(each -> scale * each).toList();
-    }
-
-    /**
-     * The cells of {@code quorate experiment}: for each heartbeat and each interval of
-     * checks, elections of an idle cluster, failovers under load, and commits.
-     *
-     * @param checksMs intervals of leader checks; 0 is none, so that the election timeout decides
-     * @param trials   crashes in each fork
-     * @param seconds  of commits in each fork, after the warm-up
-     * @param typed    further parameters, for each benchmark that has them
-     * @param allowanceMs what the network adds to the timeouts of elections and checks
-     */
-    private record ExperimentGrid(List<Integer> heartbeatsMs, List<Integer> checksMs, int trials,
-            int seconds, Map<String, List<String>> typed, int allowanceMs) {
-        private static final int ALLOWANCES_IN_A_TRIAL = 5;
-        private static final int HEARTBEATS_IN_A_TIMEOUT = 5;
-        private static final int COMMIT_TIMEOUT_MS = 1000;   // no pause shall depose the leader
-        private static final double RESTART_SECONDS = 0.2;
-        private static final int INTERVAL_MS_MAX = 1000;
-        private static final Set<String> OF_THE_GRID = Set.of("heartbeatMs", "electionTimeoutMinMs",
-                "electionTimeoutMaxMs", "detector", "checkIntervalMs", "checkTimeoutMs",
-                "checkRetries");
-
-        ExperimentGrid {
-            heartbeatsMs = heartbeatsMs.stream().distinct().toList();
-            checksMs = checksMs.stream().distinct().toList();
-            if (heartbeatsMs.stream().anyMatch(ms -> ms < 1 || ms > INTERVAL_MS_MAX)
-                    || checksMs.stream().anyMatch(ms -> ms < 0 || ms > INTERVAL_MS_MAX)) {
-                throw new BadInputException(
-                        "--heartbeats must be 1 to 1000, and --checks 0 to 1000");
-            }
-            if (trials < Quantile.needed(0.5)) {
-                throw new BadInputException("--trials must be " + Quantile.needed(0.5) + " or more,"
-                        + " so that each fork has a median");
-            }
-            typed.forEach((key, values) -> {
-                if (OF_THE_GRID.contains(key) || values.size() > 1) {
-                    throw new BadInputException("-p " + key + " is not allowed: the grid is set by"
-                            + " --heartbeats and --checks, which also set the timeouts and the"
-                            + " detector, and any other parameter takes only one value");
-                }
-            });
-        }
-
-        /** Returns the stages; throws a {@link BadInputException} if one cannot run. */
-        List<JmhStage> stages(final int forks) {
-            final List<JmhStage> stages = new ArrayList<>();
-            for (final int heartbeatMs : heartbeatsMs) {
-                for (final int checkMs : checksMs) {
-                    stages.add(crashes("election", "ElectionLatency", heartbeatMs, checkMs, forks));
-                    stages.add(crashes("failover", "FailoverTime", heartbeatMs, checkMs, forks));
-                    stages.add(commits(heartbeatMs, checkMs, forks));
-                }
-            }
-            BenchmarkCatalogue.requireKnown(BenchmarkCatalogue.matching(
-                    stages.stream().map(JmhStage::benchmark).toList(), List.of()), typed.keySet());
-            BenchmarkCatalogue.check(JmhStage.cases(stages));
-            return stages;
-        }
-
-        private JmhStage crashes(final String what, final String benchmark, final int heartbeatMs,
-                final int checkMs, final int forks) {
-            final int timeoutMs = HEARTBEATS_IN_A_TIMEOUT * heartbeatMs + allowanceMs;
-            final Map<String, List<String>> params = params(benchmark, heartbeatMs, timeoutMs);
-            if (checkMs > 0) {
-                params.put("detector", List.of("leader-check"));
-                params.put("checkIntervalMs", List.of(Integer.toString(checkMs)));
-                params.put("checkTimeoutMs", List.of(Integer.toString(checkMs + allowanceMs)));
-            }
-            final double waitedMs = 2.5 * heartbeatMs + ALLOWANCES_IN_A_TRIAL * allowanceMs
-                    + (checkMs > 0 ? 6 * checkMs : 1.3 * timeoutMs);
-            return new JmhStage(title(what, heartbeatMs, checkMs), benchmark + "Benchmark", params,
-                    forks, 0, trials, RESTART_SECONDS + waitedMs / 1000);
-        }
-
-        private JmhStage commits(final int heartbeatMs, final int checkMs, final int forks) {
-            final String benchmark = checkMs == 0 ? "CommitThroughput" : "LeaderCheckCost";
-            final Map<String, List<String>> params = params(benchmark, heartbeatMs,
-                    Math.max(COMMIT_TIMEOUT_MS, HEARTBEATS_IN_A_TIMEOUT * heartbeatMs)
-                            + allowanceMs);
-            params.putIfAbsent("window", List.of("64"));
-            if (checkMs > 0) {
-                params.put("checkIntervalMs", List.of(Integer.toString(checkMs)));
-            }
-            return new JmhStage(title("commits", heartbeatMs, checkMs), benchmark + "Benchmark",
-                    params, forks, LoadParams.WARMUP_SECONDS, seconds, 1);
-        }
-
-        private Map<String, List<String>> params(final String benchmark, final int heartbeatMs,
-                final int timeoutMs) {
-            final Map<String, List<String>> params = BenchmarkCatalogue.known(typed, benchmark
-                    + "Benchmark");
-            params.put("heartbeatMs", List.of(Integer.toString(heartbeatMs)));
-            params.put("electionTimeoutMinMs", List.of(Integer.toString(timeoutMs)));
-            params.put("electionTimeoutMaxMs", List.of(Integer.toString(2 * timeoutMs)));
-            return params;
-        }
-
-        private static String title(final String what, final int heartbeatMs, final int checkMs) {
-            return what + ", heartbeat " + heartbeatMs + " ms"
-                    + (checkMs == 0 ? "" : ", checks " + checkMs + " ms");
-        }
     }
 }

@@ -1,12 +1,9 @@
 package io.quorate.benchmarks.cli;
 
-import java.util.LinkedHashMap;
+import io.quorate.benchmarks.input.Measures.Trait;
+import io.quorate.benchmarks.input.Members;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
-import java.util.function.Consumer;
 
 /**
  * Takes {@code roundTripMs} away from elections and failovers that cannot have it, so that the
@@ -29,9 +26,8 @@ final class FailoverDelay {
             return Optional.empty();
         }
         return cases.stream().filter(each -> isDelayedFailover(each)
-                && BenchmarkCatalogue.whyNot(each.benchmark(), without(each).params()).isEmpty())
-                .flatMap(each -> BenchmarkCatalogue.whyNot(each.benchmark(), each.params())
-                        .stream()).findFirst();
+                && BenchmarkCatalogue.whyNot(without(each)).isEmpty())
+                .flatMap(each -> BenchmarkCatalogue.whyNot(each).stream()).findFirst();
     }
 
     /** Returns the sentence that reports an obstacle. */
@@ -39,27 +35,9 @@ final class FailoverDelay {
         return "all elections and failovers run with " + ROUND_TRIP + "=0, because " + obstacle;
     }
 
-    /** Returns these cases, or those {@link #without} the delay if there is an obstacle. */
-    static List<BenchmarkCase> fitted(final List<BenchmarkCase> cases, final List<String> typed,
-            final Consumer<String> notes) {
-        final Optional<String> obstacle = obstacle(cases, typed);
-        obstacle.map(FailoverDelay::note).ifPresent(notes);
-        return obstacle.isPresent() ? without(cases) : cases;
-    }
-
-    /** Returns the cases with no delay in any failover; those that become equal run once. */
-    static List<BenchmarkCase> without(final List<BenchmarkCase> cases) {
-        final Map<String, BenchmarkCase> distinct = new LinkedHashMap<>();
-        cases.stream().map(each -> isDelayedFailover(each) ? without(each) : each).forEach(each ->
-                distinct.putIfAbsent(each.id(), each));
-        return List.copyOf(distinct.values());
-    }
-
-    private static BenchmarkCase without(final BenchmarkCase delayed) {
-        final SortedMap<String, String> params = new TreeMap<>(delayed.params());
-        params.put(ROUND_TRIP, "0");
-        return new BenchmarkCase(delayed.title(), delayed.benchmark(), params, delayed.options(),
-                delayed.forks(), delayed.iterations(), delayed.seconds());
+    /** Returns the case without its delay, if it is a failover. */
+    static BenchmarkCase without(final BenchmarkCase each) {
+        return isDelayedFailover(each) ? each.with(ROUND_TRIP, "0") : each;
     }
 
     static boolean isDelayedFailover(final BenchmarkCase each) {
@@ -67,7 +45,8 @@ final class FailoverDelay {
     }
 
     private static boolean isFailover(final BenchmarkCase each) {
-        return each.params().containsKey(ParameterEffects.DETECTOR);
+        return each.declaration().members() == Members.RIG
+                && each.declaration().has(Trait.STOPS_LEADER);
     }
 
     private static boolean isDelayed(final BenchmarkCase each) {

@@ -93,7 +93,6 @@ final class GateCommand extends Verb {
             return exact(baselineOr("exact.properties"));
         }
         if (isDeployed) {
-            IgnoredOptions.note(spec, "with --deployed", "--max-slowdown", "RUN");
             return deployed();
         }
         if (baseline == null || candidate == null) {
@@ -118,6 +117,7 @@ final class GateCommand extends Verb {
         if (chosen == Links.HOSTS && !TestHosts.isOnClient()) {
             return TestHostLauncher.run(DeployedCostMeter.MEMBERS, typed());
         }
+        IgnoredOptions.note(spec, "with --deployed", "--max-slowdown", "RUN");
         if (isUpdate && chosen != Links.HOSTS && baseline == null) {
             throw new BadInputException("the project's limits are for test hosts; update them with"
                     + " --links hosts on a machine that can create test hosts, or name a file of"

@@ -32,9 +32,6 @@ public final class IgnoredOptions {
 
     private static void print(final CommandSpec command, final String when,
             final Predicate<String> isIgnored) {
-        if (TestHostLauncher.isSecondJvm()) {            // the first JVM has printed the notes
-            return;
-        }
         final PrintWriter err = command.commandLine().getErr();
         command.commandLine().getParseResult().matchedArgs().stream()
                 .map(arg -> arg instanceof OptionSpec option ? option.longestName()

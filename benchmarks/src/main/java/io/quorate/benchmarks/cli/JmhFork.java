@@ -1,21 +1,28 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.benchmarks.DeployedMembers;
 import io.quorate.benchmarks.load.LatencyProfiler;
 import io.quorate.benchmarks.noise.NoiseProfiler;
 import io.quorate.benchmarks.process.SshHosts;
 import io.quorate.benchmarks.profile.ProfileFiles;
+import io.quorate.results.ResultsException;
 import io.quorate.results.run.InterruptedRun;
 import io.quorate.results.run.RunFolder;
 import io.quorate.results.run.RunPlan;
+import java.io.FileNotFoundException;
+import java.io.FileOutputStream;
+import java.io.PrintStream;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.results.RunResult;
@@ -23,9 +30,11 @@ import org.openjdk.jmh.results.format.ResultFormatType;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
 import org.openjdk.jmh.runner.format.OutputFormat;
+import org.openjdk.jmh.runner.format.OutputFormatFactory;
 import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
+import org.openjdk.jmh.runner.options.VerboseMode;
 
 /** Starts forks of this build by a JMH that runs in this JVM. */
 final class JmhFork implements ForkStarter {
@@ -50,6 +59,16 @@ final class JmhFork implements ForkStarter {
     JmhFork(final Options typed, final BiFunction<Options, Path, Options> completion) {
         this.typed = typed;
         this.completion = completion;
+    }
+
+    /** Starts forks with further JVM flags, which members that are processes get too. */
+    static JmhFork withFlags(final List<String> flags) {
+        final String[] all = Stream.concat(flags.stream(),
+                Stream.of("-D" + DeployedMembers.JVM_FLAGS + "=" + String.join(" ", flags)))
+                .toArray(String[]::new);
+        return flags.isEmpty() ? new JmhFork() : new JmhFork(
+                new OptionsBuilder().jvmArgsAppend(flags.toArray(String[]::new)).build(),
+                (fork, folder) -> new OptionsBuilder().parent(fork).jvmArgsAppend(all).build());
     }
 
     @Override
@@ -102,7 +121,7 @@ final class JmhFork implements ForkStarter {
         final int forks = of.options().getWarmupForkCount().orElse(0);
         if (forks > 0) {
             run(JmhLauncher.withFlags(of.ofOneFork(), List.of(ProfileFiles.WARM_UP_FLAG))
-                    .forks(forks).build(), output);
+                    .forks(forks).build(), List.of(output));
         }
     }
 
@@ -113,11 +132,19 @@ final class JmhFork implements ForkStarter {
         final ChainedOptionsBuilder all = JmhLauncher.withFlags(fork, flags)
                 .resultFormat(ResultFormatType.JSON).result(result.toString());
         missingProfilers(fork).forEach(all::addProfiler);
-        return run(all.build(), output);
+        try (PrintStream log = new PrintStream(new FileOutputStream(
+                result.getParent().resolveSibling(RunFolder.LOG).toFile(), true), true,
+                StandardCharsets.UTF_8)) {
+            return run(all.build(), List.of(output,
+                    OutputFormatFactory.createFormatInstance(log, VerboseMode.NORMAL)));
+        } catch (final FileNotFoundException e) {
+            throw new ResultsException("cannot write " + e.getMessage(), e);
+        }
     }
 
-    private static Collection<RunResult> run(final Options options, final OutputFormat output) {
-        final BenchmarkFailureCounter tally = new BenchmarkFailureCounter(output);
+    private static Collection<RunResult> run(final Options options,
+            final List<OutputFormat> outputs) {
+        final BenchmarkFailureCounter tally = new BenchmarkFailureCounter(outputs);
         try {
             final Collection<RunResult> results = new Runner(options, tally.format()).run();
             if (tally.failed() > 0) {
@@ -128,7 +155,7 @@ final class JmhFork implements ForkStarter {
             if (tally.failed() > 0) {                    // with -foe
                 throw tally.failure();
             }
-            throw JmhLauncher.failed(e);
+            throw MachineLock.explained(e);
         }
     }
 
@@ -145,13 +172,13 @@ final class JmhFork implements ForkStarter {
      * shows the earlier iterations as a result.
      */
     static final class BenchmarkFailureCounter {
-        private final OutputFormat target;
+        private final List<OutputFormat> targets;
         private final JmhFailureLog log = new JmhFailureLog();
         private int open;
 
-        /** Counts failures and passes all output on to {@code target}. */
-        BenchmarkFailureCounter(final OutputFormat target) {
-            this.target = target;
+        /** Counts failures and passes all output on to each of the targets. */
+        BenchmarkFailureCounter(final List<OutputFormat> targets) {
+            this.targets = targets;
         }
 
         /** The format to hand to JMH. */
@@ -173,7 +200,10 @@ final class JmhFork implements ForkStarter {
                 return null;
             }
             try {
-                return method.invoke(target, arguments);
+                for (final OutputFormat target : targets) {
+                    method.invoke(target, arguments);
+                }
+                return null;
             } catch (final InvocationTargetException e) {
                 throw e.getCause();
             }

@@ -1,22 +1,18 @@
 package io.quorate.benchmarks.cli;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.WRITE;
-
 import io.quorate.JvmFlags;
+import io.quorate.benchmarks.input.Declaration;
 import io.quorate.benchmarks.input.JmhParamsConverter;
+import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.benchmarks.load.LatencyProfiler;
+import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.benchmarks.profile.ElectionPhasesProfiler;
 import io.quorate.benchmarks.profile.JfrProfiler;
+import io.quorate.results.Links;
+import io.quorate.results.run.Spellings;
 import io.quorate.server.BadInputException;
 import java.io.Closeable;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -26,7 +22,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.agrona.CloseHelper;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.Runner;
 import org.openjdk.jmh.runner.RunnerException;
@@ -40,7 +35,6 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 public final class JmhLauncher {
     private static final String UNCHECKED = "-Dagrona.disable.bounds.checks=true";
 
-    private static final Path LOCK = Path.of(System.getProperty("java.io.tmpdir"), "jmh.lock");
     private static final Map<String, String> PROFILERS = Map.of(
             "phases", ElectionPhasesProfiler.class.getName(), "latency",
             LatencyProfiler.class.getName(),
@@ -65,33 +59,85 @@ public final class JmhLauncher {
         if (chosen.isEmpty()) {
             throw noBenchmark(typed.getIncludes(), null);
         }
-        BenchmarkCatalogue.checkThreads(chosen, typed);
-        BenchmarkCatalogue.checkProfilers(chosen, typed);
-        final Consumer<String> notes = TestHostLauncher.isSecondJvm() ? note -> {}
-                : note -> System.err.println("note: " + note);
-        final List<String> onLinks = PlannedNetwork.withLinks(List.of(arguments), notes);
-        final boolean canAllRun =
-                review(parse(onLinks.toArray(String[]::new)), params(List.of(arguments)), notes);
+        final List<String> notes = new ArrayList<>();
+        final Map<String, List<String>> given = params(List.of(arguments));
+        final Map<String, List<String>> params = withSettings(chosen, given, notes::add);
+        if (!given.containsKey(Links.KEY) && needsLoopback(chosen, typed, params, notes::add)) {
+            params.put(Links.KEY, List.of(Links.LOOPBACK.label()));
+        }
+        final List<BenchmarkCase> cases =
+                BenchmarkCase.of(chosen, typed, GivenParameters.of(params));
+        final boolean canAllRun = review(cases, given, notes::add);
         ForkJvmProbe.of(typed).check();
-        final CommandLineOptions options = TestHostLauncher.parseWithFallback(onLinks,
-                new PrintWriter(System.out, true, StandardCharsets.UTF_8));
-        final OptionalInt onHosts = TestHostLauncher.runIfNeeded(TestHostLauncher.params(options),
-                List.of(arguments));
+        if (TestHostLauncher.needHosts(BenchmarkCase.params(cases))) {
+            TestHosts.orLoopback(true, notes::add);      // says why not, if they were asked for
+        }
+        final OptionalInt onHosts =
+                TestHostLauncher.runIfNeeded(BenchmarkCase.params(cases), List.of(arguments));
         if (onHosts.isPresent()) {
             return onHosts.getAsInt();
         }
-        try {
-            if (new Runner(withFlags(options, List.of()).build()).run().stream()
-                    .map(result -> result.getParams().getBenchmark()
-                            + JmhParamsConverter.of(result.getParams()))
-                    .distinct().count() < BenchmarkCase.of(options).size() || !canAllRun) {
-                throw new IllegalStateException("a benchmark has failed, and has no valid row in"
-                        + " the table; the reason is above");
-            }
-            return 0;
-        } catch (final RunnerException e) {
-            throw failed(e);
+        notes.forEach(note -> System.err.println("note: " + note));
+        final ChainedOptionsBuilder options = withFlags(typed, List.of());
+        params.forEach((name, values) -> options.param(name, values.toArray(String[]::new)));
+        if (measure(options.build()) < cases.size() || !canAllRun) {
+            throw new IllegalStateException("a benchmark has failed, and has no valid row in the"
+                    + " table; the reason is above");
         }
+        return 0;
+    }
+
+    /** Runs JMH, and returns how many cases have a result. */
+    private static long measure(final Options options) throws IOException {
+        final Closeable lock = MachineLock.ofRun();
+        try (lock) {
+            return new Runner(options).run().stream().map(result ->
+                    result.getParams().getBenchmark() + JmhParamsConverter.of(result.getParams()))
+                    .distinct().count();
+        } catch (final RunnerException e) {
+            throw MachineLock.explained(e);
+        }
+    }
+
+    /**
+     * Returns the parameters in the form in which JMH passes them on. It drops any that no
+     * benchmark declares, so such settings move into the parameter {@code settings}.
+     */
+    static Map<String, List<String>> withSettings(final Set<BenchmarkListEntry> chosen,
+            final Map<String, List<String>> given, final Consumer<String> notes) {
+        final List<BenchmarkListEntry> takers = chosen.stream()
+                .filter(each -> Declaration.of(each.getUsername()).members().takeSettings())
+                .toList();
+        final Map<String, List<String>> params = new TreeMap<>(given);
+        final Map<String, List<String>> moved = new TreeMap<>(given);
+        moved.entrySet().removeIf(param -> takers.stream().allMatch(each ->
+                BenchmarkCatalogue.defaults(each).containsKey(param.getKey())) || takers.stream()
+                .anyMatch(each -> GivenParameters.whyLeftOut(each, param.getKey(), param.getValue())
+                        .isPresent()) || MemberSettings.keyOf(param.getKey()).isEmpty());
+        if (moved.isEmpty()) {
+            return params;
+        }
+        PlanResolver.impliedDetector(GivenParameters.of(given).names()).ifPresent(detector -> {
+            notes.accept("running with detector=" + detector);
+            moved.put(MemberSettings.DETECTOR, List.of(detector));
+        });
+        params.keySet().removeAll(moved.keySet());
+        params.put(Spellings.SETTINGS, given.getOrDefault(Spellings.SETTINGS, List.of("")).stream()
+                .flatMap(typed -> BenchmarkCatalogue.combinations(moved).stream()
+                        .map(one -> (typed + " " + Spellings.pack(one)).strip())).toList());
+        return params;
+    }
+
+    private static boolean needsLoopback(final Set<BenchmarkListEntry> chosen, final Options typed,
+            final Map<String, List<String>> params, final Consumer<String> notes) {
+        final List<BenchmarkCase> cases =
+                BenchmarkCase.of(chosen, typed, GivenParameters.of(params));
+        if (PlannedNetwork.needsLoopback(cases)) {
+            notes.accept(PlannedNetwork.SELECTS_LOOPBACK);
+            return true;
+        }
+        return TestHostLauncher.needHosts(BenchmarkCase.params(cases))
+                && TestHosts.orLoopback(false, notes) != Links.HOSTS;
     }
 
     /**
@@ -100,17 +146,17 @@ public final class JmhLauncher {
      *
      * @throws BadInputException if none can run
      */
-    static boolean review(final Options typed, final Map<String, List<String>> given,
+    static boolean review(final List<BenchmarkCase> cases, final Map<String, List<String>> given,
             final Consumer<String> notes) {
-        final List<BenchmarkCase> cases = BenchmarkCase.of(typed);
-        final List<String> obstacles = cases.stream().flatMap(each ->
-                BenchmarkCatalogue.whyNot(each.benchmark(), each.params()).stream()).toList();
+        cases.forEach(BenchmarkCatalogue::checkOptions);
+        final List<String> obstacles =
+                cases.stream().flatMap(each -> BenchmarkCatalogue.whyNot(each).stream()).toList();
         if (obstacles.size() == cases.size()) {
             throw new BadInputException(obstacles.get(0));
         }
         obstacles.stream().distinct().forEach(why -> notes.accept("some cases will fail: " + why));
         ParameterEffects.notes(cases, given).forEach(notes);
-        ParameterEffects.notesOnOptions(cases, typed).forEach(notes);
+        ParameterEffects.notesOnOptions(cases, cases.get(0).options()).forEach(notes);
         return obstacles.isEmpty();
     }
 
@@ -122,57 +168,6 @@ public final class JmhLauncher {
                 .filter(name -> typed.getParameter(name).hasValue())
                 .forEach(name -> params.put(name, List.copyOf(typed.getParameter(name).get())));
         return params;
-    }
-
-    /** An error for a failure of JMH, with a remedy if one is known. */
-    static IllegalStateException failed(final RunnerException failure) {
-        return new IllegalStateException(String.valueOf(failure.getMessage()).contains("JMH lock")
-                ? whyLocked(LOCK)
-                : failure.getMessage(), failure);
-    }
-
-    /**
-     * Takes JMH's lock for a measurement that does not use JMH; closing the result releases it.
-     *
-     * @throws IllegalStateException if another measurement is under way on this machine
-     */
-    public static Closeable lockMachine() {
-        if (Boolean.getBoolean("jmh.ignoreLock")) {
-            return () -> {};
-        }
-        FileChannel file = null;
-        Exception failure = null;
-        try {
-            file = FileChannel.open(LOCK, CREATE, WRITE);
-            final var unused = LOCK.toFile().setWritable(true, false);   // as JMH does
-            if (file.tryLock() != null) {
-                return file;
-            }
-        } catch (final IOException | OverlappingFileLockException e) {
-            failure = e;
-        }
-        CloseHelper.quietClose(file);
-        throw new IllegalStateException(whyLocked(LOCK), failure);
-    }
-
-    private static String whyLocked(final Path lock) {
-        return Files.exists(lock) && !Files.isWritable(lock) ? foreignLock(lock)
-                : "another run of JMH is under way on this machine, and two runs would disturb each"
-                        + " other, so nothing was run; wait until it has ended and run the command"
-                        + " again, or set JAVA_TOOL_OPTIONS=-Djmh.ignoreLock=true to run anyway";
-    }
-
-    /** Returns the error message for a JMH lock file that belongs to another user. */
-    static String foreignLock(final Path lock) {
-        String owner;
-        try {
-            owner = Files.getOwner(lock).getName();
-        } catch (final IOException e) {
-            owner = "another user";
-        }
-        return "JMH's lock " + lock + " belongs to " + owner + " and cannot be opened, so nothing"
-                + " was run; ask its owner to delete it, or set"
-                + " JAVA_TOOL_OPTIONS=-Djmh.ignoreLock=true";
     }
 
     static CommandLineOptions parse(final String... arguments) {

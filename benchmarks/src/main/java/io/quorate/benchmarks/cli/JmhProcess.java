@@ -41,7 +41,7 @@ public final class JmhProcess {
                 "-r", millis(options.getMeasurementTime().get()),
                 "-rf", "json", "-rff", result.toAbsolutePath().toString()));
         flags.forEach(flag -> words.addAll(List.of("-jvmArgsPrepend", flag)));
-        of.params().forEach((key, value) -> {
+        of.paramsOfJmh().forEach((key, value) -> {
             if (!value.isEmpty()) {                      // JMH cannot be given an empty value
                 words.addAll(List.of("-p", key + "=" + value));
             }
@@ -57,6 +57,11 @@ public final class JmhProcess {
         final var perCall = of.options().getOperationsPerInvocation();
         return Network.isAskedFor(of.params()) && perCall.hasValue()
                 ? List.of("-opi", perCall.get().toString()) : List.of();
+    }
+
+    /** Returns whether a line of JMH's output tells the result of an iteration. */
+    static boolean isIteration(final String line) {
+        return ITERATION.matcher(line).matches();
     }
 
     private static String millis(final TimeValue time) {
@@ -88,7 +93,7 @@ public final class JmhProcess {
         try (BufferedReader lines = process.inputReader(StandardCharsets.UTF_8)) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 log.add(line);
-                if (output instanceof ProgressLine progress && ITERATION.matcher(line).matches()) {
+                if (output instanceof ProgressLine progress && isIteration(line)) {
                     progress.tick();
                 }
             }

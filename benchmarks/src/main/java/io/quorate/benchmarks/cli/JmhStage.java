@@ -2,9 +2,6 @@ package io.quorate.benchmarks.cli;
 
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import org.openjdk.jmh.runner.BenchmarkListEntry;
-import org.openjdk.jmh.runner.options.ChainedOptionsBuilder;
 import org.openjdk.jmh.runner.options.Options;
 import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
@@ -32,9 +29,15 @@ public record JmhStage(String title, String benchmark, Map<String, List<String>>
 
     /** Returns a case for each benchmark and each combination of its parameters. */
     public List<BenchmarkCase> cases() {
-        return BenchmarkCase.of(options()).stream().map(each -> each.describedAs(title,
-                BenchmarkCase.START_SECONDS + warmups * warmupSeconds + iterations * seconds))
-                .toList();
+        return cases(GivenParameters.NONE);
+    }
+
+    /** Does the same with further parameters, which override those of this stage. */
+    List<BenchmarkCase> cases(final GivenParameters given) {
+        final double all =
+                BenchmarkCase.START_SECONDS + warmups * warmupSeconds + iterations * seconds;
+        return BenchmarkCase.of(options(), given.over(params)).stream()
+                .map(each -> each.describedAs(title, all)).toList();
     }
 
     /** Returns the cases of all these stages. */
@@ -42,22 +45,15 @@ public record JmhStage(String title, String benchmark, Map<String, List<String>>
         return stages.stream().flatMap(stage -> stage.cases().stream()).toList();
     }
 
-    /** Returns the benchmarks that this stage runs. */
-    Set<BenchmarkListEntry> chosen() {
-        return BenchmarkCatalogue.matching(List.of(benchmark), List.of());
-    }
-
-    /** The options for JMH. */
-    Options options() {
-        final ChainedOptionsBuilder options = new OptionsBuilder()
+    private Options options() {
+        return new OptionsBuilder()
                 .include(benchmark)
                 .forks(forks)
                 .warmupIterations(warmups)
                 .measurementIterations(iterations)
                 .warmupTime(time(warmupSeconds))
-                .measurementTime(time(seconds));
-        params.forEach((name, values) -> options.param(name, values.toArray(String[]::new)));
-        return options.build();
+                .measurementTime(time(seconds))
+                .build();
     }
 
     private static TimeValue time(final double seconds) {

@@ -1,10 +1,17 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
+import io.quorate.benchmarks.input.Declaration;
+import io.quorate.benchmarks.input.MemberSettings;
+import io.quorate.detector.DetectorKind;
+import io.quorate.node.config.Settings;
+import io.quorate.results.run.Spellings;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
 import java.io.PrintWriter;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -33,8 +40,24 @@ final class ListCommand extends Verb {
         final String type = benchmark.getUserClassQName();
         out.println(type.substring(type.lastIndexOf('.') + 1));
         out.println("  " + question(type));
-        BenchmarkCatalogue.defaults(benchmark).forEach((name, values) -> out.println(
-                "    -p " + name + "=" + String.join(",", values)));
+        final Declaration declared = Declaration.of(benchmark.getUsername());
+        final SortedMap<String, List<String>> params = BenchmarkCatalogue.defaults(benchmark);
+        if (declared.members().takeSettings()) {
+            final Map<String, String> first = GivenParameters.NONE.combinations(benchmark).get(0);
+            final Map<String, String> settings = MemberSettings.of(declared, first);
+            params.keySet()
+                    .removeIf(name -> Spellings.isField(name) || name.equals(Spellings.SETTINGS));
+            settings.putIfAbsent(MemberSettings.HEARTBEAT, Settings.HEARTBEAT.defaultText());
+            settings.putIfAbsent(MemberSettings.DETECTOR, DetectorKind.ELECTION_TIMEOUT.label());
+            settings.putIfAbsent(MemberSettings.CHECK_INTERVAL,
+                    MemberSettings.USUAL_CHECK_INTERVAL);
+            settings.forEach((key, value) -> params.putIfAbsent(key, List.of(value)));
+        }
+        params.forEach((name, values) ->
+                out.println("    -p " + name + "=" + String.join(",", values)));
+        if (declared.members().takeSettings()) {
+            out.println("    and the other settings of docs/CONFIGURATION.md");
+        }
     }
 
     private static String question(final String type) {
@@ -43,7 +66,7 @@ final class ListCommand extends Verb {
                     .getAnnotation(BenchmarkQuestion.class);
             return answers == null ? "" : answers.value();
         } catch (final ClassNotFoundException e) {
-            throw new IllegalStateException("JMH lists " + type + ", but that class is missing", e);
+            return "";                                   // JMH names nested classes with dots
         }
     }
 }

@@ -28,7 +28,7 @@ public record MeasurementPlan(List<String> commandLine, List<Side> sides, long s
     /** The limit of {@code --forks}. A plan lists all its forks before it runs the first. */
     public static final int FORKS_MAX = 100_000;
 
-    private static final Duration UNLIMITED = Duration.ofNanos(Long.MAX_VALUE);
+    static final Duration UNLIMITED = Duration.ofNanos(Long.MAX_VALUE);
 
     /**
      * One configuration or build. {@link PlannedNetwork} puts whole networks into its cases.

@@ -3,6 +3,7 @@ package io.quorate.benchmarks.cli;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
+import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.benchmarks.input.TomlFiles;
 import io.quorate.benchmarks.input.TypoSuggestion;
 import io.quorate.node.ConfigException;
@@ -13,18 +14,23 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A named set of values for JMH parameters. It comes from this jar or from a TOML file, or is typed
- * as {@code key=value,key=value}.
+ * A named set of values for JMH parameters. It comes from this jar, from a TOML file or from a
+ * member's file, or is typed as {@code key=value,key=value} or as {@code jvm=FLAGS}.
  *
  * @param name   for folders and tables; letters, digits, dots and dashes
  * @param params values by the parameter's name; several of one multiply
+ * @param jvmFlags for the forks and their members
+ * @param notes  on what its source has that is left out
  */
-public record ParameterPreset(String name, SortedMap<String, List<String>> params) {
+public record ParameterPreset(String name, SortedMap<String, List<String>> params,
+        List<String> jvmFlags, List<String> notes) {
     /** The presets in this jar that describe a cluster. */
     public static final List<String> NAMES = List.of(
             "raft-default", "raft-fast", "es-default", "es-tight", "wan", "aeron-defaults",
@@ -35,16 +41,37 @@ public record ParameterPreset(String name, SortedMap<String, List<String>> param
     static final List<String> CURVES = List.of("curve-nodes", "curve-payload", "curve-window",
             "curve-producers", "curve-link", "curve-length", "curve-load");
 
+    /** The presets in this jar that change one setting of members that are processes. */
+    private static final List<String> VARIANTS = List.of("no-offload", "keys", "driver-thread");
+
     /** The preset for the bars of commits and the floor. */
     static final String BARS = "bars";
 
     private static final List<String> SHIPPED =
-            Stream.of(NAMES, CURVES, List.of(BARS)).flatMap(List::stream).toList();
+            Stream.of(NAMES, CURVES, VARIANTS, List.of(BARS, "floor")).flatMap(List::stream)
+                    .toList();
+    private static final String JVM = "jvm=";
 
+    private static final int LABEL_MAX = 100;
     private static final TomlMapper TOML = new TomlMapper();
 
     public ParameterPreset {
         params = Collections.unmodifiableSortedMap(new TreeMap<>(params));
+    }
+
+    /** A preset of parameters alone. */
+    public ParameterPreset(final String name, final SortedMap<String, List<String>> params) {
+        this(name, params, List.of(), List.of());
+    }
+
+    /** Returns whether a word names a preset, or is written like one. */
+    static boolean isOne(final String word) {
+        return SHIPPED.contains(word) || word.contains("=") || TomlFiles.isToml(word)
+                || MemberFile.isOne(word);
+    }
+
+    ParameterPreset named(final String other) {
+        return new ParameterPreset(other, params, jvmFlags, notes);
     }
 
     /**
@@ -56,7 +83,13 @@ public record ParameterPreset(String name, SortedMap<String, List<String>> param
         if (SHIPPED.contains(word)) {
             return parse(word, TomlFiles.shipped("presets/" + word), "the preset " + word);
         }
-        final boolean isList = word.matches("\\w+=.*") && !Files.exists(Path.of(word));
+        final boolean isList = word.matches("[\\w.-]+=.*") && !Files.exists(Path.of(word));
+        if (isList && word.startsWith(JVM)) {
+            return ofFlags(word);
+        }
+        if (MemberFile.isOne(word) && !isList) {
+            return MemberFile.read(Path.of(word));
+        }
         if (TomlFiles.isToml(word) && !isList) {
             final Path file = Path.of(word);
             return parse(TomlFiles.label(file), text(file), word).withNetworksBeside(file);
@@ -64,8 +97,9 @@ public record ParameterPreset(String name, SortedMap<String, List<String>> param
         if (word.contains("=")) {
             return typed(word);
         }
-        throw new BadInputException(word + " is not a preset, a TOML file or a list such as"
-                + " heartbeatMs=10,nodes=5; did you mean " + TypoSuggestion.to(word, SHIPPED)
+        throw new BadInputException(word + " is not a preset, a .toml or .properties file, or a"
+                + " list such as heartbeat=10ms,nodes=5; did you mean "
+                + TypoSuggestion.to(word, SHIPPED)
                 + "? Presets: " + String.join(", ", SHIPPED));
     }
 
@@ -84,12 +118,31 @@ public record ParameterPreset(String name, SortedMap<String, List<String>> param
             final int at = pair.indexOf('=');
             if (at < 1 || at == pair.length() - 1) {
                 throw new BadInputException("'" + pair + "' in " + word
-                        + " is not key=value; for example: heartbeatMs=10,nodes=5");
+                        + " is not key=value; for example: heartbeat=10ms,nodes=5");
             }
             requireKnown(pair.substring(0, at), word);
             params.put(pair.substring(0, at), List.of(pair.substring(at + 1)));
         }
-        return new ParameterPreset(word.replaceAll("[^A-Za-z0-9.-]+", "-"), params);
+        return new ParameterPreset(label(word), params, List.of(),
+                ParameterEffects.replaced(List.of(word.split(",", -1))));
+    }
+
+    private static ParameterPreset ofFlags(final String word) {
+        final List<String> flags = Stream.of(word.substring(JVM.length()).split("\\s+", -1))
+                .filter(flag -> !flag.isEmpty()).toList();
+        flags.stream().filter(flag -> !flag.startsWith("-") || flag.matches("-X.*,\\w[\\w.-]*=.*")
+                && !flag.matches("-X(log|X:StartFlight).*")).forEach(flag -> {
+                    throw new BadInputException("'" + flag + "' in " + word + " is not a JVM flag;"
+                            + " separate flags by spaces, and set parameters with -p");
+                });
+        return new ParameterPreset(flags.isEmpty() ? "jvm-default" : label(word), new TreeMap<>(),
+                flags, List.of());
+    }
+
+    /** Turns a text into the part of a folder's name. */
+    static String label(final String text) {
+        final String label = text.replaceAll("[^A-Za-z0-9.-]+", "-").replaceAll("-+", "-");
+        return label.substring(0, Math.min(label.length(), LABEL_MAX));
     }
 
     private static String text(final Path file) {
@@ -103,11 +156,22 @@ public record ParameterPreset(String name, SortedMap<String, List<String>> param
 
     static ParameterPreset parse(final String name, final String text, final String where) {
         final SortedMap<String, List<String>> params = new TreeMap<>();
-        for (final var entry : tree(text, where).properties()) {
-            requireKnown(entry.getKey(), where);
-            params.put(entry.getKey(), values(entry.getKey(), entry.getValue(), where));
-        }
+        add("", tree(text, where), params, where);
         return new ParameterPreset(name, params);
+    }
+
+    /** TOML reads a key such as {@code check.interval} as a table with one key. */
+    private static void add(final String prefix, final JsonNode table,
+            final Map<String, List<String>> params, final String where) {
+        for (final var entry : table.properties()) {
+            final String key = prefix + entry.getKey();
+            if (entry.getValue().isObject() && !entry.getValue().isEmpty()) {
+                add(key + ".", entry.getValue(), params, where);
+            } else {
+                requireKnown(key, where);
+                params.put(key, values(key, entry.getValue(), where));
+            }
+        }
     }
 
     private static JsonNode tree(final String text, final String where) {
@@ -136,11 +200,12 @@ public record ParameterPreset(String name, SortedMap<String, List<String>> param
     }
 
     private static void requireKnown(final String key, final String where) {
-        final List<String> known = List.copyOf(BenchmarkCatalogue.paramNames());
-        if (!known.contains(key)) {
+        final Set<String> known = BenchmarkCatalogue.paramNames();
+        if (!known.contains(key) && MemberSettings.keyOf(key).isEmpty()) {
+            known.addAll(MemberSettings.names());
             throw new BadInputException(where + ": there is no key " + key + "; did you mean "
-                    + TypoSuggestion.to(key, known) + "? Keys are the benchmarks' parameters: "
-                    + String.join(", ", known));
+                    + TypoSuggestion.to(key, known) + "? Keys are the parameters that \"quorate"
+                    + " list\" shows, and the settings of docs/CONFIGURATION.md");
         }
     }
 

@@ -10,6 +10,7 @@ import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RunFolder;
 import io.quorate.results.run.RunJournal;
 import io.quorate.server.BadInputException;
+import java.io.Closeable;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,12 +23,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.results.BenchmarkResult;
 import org.openjdk.jmh.results.RunResult;
 import org.openjdk.jmh.runner.format.OutputFormat;
+import org.openjdk.jmh.runner.options.TimeValue;
 
 /**
  * Runs the forks of a {@link MeasurementPlan} in its order, gives each a seed of its own, and
@@ -37,6 +40,8 @@ import org.openjdk.jmh.runner.format.OutputFormat;
 public final class PlanRunner implements AutoCloseable {
     private static final int ROUNDS_MIN = 2;
     private static final long OVERDUE_FACTOR = 5;
+    private static final long STUCK_FACTOR = 10;
+    private static final TimeValue STUCK_AFTER = TimeValue.minutes(10);
 
     private final MeasurementPlan plan;
     private final List<Turn> turns;
@@ -44,6 +49,7 @@ public final class PlanRunner implements AutoCloseable {
     private final Map<BenchmarkParams, List<BenchmarkResult>> results = new LinkedHashMap<>();
     private double plannedSeconds;                       // of the forks that this runner has run
     private double usedSeconds;
+    private Closeable lock;                              // null until the machine is taken
 
     private PlanRunner(final MeasurementPlan plan) {
         this.plan = plan;
@@ -61,6 +67,7 @@ public final class PlanRunner implements AutoCloseable {
             if (isResumed) {
                 runner.resume();
             } else {
+                runner.lock = MachineLock.ofRun();
                 plan.sides().forEach(runner::begin);
             }
             return runner;
@@ -88,7 +95,7 @@ public final class PlanRunner implements AutoCloseable {
     private void resume() {
         final List<InterruptedRun> runs = plan.sides().stream().map(side -> RunRecorder
                 .interrupted(side.name(), plan.commandLine(), side.starter().git())).toList();
-        CloseHelper.quietClose(JmhLauncher.lockMachine());       // they may still be under way
+        lock = MachineLock.ofRun();                      // they may still be under way
         for (int side = 0; side < runs.size(); side++) {
             plan.sides().get(side).starter().requireResumable(runs.get(side));
             requireSameCases(plan.sides().get(side), runs.get(side).path());
@@ -225,12 +232,14 @@ public final class PlanRunner implements AutoCloseable {
         final CompletableFuture<?> overdue = new ForkProcesses(folder.path()).reportAfter(
                 Duration.ofMinutes(1).plusSeconds(OVERDUE_FACTOR * seconds(List.of(turn))),
                 text -> System.err.println("\nquorate: " + text));
+        final CompletableFuture<?> stuck = new ForkProcesses(folder.path()).killAfter(limit(turn));
         try (pending) {
-            if (turn.round() == 0) {
-                starter.warmUp(turn.of(), output);
-            }
-            final Collection<RunResult> measured =
-                    starter.run(turn.of(), flags, resultFile(turn), output);
+            final Collection<RunResult> measured = whenJmhIsFree(() -> {
+                if (turn.round() == 0) {
+                    starter.warmUp(turn.of(), output);
+                }
+                return starter.run(turn.of(), flags, resultFile(turn), output);
+            });
             requireWhole(resultFile(turn), folder);
             if (!starter.codeOf(turn.of()).isEmpty()) {
                 RunJournal.read(folder.path())
@@ -241,7 +250,8 @@ public final class PlanRunner implements AutoCloseable {
             measured.forEach(result -> results
                     .computeIfAbsent(result.getParams(), params -> new ArrayList<>())
                     .addAll(result.getBenchmarkResults()));
-        } catch (final ForkStarter.Failure failure) {
+        } catch (final ForkStarter.Failure ofFork) {
+            final ForkStarter.Failure failure = !stuck.isDone() ? ofFork : stuck(turn, ofFork);
             recorders.get(turn.side()).awaitExitIfInterrupted();
             RunJournal.read(folder.path()).with(new RunJournal.FailedFork(turn.of().id(),
                     turn.of().title(), failure.getMessage(), failure.isViolation()))
@@ -251,10 +261,40 @@ public final class PlanRunner implements AutoCloseable {
             return Optional.of(failure);
         } finally {
             overdue.cancel(false);
+            stuck.cancel(false);
         }
         plannedSeconds += turn.of().seconds();
         usedSeconds += (System.nanoTime() - startNs) / 1e9;
         return Optional.empty();
+    }
+
+    /** Ten times the estimate, and JMH's {@code -to} for each iteration or else ten minutes. */
+    private static Duration limit(final Turn turn) {
+        final var typed = turn.of().options().getTimeout();
+        return Duration.ofMillis(typed.orElse(STUCK_AFTER).convertTo(TimeUnit.MILLISECONDS))
+                .multipliedBy(typed.hasValue() ? turn.of().iterations() : 1)
+                .plusSeconds(STUCK_FACTOR * (long) turn.of().seconds());
+    }
+
+    private static ForkStarter.Failure stuck(final Turn turn, final ForkStarter.Failure ofFork) {
+        final String reason = "the fork was stuck, and was ended after " + limit(turn).toSeconds()
+                + " s; if an iteration needs that long, allow it with run's -to";
+        return new ForkStarter.Failure(reason, reason, ofFork.isViolation());
+    }
+
+    /** A JMH that is not ours may take its lock between two forks. This run then waits for it. */
+    private static <T> T whenJmhIsFree(final Supplier<T> fork) {
+        while (true) {
+            try {
+                return fork.get();
+            } catch (final IllegalStateException e) {
+                if (!String.valueOf(e.getMessage()).contains(MachineLock.TAKEN)) {
+                    throw e;
+                }
+                System.err.println("\nquorate: " + MachineLock.TAKEN + "; waiting for its end");
+                MachineLock.awaitJmh();
+            }
+        }
     }
 
     private void requireWhole(final Path result, final RunFolder folder) {
@@ -293,6 +333,7 @@ public final class PlanRunner implements AutoCloseable {
     /** Ends the recording, and deletes the folders if nothing was measured in any of them. */
     @Override
     public void close() {
+        CloseHelper.quietClose(lock);
         final boolean isNothing =
                 recorders.stream().allMatch(recorder -> recorder.folder().isEmpty());
         for (final RunRecorder recorder : recorders) {
@@ -317,10 +358,15 @@ public final class PlanRunner implements AutoCloseable {
             find().forEach(ProcessHandle::destroyForcibly);
         }
 
-        /**
-         * Names the processes after {@code delay}, unless the returned future is cancelled before.
-         * They are not ended, because a trial may take as long as the timeouts that were asked for.
-         */
+        /** Returns a future that kills them as it completes after {@code delay}. */
+        CompletableFuture<Void> killAfter(final Duration delay) {
+            final CompletableFuture<Void> over = new CompletableFuture<Void>()
+                    .completeOnTimeout(null, delay.toMillis(), TimeUnit.MILLISECONDS);
+            final var unused = over.thenRun(this::kill);
+            return over;
+        }
+
+        /** Names the processes after {@code delay}, unless the future is cancelled before. */
         CompletableFuture<Void> reportAfter(final Duration delay, final Consumer<String> report) {
             return CompletableFuture.runAsync(() -> report.accept("this fork has run for "
                     + delay.toSeconds() + " s, far longer than expected."

@@ -18,8 +18,8 @@ import org.openjdk.jmh.runner.format.OutputFormat;
  * <pre>
  * [4/6] failover of a crashed leader: 23 of 80 done, about 70 s left
  * </pre>
- * On a terminal the line is rewritten; elsewhere there is one for each stage. What a fork prints is
- * kept back, and its end shown if the fork fails.
+ * On a terminal the line is rewritten. Elsewhere there is one for each stage, or a {@link #brief}
+ * one for all. What a fork prints is kept back, and its end shown if the fork fails.
  */
 public final class ProgressLine implements OutputFormat {
     private static final int KEPT_LINES = 40;
@@ -39,6 +39,7 @@ public final class ProgressLine implements OutputFormat {
     private long startNs;
     private long paintedNs;
     private boolean isFailing;
+    private int tenths = -1;                             // that a brief line shows; else -1
 
     /** Progress of that many stages, on standard output. */
     public static ProgressLine of(final int stages) {
@@ -50,6 +51,12 @@ public final class ProgressLine implements OutputFormat {
         this.out = out;
         this.isTerminal = isTerminal;
         this.stages = stages;
+    }
+
+    /** Has all progress stand in one line, also where that cannot be rewritten. */
+    ProgressLine brief() {
+        tenths = isTerminal ? -1 : 0;
+        return this;
     }
 
     /**
@@ -68,15 +75,24 @@ public final class ProgressLine implements OutputFormat {
         this.secondsAfter = secondsAfter;
         done = 0;
         startNs = System.nanoTime();
-        paint();
-        if (!isTerminal) {
-            out.println();
+        if (tenths < 0) {
+            paint();
+            out.print(isTerminal ? "" : System.lineSeparator());
+        } else if (stage == 1) {
+            out.print(stages + (stages == 1 ? " fork" : " forks") + ", about "
+                    + (seconds + secondsAfter) + " s:");
+            out.flush();
         }
     }
 
     /** Counts one more iteration. */
     public void tick() {
         done++;
+        while (tenths >= 0 && (tenths + 1L) * stages * Math.max(1, planned)
+                <= 10 * ((stage - 1L) * planned + Math.min(done, planned))) {
+            out.print(" " + ++tenths + "0%");
+            out.flush();
+        }
         if (isTerminal && System.nanoTime() - paintedNs > REPAINT_NS) {
             paint();
         }
@@ -164,6 +180,8 @@ public final class ProgressLine implements OutputFormat {
     public void endRun(final Collection<RunResult> results) {
         if (isTerminal) {
             out.print("\r" + " ".repeat(78) + "\r");
+        } else if (tenths >= 0 && stage > 0) {
+            out.println();
         }
         out.flush();
     }

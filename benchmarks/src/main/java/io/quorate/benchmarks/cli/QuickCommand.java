@@ -1,42 +1,42 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.LoadParams;
+import io.quorate.results.compare.RunNotes;
+import io.quorate.results.page.HtmlReport;
+import io.quorate.results.page.IntervalAnswer;
+import io.quorate.results.run.RecordedRun;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code quorate quick}: measures elections, failovers, commits and the floor in minutes. */
+/** {@code quorate quick}: what the heartbeat and the check interval change, in minutes. */
 @Command(name = "quick",
-        header = "Runs the main benchmarks in four to six minutes, and records the results.",
+        header = "Shows what the heartbeat and the check interval change, in a few minutes.",
         synopsisHeading = "%nUsage: ",
         description = """
-
-        Runs three members in one JVM on this machine, with Aeron UDP and Chronicle Queue.
-        Measures election time, failover time, commit throughput and latency, and the floor (what
-        this machine achieves without any protocol). The run is recorded in a folder under
+        Measures election time, failover time, commit throughput and needless elections, for three
+        heartbeats and then for three check intervals. Three members run in one JVM, with Aeron
+        UDP and mapped files. The result is a table, a picture and a report, in a folder under
         results/runs/.
-        """)
+        """,
+        footer = """
+        Next steps:
+          quorate run FailoverTime -p check.interval=5ms,20ms      your own values, more trials
+          quorate run DeployedFailover -p heartbeat=10ms,50ms      members as processes
+          quorate run 'Floor|CommitThroughput' --config floor      the machine's limit, and fsync
+          quorate tune                                             timeouts that are safe here""")
 final class QuickCommand extends Verb {
-    private static final String AFTERWORD = """
-
-            Next steps:
-              quorate run FailoverTime -f 10 -i 40             run enough trials for a p99
-              quorate run Election -p heartbeatMs=10,50        does the heartbeat matter?
-              quorate run Commit -p storage=mapped,chronicle   does the storage matter?
-              quorate compare A B                              compare two folders of results/runs
-
-            Limits of this run:
-              - There is no real network: all members share one machine and, for commits, a thread.
-              - Data in the page cache survives a killed process, but not a power failure.
-              - With few forks on a shared machine, trust only the first digit of each figure.
-              - The load is a closed loop, so latencies depend on the window size.""";
+    private static final List<Integer> INTERVALS_MS = List.of(2, 10, 50);
+    private static final int HEARTBEAT_WITH_CHECKS_MS = 10;
 
     @Option(names = "--smoke",
             description = "Only checks that everything works, in a minute. The figures are not"
@@ -49,16 +49,45 @@ final class QuickCommand extends Verb {
 
     @Override
     public Integer call() {
-        final MeasurementPlan plan = MeasurementPlan.of(isSmoke ? "smoke" : "quick",
-                isSmoke ? List.of("quick", "--smoke") : List.of("quick"), stages());
-        final PrintWriter out = out();
-        out.println("Three nodes in one JVM, Aeron UDP, Chronicle Queue, 32-byte commands; about "
-                + plan.seconds() + " s.");
-        out.flush();
-        new RunSummary(PlanRunner.record(plan, isResumed).get(0)).printFigures(out);
-        out.println(AFTERWORD);
-        out.flush();
+        final List<BenchmarkCase> cases = new PlanResolver(new HostsOptions(), typed())
+                .accept(cases(isSmoke ? 1 : 2, isSmoke ? 1 : 6), GivenParameters.NONE);
+        try (SharedJvm jvm = new SharedJvm(warmUp());
+                PlanRunner runner = PlanRunner.open(MeasurementPlan.of(
+                        isSmoke ? List.of("quick", "--smoke") : List.of("quick"),
+                        new MeasurementPlan.Side(isSmoke ? "smoke" : "quick", cases, jvm)),
+                        isResumed)) {
+            runner.measure(ProgressLine.of(runner.forksLeft()).brief());
+            print(runner.finish().get(0), out());
+        }
         return ExitCode.OK;
+    }
+
+    /** Commits with and without checks, in turns, so that the compiled code suits both. */
+    private List<BenchmarkCase> warmUp() {
+        final List<BenchmarkCase> commits = cases(LoadParams.WARMUP_SECONDS / 4, 1).stream()
+                .filter(each -> !each.isOfTrials()).toList();
+        final BenchmarkCase plain = commits.get(0);
+        final BenchmarkCase checked = commits.get(commits.size() / 2);
+        return isSmoke ? List.of() : List.of(checked, plain, checked, plain);
+    }
+
+    private static void print(final Path folder, final PrintWriter out) {
+        final RecordedRun run = RecordedRun.open(folder);
+        final IntervalAnswer answer = IntervalAnswer.of(run).orElseThrow();
+        final HtmlReport report = HtmlReport.of(List.of(folder));
+        report.write(report.place());
+        out.println(answer.table());
+        answer.sentences().forEach(sentence -> NarrowText.print(out, "", sentence));
+        out.println();
+        NarrowText.print(out, "",
+                IntervalAnswer.INTERVALS + " All cells and members share that JVM, and"
+                        + " nothing is synced to disk. A needless election replaces a healthy"
+                        + " leader; rare"
+                        + " ones need the longer watch of \"quorate tune\".");
+        RunNotes.of(run).forEach(note -> NarrowText.note(out, note));
+        out.println("picture " + NarrowText.shortened(answer.plot().writeSvg(folder)));
+        out.println("report  " + NarrowText.shortened(report.place()));
+        out.flush();
     }
 
     /** Whether standard output is a terminal; false if the system does not tell. */
@@ -71,22 +100,17 @@ final class QuickCommand extends Verb {
         }
     }
 
-    private List<JmhStage> stages() {
-        final int forks = isSmoke ? 1 : 3;
-        final int trials = isSmoke ? 5 : 20;
-        final int warmups = isSmoke ? 2 : LoadParams.WARMUP_SECONDS;
-        final int iterations = isSmoke ? 1 : 3;
-        final Map<String, List<String>> windows = Map.of("window", List.of("1", "1024"));
-        return List.of(
-                new JmhStage("election after a crash", "ElectionLatencyBenchmark",
-                        Map.of(), forks, 0, trials, 0.35),
-                new JmhStage("failover as a client sees it", "FailoverTimeBenchmark",
-                        Map.of(), forks, 0, trials, 0.4),
-                new JmhStage("floor", "FloorBenchmark", windows, 1, warmups, iterations, 1),
-                new JmhStage("commits, page cache", "CommitThroughputBenchmark",
-                        windows, isSmoke ? 1 : 2, warmups, iterations, 1),
-                new JmhStage("commits, fsync", "CommitThroughputBenchmark",
-                        Map.of("window", List.of("1024"), "durability", List.of("fsync")), 1,
-                        warmups, iterations, 1));
+    /** Commits come first, because elections would change how their code is compiled. */
+    private List<BenchmarkCase> cases(final int warmupSeconds, final int iterations) {
+        final List<Integer> intervals = isSmoke ? List.of(HEARTBEAT_WITH_CHECKS_MS) : INTERVALS_MS;
+        final List<IntervalPlan.Cell> cells = Stream.concat(
+                intervals.stream().map(ms -> new IntervalPlan.Cell(ms, 0)),
+                intervals.stream().map(ms -> new IntervalPlan.Cell(HEARTBEAT_WITH_CHECKS_MS, ms)))
+                .toList();
+        return JmhStage.cases(new IntervalPlan(cells, 1, isSmoke ? 5 : 8, warmupSeconds, iterations,
+                0.5, Map.of("storage", List.of("mapped"), "calmMs",
+                        List.of(isSmoke ? "0" : "1000")),
+                0).stages()).stream().sorted(Comparator.comparing(BenchmarkCase::isOfTrials))
+                .toList();
     }
 }

@@ -37,9 +37,9 @@ import picocli.CommandLine;
         footer = """
 
         Examples:
-          quorate quick                                 measure the main figures
+          quorate quick                                 what do the intervals change?
           quorate tune                                  choose a heartbeat and timeout
-          quorate run Election -p heartbeatMs=10,50     run and record one benchmark
+          quorate run Election -p heartbeat=10ms,50ms   run and record one benchmark
           quorate compare raft-default raft-fast        which configuration is better?
           quorate compare main HEAD                     is my patch slower?
           quorate report                                write the latest run as an HTML page

@@ -2,13 +2,18 @@ package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.CommitThroughputBenchmark;
 import io.quorate.benchmarks.FloorBenchmark;
+import io.quorate.benchmarks.ForkRemark;
 import io.quorate.benchmarks.ForkSeed;
 import io.quorate.benchmarks.deployed.DeployedFailoverBenchmark;
-import io.quorate.benchmarks.process.SshHosts;
+import io.quorate.benchmarks.input.Declaration;
+import io.quorate.benchmarks.input.Members;
 import io.quorate.benchmarks.profile.AsyncProfilerSetup;
 import io.quorate.benchmarks.profile.FlameProfiler;
 import io.quorate.benchmarks.profile.JfrProfiler;
 import io.quorate.benchmarks.profile.ProfileFiles;
+import io.quorate.results.compare.RunNotes;
+import io.quorate.results.page.HtmlReport;
+import io.quorate.results.run.RunFolder;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
 import io.quorate.server.RemoteCluster;
@@ -16,15 +21,14 @@ import io.quorate.server.Verb;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
@@ -48,13 +52,14 @@ import picocli.CommandLine.Parameters;
 
         You can use all of JMH's options (quorate -h lists them) except -rf and -rff, because
         JMH's JSON is always saved in the run's folder. The most useful ones are:
-          -p KEY=V1,V2    values of a parameter; with several parameters, all combinations run
+          -p KEY=V1,V2    values of a parameter, or of any setting of a member's file; with
+                          several -p, all combinations run, and the report has their curves
           -f N            forks: separate JVMs, each with its own cluster, run interleaved
           -wi N, -i N     warm-up and measured iterations (trials, in single-shot benchmarks)
           -prof NAME      a profiler: gc, jfr, stack, phases (for failovers) or latency
 
         Examples:
-          quorate run Election -p heartbeatMs=10,50 -f 8
+          quorate run FailoverTime -p heartbeat=10ms,50ms -p check.interval=5ms,20ms,100ms
           quorate run FailoverTime --config raft-fast
           quorate run FailoverTime -prof phases
           quorate run CommitThroughput -p window=1024 --flame
@@ -68,10 +73,6 @@ final class RunCommand extends Verb {
     private static final Set<String> BARRED = Set.of(FloorBenchmark.class.getName(),
             CommitThroughputBenchmark.class.getName());
     private static final String FLAMES = "flames";
-    private static final String TIMEOUT_MIN = "electionTimeoutMinMs";
-    private static final String TIMEOUT_MAX = "electionTimeoutMaxMs";
-    private static final int HEARTBEATS_IN_A_TIMEOUT = 3;
-    private static final String REMOTE = "io\\.quorate\\.benchmarks\\.remote\\.";
 
     @Option(names = "--name", paramLabel = "NAME", defaultValue = "run",
             description = "A name for the run, used in its folder's name: letters, digits, dots and"
@@ -79,7 +80,8 @@ final class RunCommand extends Verb {
     private String name;
 
     @Option(names = "--config", paramLabel = "PRESET",
-            description = "Takes parameters from a preset or a TOML file; -p overrides them.")
+            description = "Takes parameters from a preset, a TOML file or a member's .properties"
+            + " file; -p overrides them.")
     private String config;
 
     @Option(names = "--cluster", paramLabel = "FILE", description = "Benchmarks the running cluster"
@@ -102,155 +104,160 @@ final class RunCommand extends Verb {
             + " Completed forks are not run again.")
     private boolean isResumed;
 
+    @Option(names = "--verbose", description = "Shows JMH's own output, which the run's jmh.log"
+            + " has too, and then all figures: tails, phases, noise and goals.")
+    private boolean isVerbose;
+
     @Parameters(arity = "0..*", paramLabel = "REGEX",
             description = "The benchmarks to run; default: all.")
     private List<String> arguments = new ArrayList<>();
 
-    private final List<String> notes = new ArrayList<>();
-
     @Override
     public Integer call() throws IOException {
-        final List<String> all = new ArrayList<>(arguments);
-        all.addAll(selectedForHosts());
-        if (cluster == null) {
-            all.addAll(List.of("-e", "^" + REMOTE));
-        } else {
-            if (RemoteCluster.of(cluster).shards() > 1) {        // throws before any recording
-                note("the cluster has shards, and only shard 0 is measured");
-            }
-            all.addAll(List.of("-e", "^(?!" + REMOTE + ")", "-p", "cluster=" + cluster));
+        final CommandLineOptions options = JmhLauncher.parse(arguments.toArray(String[]::new));
+        if (JmhLauncher.isQuestion(options)) {
+            IgnoredOptions.noteAllBut(spec, "when JMH only prints a list or its help", "REGEX");
+            return JmhLauncher.run(arguments.toArray(String[]::new));
         }
-        final Map<String, List<String>> given =
-                new TreeMap<>(config == null ? Map.of() : ParameterPreset.of(config).params());
-        given.putAll(JmhLauncher.params(arguments));
-        if (config == null && cluster == null && hosts.count() == 0 && isForBars(arguments)) {
+        final PlanResolver resolver = new PlanResolver(hosts, typed());
+        final List<BenchmarkCase> cases = cases(resolver);
+        final OptionalInt elsewhere = resolver.moveIfNeeded(false, out());
+        if (elsewhere.isPresent()) {
+            return elsewhere.getAsInt();
+        }
+        resolver.notes().forEach(note -> NarrowText.note(out(), note));
+        final ForkStarter starter = new JmhFork(options, (fork, folder) ->
+                withIdleCost(isFlame ? withFlames(fork, folder.resolve(FLAMES)) : fork));
+        final MeasurementPlan plan = MeasurementPlan.of(commandLine(),
+                new MeasurementPlan.Side(name, cases, starter)).withNotes(resolver.notes());
+        try (PlanRunner runner = PlanRunner.open(plan, isResumed)) {
+            runner.measure(showsJmh(options) ? format(options)
+                    : ProgressLine.of(runner.forksLeft()).brief());
+            print(runner.finish().get(0), plan.notes());
+        }
+        return ExitCode.OK;
+    }
+
+    /** Returns what is to run; throws if that cannot be. */
+    List<BenchmarkCase> cases(final PlanResolver resolver) {
+        final CommandLineOptions options = JmhLauncher.parse(arguments.toArray(String[]::new));
+        final List<BenchmarkListEntry> chosen = chosen(options);
+        if (cluster != null && RemoteCluster.of(cluster).shards() > 1) {
+            resolver.note("the cluster has shards, and only shard 0 is measured");
+        }
+        check(options, chosen);
+        final Map<String, List<String>> params = JmhLauncher.params(arguments);
+        GivenParameters.requireTaken(chosen, params);
+        final boolean isChosen = config != null;
+        if (!isChosen && cluster == null && params.isEmpty()
+                && !options.getIncludes().isEmpty() && chosen.stream()
+                        .map(BenchmarkListEntry::getUserClassQName).toList().containsAll(BARRED)) {
             config = ParameterPreset.BARS;
         }
-        if (config != null) {
-            all.addAll(configured(ParameterPreset.of(config)));
-            ParameterEffects.replaced(List.of(config.split(",", -1))).forEach(this::note);
+        if (cluster != null) {
+            params.put("cluster", List.of(cluster.toString()));
         }
-        addDefaultsOfHosts(all);
-        selectDetector(all);
-        final List<String> timeouts = timeoutsThatFit(all);
-        if (!timeouts.isEmpty() && !TestHostLauncher.isSecondJvm()) {
-            out().println("# The default timeouts are too short for these heartbeats; running with "
-                    + String.join(" ", timeouts));
-            out().flush();
-        }
-        all.addAll(timeouts);
-        final String[] forJmh = PlannedNetwork.withLinks(all, this::note).toArray(String[]::new);
-        final CommandLineOptions typed = JmhLauncher.parse(forJmh);
-        if (JmhLauncher.isQuestion(typed)) {
-            IgnoredOptions.note(spec, "when JMH only prints a list or its help", "--name",
-                    "--idle-cost", "--flame", "--resume");
-            return JmhLauncher.run(forJmh);
-        }
-        final Set<BenchmarkListEntry> chosen =
-                BenchmarkCatalogue.matching(typed.getIncludes(), typed.getExcludes());
-        check(typed, chosen);
-        final List<BenchmarkCase> cases =
-                FailoverDelay.fitted(BenchmarkCase.of(typed), typed(), this::note);
-        final List<String> ofHosts = SshHostLauncher.review(cases, hosts.count());
-        BenchmarkCatalogue.check(cases);
-        ofHosts.forEach(this::note);
-        SshHostLauncher.notesOn(SshHosts.givenFacts()).forEach(this::note);
-        ParameterEffects.notes(cases, given).forEach(this::note);
-        ParameterEffects.notesOnOptions(cases, typed).forEach(this::note);
-        noteIdle(typed);
-        if (isFlame && ParameterEffects.hasMemberProcesses(cases)) {
-            note(ParameterEffects.ONLY_THE_CLIENT);
-        }
+        final GivenParameters given = GivenParameters.of(params).over(preset(resolver));
+        final List<BenchmarkCase> cases = resolver.resolve(BenchmarkCase.of(chosen, options, given),
+                isChosen ? given : GivenParameters.of(params));
+        ParameterEffects.notesOnOptions(cases, options).forEach(resolver::note);
+        noteIdle(options, resolver::note);
         if (isFlame) {
-            flameGraphs();                           // throws before anything is recorded
+            flameGraphs();                               // throws before anything is recorded
+            if (ParameterEffects.hasMemberProcesses(cases)) {
+                resolver.note(ParameterEffects.ONLY_THE_CLIENT);
+            }
         }
-        final OptionalInt bySsh = SshHostLauncher.runIfNeeded(hosts, cases, typed(), out());
-        return bySsh.isPresent() ? bySsh.getAsInt() : recordOnLinks(List.of(forJmh), chosen);
+        return cases;
     }
 
-    private int recordOnLinks(final List<String> all, final Set<BenchmarkListEntry> chosen)
-            throws IOException {
-        final CommandLineOptions options = TestHostLauncher.parseWithFallback(all, out());
-        final OptionalInt onHosts =
-                TestHostLauncher.runIfNeeded(BenchmarkCatalogue.params(chosen, options), typed());
-        return onHosts.isPresent() ? onHosts.getAsInt() : record(options);
-    }
-
-    /** With hosts and no pattern, returns the one for all benchmarks that can use them. */
-    private List<String> selectedForHosts() {
+    /** With hosts and no pattern, these are all benchmarks that can use the hosts. */
+    private List<BenchmarkListEntry> chosen(final Options options) {
         if (hosts.count() > 0 && cluster != null) {
             throw new BadInputException("--hosts starts new members, and --cluster uses members"
                     + " that are already running; give only one of them");
         }
-        return hosts.count() > 0
-                && JmhLauncher.parse(arguments.toArray(String[]::new)).getIncludes().isEmpty()
-                        ? List.of(SshHostLauncher.ABLE) : List.of();
+        final boolean isForHosts = hosts.count() > 0 && options.getIncludes().isEmpty();
+        return BenchmarkCatalogue.matching(options.getIncludes(), options.getExcludes()).stream()
+                .filter(each -> isRemote(each) == (cluster != null) && (!isForHosts
+                        || Declaration.of(each.getUsername()).whyNotOnHosts().isEmpty()))
+                .toList();
     }
 
-    private void addDefaultsOfHosts(final List<String> all) {
-        final List<String> given = paramNames(all);
-        SshHostLauncher.defaults(hosts).forEach((key, values) -> {
-            if (!given.contains(key)) {
-                all.addAll(List.of("-p", key + "=" + values.get(0)));
-            }
-        });
+    private static boolean isRemote(final BenchmarkListEntry benchmark) {
+        return Declaration.of(benchmark.getUsername()).members() == Members.RUNNING;
     }
 
-    private void selectDetector(final List<String> all) {
-        final List<String> given = paramNames(all);
-        final boolean hasDetector = BenchmarkCase.of(JmhLauncher.parse(all.toArray(String[]::new)))
-                .stream().anyMatch(each -> each.params().containsKey(ParameterEffects.DETECTOR));
-        ParameterEffects.impliedDetector(given).filter(detector -> hasDetector)
-                .ifPresent(detector -> {
-                    note(ParameterEffects.selection(given, detector));
-                    all.addAll(List.of("-p", ParameterEffects.DETECTOR + "=" + detector));
-                });
+    private Map<String, List<String>> preset(final PlanResolver resolver) {
+        if (config == null) {
+            return Map.of();
+        }
+        final ParameterPreset preset = ParameterPreset.of(config);
+        if (!preset.jvmFlags().isEmpty()) {
+            throw new BadInputException("--config takes no JVM flags; use -jvmArgsAppend");
+        }
+        preset.notes().forEach(resolver::note);
+        return preset.params();
     }
 
-    private void noteIdle(final Options typed) {
+    private void noteIdle(final Options typed, final Consumer<String> notes) {
         if (!typed.shouldFailOnError().orElse(true)) {
-            note("-foe false has no effect: a recorded run ends at the first fork that fails");
+            notes.accept(
+                    "-foe false has no effect: a recorded run ends at the first fork that fails");
         }
         if (arguments.stream().anyMatch(word -> word.contains("-D" + ForkSeed.PROPERTY + "="))) {
-            note("-D" + ForkSeed.PROPERTY + " can give all forks the same random numbers, and then"
+            notes.accept("-D" + ForkSeed.PROPERTY
+                    + " can give all forks the same random numbers, and then"
                     + " confidence intervals are too narrow; use it to repeat one fork, with -f 1");
         }
         if (typed.getBenchModes().size() > 1 || typed.getBenchModes().contains(Mode.All)) {
-            note("each -bm mode runs in its own JVM with the same random numbers, so the confidence"
+            notes.accept("each -bm mode runs in its own JVM with the same random numbers, so the"
+                    + " confidence"
                     + " intervals of trials and latencies are too narrow; give only one mode");
         }
         if (typed.getWarmupMode().hasValue() && typed.getWarmupMode().get().isBulk()) {
-            note("-wm warms up no other benchmark, because each fork runs only one; name the"
-                    + " benchmarks to warm up with -wmb");
+            notes.accept(
+                    "-wm warms up no other benchmark, because each fork runs only one; name the"
+                            + " benchmarks to warm up with -wmb");
         }
     }
 
-    private void note(final String sentence) {
-        notes.add(sentence);
-        if (!TestHostLauncher.isSecondJvm()) {           // or it was said before the move there
-            out().println("# Note: " + sentence);
-            out().flush();
-        }
+    /** The findings of profilers are only in JMH's output. */
+    private boolean showsJmh(final Options typed) {
+        return isVerbose || typed.verbosity().hasValue() || typed.getOutput().hasValue()
+                || !typed.getProfilers().isEmpty();
     }
 
-    private int record(final CommandLineOptions typed) throws IOException {
-        final ForkStarter starter = new JmhFork(typed, (fork, folder) ->
-                withIdleCost(isFlame ? withFlames(fork, folder.resolve(FLAMES)) : fork));
-        final List<BenchmarkCase> cases =
-                FailoverDelay.fitted(BenchmarkCase.of(typed), typed(), said -> {});
-        final MeasurementPlan plan = MeasurementPlan.of(commandLine(),
-                new MeasurementPlan.Side(name, cases, starter)).withNotes(notes);
-        try (PlanRunner runner = PlanRunner.open(plan, isResumed)) {
-            runner.measure(format(typed));
-            final Path folder = runner.finish().get(0);
-            new RunSummary(folder).print(out());
-            AsyncProfilerSetup.in(folder.resolve(FLAMES))
-                    .forEach(flame -> out().println("flame graph " + flame));
-            ProfileFiles.in(JfrProfiler.in(folder), "jfr")
-                    .forEach(file -> out().println("flight recording " + file));
-            out().flush();
+    private void print(final Path folder, final List<String> said) throws IOException {
+        final RunSummary summary = new RunSummary(folder);
+        if (isVerbose) {
+            summary.print(out());
+        } else {
+            final ResultTable table = new ResultTable(summary);
+            out().print(table);
+            NarrowText.print(out(), "", table.legend());
+            if (ParameterPreset.BARS.equals(config)) {
+                summary.printBars(out());
+            }
         }
-        return ExitCode.OK;
+        final Path log = folder.resolve(RunFolder.LOG);
+        new String(Files.exists(log) ? Files.readAllBytes(log) : new byte[0],
+                StandardCharsets.UTF_8)
+                .lines().flatMap(line -> ForkRemark.in(line).stream()).distinct()
+                .forEach(remark -> NarrowText.print(out(), "also: ", remark));
+        RunNotes.of(summary.run()).stream().filter(note -> isVerbose || !said.contains(note))
+                .forEach(note -> NarrowText.note(out(), note));
+        AsyncProfilerSetup.in(folder.resolve(FLAMES))
+                .forEach(flame -> out().println("flame graph " + flame));
+        ProfileFiles.in(JfrProfiler.in(folder), "jfr")
+                .forEach(file -> out().println("flight recording " + file));
+        out().println("recorded in " + NarrowText.shortened(folder));
+        if (!summary.series().isEmpty()) {
+            final HtmlReport report = HtmlReport.of(List.of(folder));
+            report.write(report.place());
+            out().println("report " + NarrowText.shortened(report.place()));
+        }
+        out().flush();
     }
 
     private Options withIdleCost(final Options fork) {
@@ -273,61 +280,7 @@ final class RunCommand extends Verb {
                         + " is not permitted to sample; \"quorate doctor\" shows what works"));
     }
 
-    /**
-     * Returns whether the arguments select the commit and floor benchmarks, and set no parameters.
-     */
-    static boolean isForBars(final List<String> arguments) {
-        final CommandLineOptions typed = JmhLauncher.parse(arguments.toArray(String[]::new));
-        return !typed.getIncludes().isEmpty() && paramNames(arguments).isEmpty()
-                && BenchmarkCatalogue.matching(typed.getIncludes(), typed.getExcludes()).stream()
-                        .map(BenchmarkListEntry::getUserClassQName).collect(Collectors.toSet())
-                        .containsAll(BARRED);
-    }
-
-    /**
-     * Converts a preset to {@code -p} options. Omits parameters that are on the command line, or
-     * that no selected benchmark has.
-     */
-    private List<String> configured(final ParameterPreset preset) {
-        final CommandLineOptions typed = JmhLauncher.parse(arguments.toArray(String[]::new));
-        final Set<String> known = new TreeSet<>();
-        BenchmarkCatalogue.matching(typed.getIncludes(), typed.getExcludes())
-                .forEach(each -> known.addAll(BenchmarkCatalogue.defaults(each).keySet()));
-        known.removeAll(paramNames(arguments));
-        final List<String> words = new ArrayList<>();
-        preset.params().forEach((key, values) -> {
-            if (known.contains(key)) {
-                words.addAll(List.of("-p", key + "=" + String.join(",", values)));
-            }
-        });
-        return words;
-    }
-
-    /**
-     * Returns {@code -p} options that lengthen the election timeouts if the default ones are too
-     * short for a chosen heartbeat. Returns none if the user has set a timeout. All heartbeats get
-     * the same timeouts, so that only the heartbeat varies.
-     */
-    static List<String> timeoutsThatFit(final List<String> words) {
-        final CommandLineOptions typed = JmhLauncher.parse(words.toArray(String[]::new));
-        final long heartbeatMs = typed.getParameter("heartbeatMs").orElse(List.of()).stream()
-                .filter(value -> value.matches("\\d{1,8}")).mapToLong(Long::parseLong).max()
-                .orElse(0);
-        final boolean isTooShort = BenchmarkCatalogue.matching(typed.getIncludes(),
-                typed.getExcludes())
-                .stream().flatMap(each -> BenchmarkCatalogue.defaults(each)
-                        .getOrDefault(TIMEOUT_MIN, List.of()).stream())
-                .anyMatch(timeoutMs -> Long.parseLong(timeoutMs) <= heartbeatMs);
-        if (!isTooShort || typed.getParameter(TIMEOUT_MIN).hasValue()
-                || typed.getParameter(TIMEOUT_MAX).hasValue()) {
-            return List.of();
-        }
-        final long timeoutMs = HEARTBEATS_IN_A_TIMEOUT * heartbeatMs;
-        return List.of("-p", TIMEOUT_MIN + "=" + timeoutMs,
-                "-p", TIMEOUT_MAX + "=" + 2 * timeoutMs);
-    }
-
-    private void check(final CommandLineOptions typed, final Set<BenchmarkListEntry> chosen) {
+    private void check(final CommandLineOptions typed, final List<BenchmarkListEntry> chosen) {
         if (!name.matches("[A-Za-z0-9.-]+")) {
             throw new BadInputException("--name " + name
                     + " is not a valid folder name: use letters, digits, dots and dashes");
@@ -350,7 +303,6 @@ final class RunCommand extends Verb {
             throw new BadInputException("--idle-cost applies only to DeployedFailover, which is not"
                     + " among the selected benchmarks; leave it out");
         }
-        BenchmarkCatalogue.requireKnown(chosen, paramNames(arguments));
     }
 
     /** The error for a pattern that selects no benchmark. */
@@ -362,17 +314,11 @@ final class RunCommand extends Verb {
                     + " RemoteReads, or measure failovers with \"quorate scenario leader-lost"
                     + " --cluster FILE --repeat 30\"");
         }
-        if (!named.isEmpty() && named.stream()
-                .allMatch(each -> each.getUsername().matches(REMOTE + ".*"))) {
+        if (!named.isEmpty() && named.stream().allMatch(RunCommand::isRemote)) {
             return new BadInputException(String.join(" or ", includes) + " needs a cluster that is"
                     + " already running; name one with --cluster FILE");
         }
         return JmhLauncher.noBenchmark(includes, null);
-    }
-
-    /** The names of the parameters that were typed, as {@code -p NAME=VALUES}. */
-    static List<String> paramNames(final List<String> arguments) {
-        return List.copyOf(JmhLauncher.params(arguments).keySet());
     }
 
     private List<String> commandLine() {

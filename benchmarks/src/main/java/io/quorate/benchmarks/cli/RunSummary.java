@@ -2,6 +2,7 @@ package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.cli.PerformanceGoals.Figure;
 import io.quorate.benchmarks.cli.PerformanceGoals.Rule;
+import io.quorate.benchmarks.input.Declaration;
 import io.quorate.benchmarks.input.JmhParamsConverter;
 import io.quorate.results.Links;
 import io.quorate.results.TextTable;
@@ -30,7 +31,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.Set;
@@ -49,23 +49,8 @@ final class RunSummary {
     private static final double PERCENT = 0.01;
     private static final String BRACKETS = "Brackets hold the 95 % interval of a figure, which is"
             + " the geometric mean of the forks.\n";
-    private static final String CHECKED_COMMIT = "LeaderCheckCost.commit";
     private static final String SCENARIO = "scenario.";
     private static final String PEERS = "peers.txt";      // tables that are made already
-    private static final Map<String, String> HEADLINES = Map.of(
-            "ElectionLatency.elect", "election", "FailoverTime.failover", "failover",
-            "DeployedFailover.failover", "failover");
-    private static final Map<String, String> HISTOGRAMS = Map.ofEntries(
-            Map.entry(PerformanceGoals.COMMIT, "commit"), Map.entry("CommitLatency.commit", "open"),
-            Map.entry(PerformanceGoals.FLOOR, "floor"), Map.entry("Read.read", "read"),
-            Map.entry("ReadHandOff.handOff", "handOff"),
-            Map.entry("CatchUp.catchUp", "catch-up"),
-            Map.entry("CatchUp.baseline", "catch-up-none"),
-            Map.entry("DeployedCommits.commit", "deployed-commit"),
-            Map.entry("RemoteCommits.commit", "remote-commit"),
-            Map.entry("RemoteLatency.commit", "remote-open"),
-            Map.entry("RemoteReads.read", "remote-read"));
-
     private final RecordedRun run;
 
     /** Of a run that has finished, in that folder. */
@@ -102,6 +87,13 @@ final class RunSummary {
     /** Returns everything that the run observed. */
     List<Series> series() {
         return run.series();
+    }
+
+    /** Returns each benchmark's headline or else its score, without phases and latencies. */
+    List<Series> mainSeries() {
+        return run.series().stream().filter(series -> headline(series).isEmpty()
+                ? !series.metric().name().equals("latency") || series.benchmark().contains(".")
+                : series.metric().name().equals(headline(series))).toList();
     }
 
     /** The run's name, which is its folder's. */
@@ -141,17 +133,8 @@ final class RunSummary {
         }
     }
 
-    /** Prints the run's figures, and how they compare with the performance goals. */
+    /** Prints all of the run's figures, and how they compare with the performance goals. */
     void print(final PrintWriter out) {
-        print(out, true);
-    }
-
-    /** Prints the run's figures without the performance goals. */
-    void printFigures(final PrintWriter out) {
-        print(out, false);
-    }
-
-    private void print(final PrintWriter out, final boolean hasBars) {
         out.println();
         printTrials(out);
         printThroughputs(out);
@@ -162,9 +145,7 @@ final class RunSummary {
         if (!legend().isEmpty()) {
             out.println(legend());
         }
-        if (hasBars) {
-            printBars(out);
-        }
+        printBars(out);
         if (!links().isEmpty()) {
             out.println(links());
         }
@@ -172,9 +153,6 @@ final class RunSummary {
         if (!noise.isEmpty()) {
             out.println(noise);
         }
-        RunNotes.of(run).forEach(note -> out.println("note: " + note));
-        out.println("recorded in " + run.path());
-        out.flush();
     }
 
     /** Returns the times that have no table of their own, such as those of a start or a sync. */
@@ -182,11 +160,11 @@ final class RunSummary {
         final List<Series> shown = rates().stream()
                 .flatMap(rate -> Stream.concat(Stream.of(rate), latencies(rate).stream())).toList();
         return SummaryTable.of(run.series().stream()
-                .filter(series -> headline(series.title()) == null && !shown.contains(series))
+                .filter(series -> headline(series).isEmpty() && !shown.contains(series))
                 .toList());
     }
 
-    private void printBars(final PrintWriter out) {
+    void printBars(final PrintWriter out) {
         final TextTable bars = bars();
         if (!bars.isEmpty()) {
             out.println(bars);
@@ -216,12 +194,13 @@ final class RunSummary {
 
     private List<Series> headlines() {
         return run.series().stream()
-                .filter(series -> series.metric().name().equals(headline(series.title())))
+                .filter(series -> series.metric().name().equals(headline(series)))
                 .toList();
     }
 
-    private static String headline(final String title) {
-        return title.startsWith(SCENARIO) ? "failover" : HEADLINES.get(title);
+    private static String headline(final Series series) {
+        return series.title().startsWith(SCENARIO) ? "failover"
+                : Declaration.of(series.benchmark()).headline();
     }
 
     private TextTable trials() {
@@ -322,7 +301,7 @@ final class RunSummary {
                 .right("p50").right("p99").right("p99.9").right("max");
         for (final Series series : throughputs) {
             final Optional<Series> latency = latencies(series);
-            table.row(HISTOGRAMS.getOrDefault(series.title(), series.title()),
+            table.row(label(series),
                     varying(series, throughputs),
                     FigureFormat.of(series.figure(0.5).orElseThrow())
                             + (series.missedItsRate() ? " FAILED" : ""),
@@ -340,11 +319,21 @@ final class RunSummary {
                 .orElse("-");
     }
 
+    /** A benchmark with settings of its own shares its histogram's name with its baseline. */
+    private static String label(final Series series) {
+        return histogram(series).isEmpty()
+                || !Declaration.of(series.benchmark()).settings().isEmpty() ? series.title()
+                        : histogram(series);
+    }
+
+    private static String histogram(final Series series) {
+        return Declaration.of(series.benchmark()).histogram();
+    }
+
     /** The latencies of a series, by fork. */
-    private Optional<Series> latencies(final Series series) {
-        final String prefix = HISTOGRAMS.get(
-                series.title().equals(CHECKED_COMMIT) ? PerformanceGoals.COMMIT : series.title());
-        return prefix == null ? Optional.empty() : run.series().stream()
+    Optional<Series> latencies(final Series series) {
+        final String prefix = histogram(series);
+        return prefix.isEmpty() ? Optional.empty() : run.series().stream()
                 .filter(other -> other.benchmark().equals(prefix) && other.metric().name()
                         .equals("latency")
                         && JmhParamsConverter.recordedNames(prefix, series.params())

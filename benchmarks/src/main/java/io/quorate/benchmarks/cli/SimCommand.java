@@ -71,6 +71,10 @@ final class SimCommand extends Verb {
             description = "Members of each cluster, 1 to 7; default: chosen by the seed.")
     private Integer nodes;
 
+    @Option(names = "--detector", paramLabel = "NAME", description = "The failure detector of all"
+            + " members, such as phi or your own class; default: chosen by the seed.")
+    private String detector;
+
     @Option(names = "--with", paramLabel = "FAULT", split = ",",
             converter = FaultNameConverter.class,
             description = "Faults to enable in every run, regardless of its seed;"
@@ -105,7 +109,7 @@ final class SimCommand extends Verb {
         try {
             simulation(1);
         } catch (final IllegalArgumentException e) {
-            throw new BadInputException("--" + e.getMessage(), e);
+            throw new BadInputException("--" + e.getMessage().replace(" = ", " "), e);
         }
         with.stream().filter(without::contains).distinct().forEach(fault -> out().println(
                 "note: --with " + FaultNameConverter.of(fault) + " has no effect, because"
@@ -117,8 +121,12 @@ final class SimCommand extends Verb {
                 "./quorate sim --seed %d"
                         + (minutes == USUAL_MINUTES ? "" : " --minutes " + minutes)
                         + (nodes == null ? "" : " --nodes " + nodes)
+                        + (detector == null ? "" : " --detector '" + detector + "'")
                         + option("--with", with) + option("--without", without))
                 .with(with.toArray(Fault[]::new)).without(without.toArray(Fault[]::new));
+        if (detector != null) {
+            simulation.detector(detector);
+        }
         return nodes == null ? simulation : simulation.nodes(nodes);
     }
 
@@ -173,7 +181,7 @@ final class SimCommand extends Verb {
      */
     private boolean isRequired(final Fault fault) {
         final boolean isRestricted = !with.isEmpty() || !without.isEmpty() || nodes != null
-                || minutes < USUAL_MINUTES;
+                || detector != null || minutes < USUAL_MINUTES;
         return !isRestricted || (with.contains(fault) && !without.contains(fault));
     }
 

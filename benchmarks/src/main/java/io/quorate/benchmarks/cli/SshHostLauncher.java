@@ -1,5 +1,7 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.benchmarks.input.Declaration;
+import io.quorate.benchmarks.input.Measures.Trait;
 import io.quorate.benchmarks.process.OrphanGuard;
 import io.quorate.benchmarks.process.SshHosts.Traffic;
 import io.quorate.benchmarks.process.SshHosts;
@@ -15,15 +17,13 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
+import java.util.stream.Collectors;
 
 /**
  * Fits benchmarks to the hosts of {@code --hosts}, and runs the command again once they are
  * prepared. The forks inherit the hosts from that second JVM's environment.
  */
 public final class SshHostLauncher {
-    /** Matches the full names of the benchmarks that can use the hosts. */
-    static final String ABLE = ".*\\.(Deployed\\w+|Restart|ShardsFailover)Benchmark\\..*";
-
     private static final String NODES = "nodes";
     private static final String MEMBERS = "3";           // of a benchmark without "nodes"
 
@@ -31,9 +31,9 @@ public final class SshHostLauncher {
     }
 
     /** Returns the parameters that the hosts imply, unless others are given. */
-    static Map<String, List<String>> defaults(final HostsOptions hosts) {
-        return hosts.count() == 0 ? Map.of() : Map.of(Links.KEY, List.of(Links.SSH.label()),
-                NODES, List.of(Integer.toString(hosts.count())));
+    static Map<String, String> defaults(final int hosts) {
+        return hosts == 0 ? Map.of()
+                : Map.of(Links.KEY, Links.SSH.label(), NODES, Integer.toString(hosts));
     }
 
     /**
@@ -50,12 +50,12 @@ public final class SshHostLauncher {
         cases.stream().filter(each -> members(each) < hosts).map(each -> name(each) + " with "
                 + members(each) + " members uses only the first " + members(each) + " hosts")
                 .distinct().forEach(notes::add);
-        if (cases.stream().anyMatch(each -> name(each).contains("Failover"))) {
+        if (cases.stream().anyMatch(each -> each.declaration().has(Trait.STOPS_LEADER))) {
             notes.add("a failover is timed by the client's clock, so it includes the time that the"
-                    + " kill command takes to reach the host, about half of ssh_round_trip_us in"
+                    + " signal takes to reach the host, about half of ssh_round_trip_us in"
                     + " env.txt");
         }
-        if (cases.stream().anyMatch(each -> name(each).startsWith("DeployedFailover"))) {
+        if (cases.stream().anyMatch(each -> !each.declaration().headline().isEmpty())) {
             notes.add("only the phases vote and establish are measured, because the others begin"
                     + " and end on different hosts, whose clocks need not agree");
         }
@@ -64,13 +64,14 @@ public final class SshHostLauncher {
     }
 
     private static void requireFits(final BenchmarkCase each, final int hosts) {
-        if (!each.benchmark().getUsername().matches(ABLE)) {
+        if (!each.declaration().whyNotOnHosts().isEmpty()) {
             throw new BadInputException(name(each) + " cannot use --hosts, because "
-                    + (name(each).startsWith("StartUp")
-                            ? "its time would include the requests that set up each host"
-                            : "it starts no members as processes")
-                    + "; choose among DeployedCommits, DeployedFailover, DeployedCrowd, Restart and"
-                    + " ShardsFailover");
+                    + each.declaration().whyNotOnHosts() + "; choose among "
+                    + BenchmarkCatalogue.matching(List.of(), List.of()).stream()
+                            .map(other -> Declaration.of(other.getUsername()))
+                            .filter(other -> other.whyNotOnHosts().isEmpty())
+                            .map(other -> other.name().replaceFirst("\\..*", "")).sorted()
+                            .collect(Collectors.joining(", ")));
         }
         if (!Links.SSH.label().equals(each.params().get(Links.KEY))) {
             throw new BadInputException("links=" + each.params().get(Links.KEY) + " runs on this"
@@ -117,7 +118,7 @@ public final class SshHostLauncher {
     static Traffic traffic(final List<BenchmarkCase> cases) {
         return cases.stream().map(each -> "tcp".equals(each.params().get("transport")) ? Traffic.TCP
                 : "tcp".equals(each.params().get("clientTransport"))
-                        || name(each).startsWith("DeployedCrowd") ? Traffic.UDP_BETWEEN_HOSTS
+                        || each.declaration().has(Trait.TCP_CLIENTS) ? Traffic.UDP_BETWEEN_HOSTS
                 : Traffic.UDP_WITH_CLIENT)
                 .max(Comparator.naturalOrder()).orElseThrow();
     }
@@ -139,7 +140,7 @@ public final class SshHostLauncher {
             return OptionalInt.empty();
         }
         try {
-            JmhLauncher.lockMachine().close();           // before anything is copied in vain
+            MachineLock.ofRun().close();                 // before anything is copied in vain
             try (SshHosts hosts = options.connect(traffic, out)) {
                 return OptionalInt.of(
                         OrphanGuard.run(hosts.onClient(TestHostLauncher.again(main, arguments))));

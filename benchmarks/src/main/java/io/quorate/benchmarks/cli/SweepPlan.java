@@ -61,7 +61,7 @@ record SweepPlan(List<SweepPoint> points, ElectionCount count, long seed, Durati
         point.params().forEach((name, value) -> params.put(name, List.of(value)));
         final JmhStage stage = new JmhStage(point.toString(), point.benchmark(), params,
                 count.forks(), 0, count.perFork(), trialSeconds(point));
-        BenchmarkCatalogue.check(stage.chosen(), stage.options(), List.of());
+        BenchmarkCatalogue.check(stage.cases());
         return stage;
     }
 

@@ -64,7 +64,7 @@ record SweepPoint(int nodes, int heartbeatMs, int timeoutMinMs, int timeoutMaxMs
                 .of(nodes, timeoutMinMs, timeoutMaxMs,
                         VirtualClusterSettings.Wire.of(DELAY_MS).over(network))
                 .heartbeatMs(checks.isOn() ? heartbeatMs : ElectionModel.heartbeatOf(params()))
-                .detection(RigConfig.of(detectorParams()).detection());
+                .detection(RigConfig.of(detectorParams()).timing().detection());
     }
 
     /** Returns which pauses depose a leader with these settings. */

@@ -6,15 +6,12 @@ import io.quorate.benchmarks.process.SshHosts;
 import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.results.Links;
 import java.io.IOException;
-import java.io.PrintWriter;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.stream.Stream;
-import org.openjdk.jmh.runner.options.CommandLineOptions;
 
 /**
  * Runs a command again on the client's test host, if its benchmarks need test hosts. The whole
@@ -37,27 +34,6 @@ final class TestHostLauncher {
     }
 
     /**
-     * Parses JMH's arguments. If they need test hosts by default and none can be made, it chooses
-     * loopback and says why.
-     */
-    static CommandLineOptions parseWithFallback(final List<String> arguments,
-            final PrintWriter out) {
-        final CommandLineOptions typed = JmhLauncher.parse(arguments.toArray(String[]::new));
-        final boolean isAsked = typed.getParameter(Links.KEY).hasValue();
-        if (!needHosts(params(typed)) || TestHosts.orLoopback(isAsked, out) == Links.HOSTS) {
-            return typed;
-        }
-        return JmhLauncher.parse(Stream.concat(arguments.stream(),
-                Stream.of("-p", Links.KEY + "=" + Links.LOOPBACK.label())).toArray(String[]::new));
-    }
-
-    /** Returns the parameters of each benchmark that these options select. */
-    static List<? extends Map<String, List<String>>> params(final CommandLineOptions typed) {
-        return BenchmarkCatalogue.params(
-                BenchmarkCatalogue.matching(typed.getIncludes(), typed.getExcludes()), typed);
-    }
-
-    /**
      * Runs {@code quorate ARGUMENTS} on the client's host and returns its exit code. Returns
      * nothing if the caller can run these benchmarks itself.
      */
@@ -75,11 +51,6 @@ final class TestHostLauncher {
                 .filter(nodes -> nodes.matches("\\d{1,9}")).mapToInt(Integer::parseInt)
                 .reduce(MEMBERS, Math::max);
         return OptionalInt.of(run(Math.min(members, MEMBERS_MAX), arguments));
-    }
-
-    /** Returns whether this JVM runs a command again, whose notes were printed the first time. */
-    static boolean isSecondJvm() {
-        return TestHosts.isOnClient() || SshHosts.isOnClient();
     }
 
     /** Returns the command line that runs {@code quorate ARGUMENTS} in a JVM like this one. */

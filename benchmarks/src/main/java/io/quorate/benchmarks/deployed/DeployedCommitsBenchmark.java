@@ -1,11 +1,12 @@
 package io.quorate.benchmarks.deployed;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
-import io.quorate.benchmarks.ForkSeed;
-import io.quorate.benchmarks.network.NetworkFiles;
+import io.quorate.benchmarks.DeployedMembers;
+import io.quorate.benchmarks.input.Measures.Trait;
+import io.quorate.benchmarks.input.Measures;
+import io.quorate.benchmarks.input.Members;
 import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
-import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.benchmarks.remote.CommitBenchmarkBase;
 import io.quorate.benchmarks.remote.PutLoadTarget;
 import io.quorate.results.Links;
@@ -15,10 +16,11 @@ import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
  * How many commands a second do members commit that are processes on hosts of their own, and how
- * long does each take? They have the settings of {@code examples/}.
+ * long does each take? By default they have the settings of {@code examples/}.
  *
  * <p>Expect a window of 1 to take somewhat longer with more members, as a majority is larger, and a
  * window of 1,024 to be slower by the processor time that each further follower needs.
@@ -28,6 +30,8 @@ import org.openjdk.jmh.annotations.Warmup;
  */
 @BenchmarkQuestion("How many commands a second does a cluster of separate processes commit?")
 @Warmup(iterations = 15, time = 2)
+@Measures(members = Members.PROCESSES, traits = Trait.COUNTS_PER_CALL,
+        histogram = "deployed-commit")
 public class DeployedCommitsBenchmark extends CommitBenchmarkBase {
     @Param({"3"})
     public int nodes;
@@ -64,20 +68,17 @@ public class DeployedCommitsBenchmark extends CommitBenchmarkBase {
     @Param({"0"})
     public int idleClients;
 
+    /** Any settings of the members, such as {@code heartbeat=5ms check.interval=20ms}. */
+    @Param({""})
+    public String settings;
+
     private ProcessCluster cluster;
     private IdleCrowd idle;
     private RunningMembers running;
 
-    public DeployedCommitsBenchmark() {
-        super("deployed-commit");
-    }
-
     @Override
-    protected PutLoadTarget open() {
-        cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(nodes).security(security)
-                .links(Links.ofLabel(links)).driver(driver).roomFor(idleClients)
-                .network(NetworkFiles.of(network, roundTripMs), ForkSeed::ofDefaultRun)
-                .clientTransport(clientTransport).transport(transport));
+    protected PutLoadTarget open(final BenchmarkParams params) {
+        cluster = new ProcessCluster(new DeployedMembers(params).plan());
         cluster.awaitLeader();                           // a start can outlast a call's timeout
         idle = new IdleCrowd(cluster, idleClients);
         idle.connect();

@@ -1,13 +1,15 @@
 package io.quorate.benchmarks.deployed;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
-import io.quorate.benchmarks.ParameterRanges;
+import io.quorate.benchmarks.DeployedMembers;
+import io.quorate.benchmarks.ForkRemark;
+import io.quorate.benchmarks.input.Measures.Trait;
+import io.quorate.benchmarks.input.Measures;
+import io.quorate.benchmarks.input.Members;
 import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
-import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.node.NodeCounter;
 import io.quorate.results.Links;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import org.agrona.CloseHelper;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -40,6 +42,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 @Fork(5)
 @Warmup(iterations = 0)
 @Measurement(iterations = 1)
+@Measures(members = Members.PROCESSES, traits = Trait.TCP_CLIENTS, trialSeconds = 35)
 public class DeployedCrowdBenchmark {
     private static final int MEMBERS = 3;
 
@@ -58,6 +61,10 @@ public class DeployedCrowdBenchmark {
     @Param({"aeron-udp"})
     public String transport;
 
+    /** Any settings of the members, such as {@code heartbeat=5ms check.interval=20ms}. */
+    @Param({""})
+    public String settings;
+
     private ProcessCluster cluster;
     private TcpCrowd crowd;
     private MemberProcess leader;
@@ -67,9 +74,7 @@ public class DeployedCrowdBenchmark {
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        ParameterRanges.check(params);
-        cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(MEMBERS).security(security)
-                .links(Links.ofLabel(links)).transport(transport).roomFor(clients));
+        cluster = new ProcessCluster(new DeployedMembers(params).plan());
     }
 
     @Setup(Level.Invocation)
@@ -90,7 +95,7 @@ public class DeployedCrowdBenchmark {
     @TearDown(Level.Invocation)
     public void leave() {
         gaps.report(clients + " clients connect");
-        System.out.printf(Locale.ROOT, "the leader's memory grew by %.1f KiB per client%n",
+        ForkRemark.print("the leader's memory grew by %.1f KiB per client",
                 (leader.memoryBytes() - memoryBytes) / 1024.0 / clients);
         final boolean isSameLeader = leader.leads() && leader.counter(NodeCounter.TERM) == term;
         CloseHelper.closeAll(gaps, crowd);

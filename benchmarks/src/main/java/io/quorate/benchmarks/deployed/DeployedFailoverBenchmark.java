@@ -1,16 +1,17 @@
 package io.quorate.benchmarks.deployed;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
-import io.quorate.benchmarks.ForkSeed;
-import io.quorate.benchmarks.ParameterRanges;
-import io.quorate.benchmarks.network.NetworkFiles;
+import io.quorate.benchmarks.DeployedMembers;
+import io.quorate.benchmarks.ForkRemark;
+import io.quorate.benchmarks.cluster.Fault;
+import io.quorate.benchmarks.input.Measures.Trait;
+import io.quorate.benchmarks.input.Measures;
+import io.quorate.benchmarks.input.Members;
 import io.quorate.benchmarks.process.ProcessCluster;
-import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.benchmarks.process.ProcessCpuTime;
 import io.quorate.benchmarks.trial.TrialRunner;
 import io.quorate.results.Links;
 import java.util.Comparator;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -30,20 +31,24 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
 
 /**
- * How long are writes impossible when the leader's process is killed? Each member is a process with
- * the settings of {@code examples/}. The time runs from {@code kill -9} until a client over the
- * network has the answer to a command that it sent after that. The killed member then starts again.
+ * How long are writes impossible when the leader's process is killed, or falls silent? Each member
+ * is a process, by default with the settings of {@code examples/}. The time runs from the fault
+ * until a client over the network has the answer to a command that it sent after that. The member
+ * then starts again, or is resumed.
  *
- * <p>Expect some milliseconds with any heap; on JDK 18 to 20 the time in which the kernel frees the
- * {@code touchedMib} of heap comes on top.
+ * <p>After {@code kill -9}, expect some milliseconds with any heap; on JDK 18 to 20 the time in
+ * which the kernel frees the {@code touchedMib} of heap comes on top. After a pause, expect the
+ * time that the failure detector needs.
  */
-@BenchmarkQuestion("How long are writes impossible when the leader's process is killed?")
+@BenchmarkQuestion("How long are writes impossible when the leader's process is killed or paused?")
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
 @Fork(2)
 @Warmup(iterations = 1)
 @Measurement(iterations = 20)
+@Measures(members = Members.PROCESSES, traits = Trait.STOPS_LEADER, headline = "failover",
+        trialSeconds = 13, settings = "check.timeout=30ms", ranges = "fault=kill9|pause")
 public class DeployedFailoverBenchmark {
     /** With this system property set to true, each fork ends by measuring the idle members. */
     public static final String IDLE_COST = "quorate.idleCost";
@@ -88,21 +93,26 @@ public class DeployedFailoverBenchmark {
     @Param({"42"})
     public int seed;
 
+    /** {@code kill9}, or {@code pause}, which closes no link and so is silent. */
+    @Param({"kill9"})
+    public String fault;
+
+    /** Any settings of the members, such as {@code heartbeat=5ms check.interval=20ms}. */
+    @Param({""})
+    public String settings;
+
     private ProcessCluster cluster;
-    private LeaderKillTrial kills;
+    private LeaderFaultTrial faults;
     private TrialRunner trials;
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        ParameterRanges.check(params);
-        final long forkSeed = ForkSeed.ofThisFork(seed);
-        cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(nodes).security(security)
-                .links(Links.ofLabel(links)).driver(driver).touchedHeap((long) touchedMib << 20)
-                .network(NetworkFiles.of(network, roundTripMs), () -> forkSeed)
-                .clientTransport(clientTransport).transport(transport));
+        final DeployedMembers members = new DeployedMembers(params);
+        cluster = new ProcessCluster(members.plan().touchedHeap((long) touchedMib << 20));
         cluster.awaitLeader();
-        kills = new LeaderKillTrial(cluster, forkSeed);
-        trials = new TrialRunner(kills, params, forkSeed);
+        faults = new LeaderFaultTrial(cluster, Fault.ofLabel(fault), members.schedule(),
+                members.seed());
+        trials = new TrialRunner(faults, params, members.seed());
     }
 
     @Setup(Level.Invocation)
@@ -131,12 +141,10 @@ public class DeployedFailoverBenchmark {
     }
 
     private void printIdleCost() {
-        System.out.println("the trials are done; measuring the idle members takes about two more"
-                + " minutes");
         cluster.awaitRest();
         final ProcessCpuTime idle = idleTime();
-        System.out.printf(Locale.ROOT, "the busiest of %d idle members uses %.1f %% of a processor;"
-                + " its JIT compiler uses another %.1f %%, but stops after a few minutes%n",
+        ForkRemark.print("the busiest of %d idle members uses %.1f %% of a processor;"
+                + " its JIT compiler uses another %.1f %%, but stops after a few minutes",
                 nodes, 100.0 * idle.otherNs() / IDLE_NS, 100.0 * idle.compilerNs() / IDLE_NS);
     }
 
@@ -146,7 +154,7 @@ public class DeployedFailoverBenchmark {
             printIdleCost();
         }
         trials.close();
-        kills.close();
+        faults.close();
         try (ProcessCluster ending = cluster) {
             ending.verify();
         }

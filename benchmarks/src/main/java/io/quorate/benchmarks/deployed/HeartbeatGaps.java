@@ -1,10 +1,10 @@
 package io.quorate.benchmarks.deployed;
 
+import io.quorate.benchmarks.ForkRemark;
 import io.quorate.benchmarks.process.Host;
 import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.node.NodeCounter;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -41,7 +41,7 @@ public final class HeartbeatGaps implements AutoCloseable {
     public void report(final String phase) {
         final UUID key = id;
         final long nowNs = System.nanoTime();
-        System.out.printf(Locale.ROOT, "%-24s %5.1f s, longest gap between heartbeats %4d ms%n",
+        ForkRemark.print("%-24s %5.1f s, longest gap between heartbeats %4d ms",
                 phase, (nowNs - reportedNs) / 1e9,
                 host.call(() -> OBSERVERS.get(key).longestNs.getAndSet(0)) / 1_000_000);
         reportedNs = nowNs;

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.deployed;
 
+import io.quorate.benchmarks.ForkRemark;
 import io.quorate.benchmarks.process.ChildProcess;
 import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
@@ -8,7 +9,6 @@ import io.quorate.server.RemoteCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /**
  * Idle TCP clients of the leader, in processes of their own. There they neither disturb the
@@ -50,8 +50,8 @@ final class IdleCrowd implements AutoCloseable {
         for (int left = clients; left > 0; left -= CLIENTS_PER_PROCESS) {
             start(Math.min(left, CLIENTS_PER_PROCESS), leader);
         }
-        System.out.printf(Locale.ROOT, "the leader's memory grew by %.1f KiB for each of %d"
-                + " idle clients%n",
+        ForkRemark.print("the leader's memory grew by %.1f KiB for each of %d"
+                + " idle clients",
                 (leader.memoryBytes() - memoryBytes) / 1024.0 / clients, clients);
     }
 

@@ -1,13 +1,13 @@
 package io.quorate.benchmarks.deployed;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
-import io.quorate.benchmarks.ForkSeed;
-import io.quorate.benchmarks.ParameterRanges;
+import io.quorate.benchmarks.DeployedMembers;
+import io.quorate.benchmarks.ForkRemark;
+import io.quorate.benchmarks.input.Measures;
+import io.quorate.benchmarks.input.Members;
 import io.quorate.benchmarks.load.ClosedLoop;
-import io.quorate.benchmarks.network.NetworkFiles;
 import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
-import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.benchmarks.remote.PutLoadTarget;
 import io.quorate.results.Links;
 import java.util.ArrayList;
@@ -49,6 +49,8 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 @Fork(1)
 @Warmup(iterations = 1)                                  // the second member has not led before
 @Measurement(iterations = 5)
+@Measures(members = Members.PROCESSES, trialSeconds = 28,
+        settings = {"priority.1=3", "priority.2=2", "priority.hold=100ms"})
 public class RestartBenchmark {
     private static final double SHARE = 0.9;
     private static final int PAYLOAD = 32;
@@ -73,6 +75,10 @@ public class RestartBenchmark {
     @Param({"0"})
     public int roundTripMs;
 
+    /** Any settings of the members, such as {@code heartbeat=5ms check.interval=20ms}. */
+    @Param({""})
+    public String settings;
+
     private final List<Long> usualRates = new ArrayList<>();
     private ProcessCluster cluster;
     private MemberProcess restarted;
@@ -82,10 +88,7 @@ public class RestartBenchmark {
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        ParameterRanges.check(params);
-        cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(3).set("priority.1", "3")
-                .set("priority.2", "2").set("priority.hold", "100ms").links(Links.ofLabel(links))
-                .network(NetworkFiles.of(network, roundTripMs), ForkSeed::ofDefaultRun)
+        cluster = new ProcessCluster(new DeployedMembers(params).plan()
                 .launcher(host -> ServerLauncher.prepared(host, "on").command()));
         restarted = cluster.member(1);
         cluster.awaitLeader();
@@ -141,7 +144,7 @@ public class RestartBenchmark {
 
     @TearDown(Level.Trial)
     public void stop() {
-        System.out.printf(Locale.ROOT, "the usual rate was %,d commits/s%n", usualRate);
+        ForkRemark.print("the usual rate was %,d commits/s", usualRate);
         loop.drain();
         target.verify();
         target.close();

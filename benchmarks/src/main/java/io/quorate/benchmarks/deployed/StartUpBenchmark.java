@@ -1,10 +1,11 @@
 package io.quorate.benchmarks.deployed;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
-import io.quorate.benchmarks.ParameterRanges;
+import io.quorate.benchmarks.DeployedMembers;
+import io.quorate.benchmarks.input.Measures;
+import io.quorate.benchmarks.input.Members;
 import io.quorate.benchmarks.process.Host;
 import io.quorate.benchmarks.process.ProcessCluster;
-import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.results.Links;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
@@ -37,8 +38,9 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 @Fork(1)
 @Warmup(iterations = 1)
 @Measurement(iterations = 5)
+@Measures(members = Members.PROCESSES, trialSeconds = 6,
+        notOnHosts = "its time would include the requests that set up each host")
 public class StartUpBenchmark {
-    private static final int MEMBERS = 3;
 
     @Param({"on", "off"})
     public String archive;
@@ -47,19 +49,23 @@ public class StartUpBenchmark {
     @Param({"hosts"})
     public String links;
 
+    /** Any settings of the members, such as {@code heartbeat=5ms check.interval=20ms}. */
+    @Param({""})
+    public String settings;
+
+    private DeployedMembers members;
     private ServerLauncher launcher;
     private ProcessCluster cluster;
 
     @Setup(Level.Trial)
     public void prepare(final BenchmarkParams params) {
-        ParameterRanges.check(params);
+        members = new DeployedMembers(params);
         launcher = ServerLauncher.prepared(Host.LOOPBACK, archive);
     }
 
     @Benchmark
     public void firstPut() {
-        cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(MEMBERS)
-                .links(Links.ofLabel(links)).launcher(host -> launcher.command()));
+        cluster = new ProcessCluster(members.plan().launcher(host -> launcher.command()));
         launcher.run("client", cluster.remote().file().toString(), "--timeout", "60s",
                 "put", "key", "1");
     }

@@ -3,6 +3,7 @@ package io.quorate.benchmarks.input;
 import io.quorate.results.Links;
 import io.quorate.results.network.Network;
 import io.quorate.results.run.PeerSeries;
+import io.quorate.results.run.Spellings;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,7 @@ public final class JmhParamsConverter {
             Map.entry("evidence", "timeout"), Map.entry("batch", "64"),
             Map.entry("driver", "auto"), Map.entry("layout", PeerSeries.ONLY_LAYOUT),
             Map.entry("clientTransport", "same"), Map.entry("idleClients", "0"),
+            Map.entry("calmMs", "0"),
             Map.entry(Network.KEY, Network.NONE.name()));
 
     private static final String DIR = "dir";
@@ -29,11 +31,11 @@ public final class JmhParamsConverter {
     private JmhParamsConverter() {
     }
 
-    /** The parameters by name, in the order of their names. */
+    /** The parameters by name, in the order of their names; each setting is one of its own. */
     public static Map<String, String> of(final BenchmarkParams params) {
         final Map<String, String> map = new TreeMap<>();
         params.getParamsKeys().forEach(key -> map.put(key, params.getParam(key)));
-        return map;
+        return Spellings.unpacked(map);
     }
 
     /** A file name that differs for any two sets of parameters. */

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.load;
 
+import io.quorate.benchmarks.input.Declaration;
 import io.quorate.benchmarks.input.JmhParamsConverter;
 import io.quorate.benchmarks.noise.NoiseProfiler;
 import io.quorate.results.run.RunPart;
@@ -25,10 +26,15 @@ public final class RecordedClosedLoop implements AutoCloseable {
         commandsPerCall = params.getOpsPerInvocation();
     }
 
-    /** Records the latencies of a new {@link ClosedLoop}. */
-    public RecordedClosedLoop(final String histogram, final BenchmarkParams params,
-            final LoadTarget target, final int window, final int payload) {
-        this(histogram, params, new ClosedLoop(target, window, payload));
+    /** Records latencies under the name that the benchmark declares. */
+    public RecordedClosedLoop(final BenchmarkParams params, final TimedLoadLoop loop) {
+        this(Declaration.of(params.getBenchmark()).histogram(), params, loop);
+    }
+
+    /** Does so for a new {@link ClosedLoop}. */
+    public RecordedClosedLoop(final BenchmarkParams params, final LoadTarget target,
+            final int window, final int payload) {
+        this(params, new ClosedLoop(target, window, payload));
     }
 
     /** Begins an iteration, once the load is steady. */

@@ -2,9 +2,11 @@ package io.quorate.benchmarks.micro;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.ParameterRanges;
+import io.quorate.benchmarks.input.Measures;
 import io.quorate.port.LogStorage;
 import io.quorate.port.Outbound;
 import io.quorate.port.Storage;
+import io.quorate.raft.Configuration;
 import io.quorate.raft.Raft;
 import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Role;
@@ -39,8 +41,9 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  */
 @BenchmarkQuestion(
         "What does the protocol alone cost per command, without disk, network or threads?")
+@Measures(ranges = "nodes=1.." + Configuration.VOTERS_MAX)
 public class CoreStepBenchmark extends MicroBenchmark {
-    static final int STEP = ParameterRanges.CORE_STEP_COMMANDS;
+    static final int STEP = 64;
 
     private static final long CLUSTER = 1;
     private static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(100);
@@ -130,6 +133,7 @@ public class CoreStepBenchmark extends MicroBenchmark {
 
     @Benchmark
     @OperationsPerInvocation(STEP)
+    @Measures(ranges = "batch=1|2|4|8|16|32|64")
     public long commit() {
         long last = 0;
         for (int done = 0; done < STEP; done += batch) {
@@ -164,6 +168,7 @@ public class CoreStepBenchmark extends MicroBenchmark {
 
     @Benchmark
     @OperationsPerInvocation(STEP)
+    @Measures(ignores = {"batch", "nodes"})
     public long append() {
         for (int i = 0; i < STEP; i++) {
             log.append(1, 1, command, 0, payload);

@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.micro;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
+import io.quorate.benchmarks.input.Measures;
 import io.quorate.wire.AppendEntries;
 import io.quorate.wire.EntryFrame;
 import io.quorate.wire.EntryType;
@@ -17,6 +18,7 @@ import org.openjdk.jmh.annotations.Setup;
  */
 @BenchmarkQuestion(
         "What does it cost to encode and validate an entry and the message that carries it?")
+@Measures(ranges = "payload=0..")
 public class FrameBenchmark extends MicroBenchmark {
     private static final long CLUSTER = 7;
 
@@ -52,6 +54,7 @@ public class FrameBenchmark extends MicroBenchmark {
     }
 
     @Benchmark
+    @Measures(ignores = "payload")
     public int encodeHead() {
         written.term(1).prev(++index, 1).commitIndex(index).round(index).promiseNs(0);
         written.seal(0);
@@ -60,6 +63,7 @@ public class FrameBenchmark extends MicroBenchmark {
 
     /** Checks the message before reading it, as a node does. */
     @Benchmark
+    @Measures(ignores = "payload")
     public long decodeHead() {
         final int length = written.fixedLength();
         if (Message.validate(written.buffer(), 0, length, CLUSTER) != Message.Validity.SOUND) {

@@ -2,6 +2,7 @@ package io.quorate.benchmarks.micro;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.ParameterRanges;
+import io.quorate.benchmarks.input.Measures;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.node.Answer;
@@ -42,8 +43,9 @@ import org.openjdk.jmh.infra.Control;
         "How many requests a second can a member's thread answer for other threads?")
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
+@Measures(ranges = {"payload=8..1048576", "producers=1.." + HandOffBenchmark.PRODUCERS_MAX})
 public class HandOffBenchmark extends MicroBenchmark {
-    static final int PRODUCERS_MAX = ParameterRanges.HAND_OFF_PRODUCERS_MAX;
+    static final int PRODUCERS_MAX = 4;
 
     private static final int WINDOW = 256;
     private static final long REST_NS = TimeUnit.MILLISECONDS.toNanos(1);

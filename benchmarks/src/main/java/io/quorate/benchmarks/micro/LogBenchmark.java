@@ -3,6 +3,7 @@ package io.quorate.benchmarks.micro;
 import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.ForkSeed;
 import io.quorate.benchmarks.ParameterRanges;
+import io.quorate.benchmarks.input.Measures;
 import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.node.Adapters;
 import io.quorate.port.Durability;
@@ -30,8 +31,9 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * the copy of as many bytes.
  */
 @BenchmarkQuestion("What does it cost to append and read a log entry, in memory and in files?")
+@Measures(ranges = "batch=1|2|4|8|16|32|64|128")
 public class LogBenchmark extends MicroBenchmark {
-    static final int ENTRIES = ParameterRanges.LOG_ENTRIES;
+    static final int ENTRIES = 128;
 
     private static final int READ = 64;
     private static final int KEPT = 1 << 16;
@@ -107,6 +109,7 @@ public class LogBenchmark extends MicroBenchmark {
     /** Encodes and copies runs of entries: the work of {@link #appendRun} without the log. */
     @Benchmark
     @OperationsPerInvocation(ENTRIES)
+    @Measures(ignores = "storage")
     public UnsafeBuffer writeRunAndCopy() {
         for (int begun = 0; begun < ENTRIES; begun += batch) {
             copied.putBytes(0, run, 0, writeRun(begun));

@@ -1,5 +1,7 @@
 package io.quorate.benchmarks.micro;
 
+import io.quorate.benchmarks.input.Measures;
+import io.quorate.benchmarks.input.Members;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -17,5 +19,6 @@ import org.openjdk.jmh.annotations.Warmup;
 @Fork(3)
 @Warmup(iterations = 3, time = 1)
 @Measurement(iterations = 5, time = 1)
+@Measures(members = Members.NONE, ranges = "payload=0..1048576")
 public abstract class MicroBenchmark {
 }

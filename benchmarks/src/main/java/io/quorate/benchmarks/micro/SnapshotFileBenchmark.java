@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.micro;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
+import io.quorate.benchmarks.input.Measures;
 import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.node.Adapters;
 import io.quorate.port.Durability;
@@ -122,6 +123,7 @@ public class SnapshotFileBenchmark extends MicroBenchmark {
     }
 
     @Benchmark
+    @Measures(ignores = "storage")
     public UnsafeBuffer copy() {
         for (int at = 0; at < mebibytes << 20; at += SLICE_BYTES) {
             copied.putBytes(0, slice, 0, SLICE_BYTES);

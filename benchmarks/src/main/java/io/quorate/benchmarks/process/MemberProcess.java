@@ -40,6 +40,7 @@ public final class MemberProcess extends ChildProcess {
         if (clock != null) {
             environment().putAll(clock.environment());
         }
+        plan.flagsForLauncher().forEach(this::addJvmFlag);
     }
 
     /** The path of one of a member's files. */
@@ -52,14 +53,16 @@ public final class MemberProcess extends ChildProcess {
         host().write(file, settings + "directory = " + ProcessClusterPlan.quoted(directory) + "\n");
     }
 
-    /**
-     * Gives the member a hosts file of its own. The flag goes into the environment, because the
-     * server's launcher takes none on its command line.
-     */
+    /** Gives the member a hosts file of its own. */
     void resolveNamesBy(final String hosts) {
         final Path names = directory.resolveSibling(directory.getFileName() + ".hosts");
         host().write(names, hosts);
-        environment().merge("JDK_JAVA_OPTIONS", "\"-Djdk.net.hosts.file=" + names + "\"",
+        addJvmFlag("-Djdk.net.hosts.file=" + names);
+    }
+
+    /** The flag goes into the environment, as the server's launcher takes none as an argument. */
+    private void addJvmFlag(final String flag) {
+        environment().merge("JDK_JAVA_OPTIONS", '"' + flag + '"',
                 (given, added) -> given + " " + added);
     }
 

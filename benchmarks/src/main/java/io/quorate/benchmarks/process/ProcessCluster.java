@@ -200,9 +200,9 @@ public final class ProcessCluster implements ClusterUnderTest {
     }
 
     /**
-     * Waits until all members follow the leader, have applied what it had committed, and use less
-     * than 5 % of a processor each. A member that has just started still compiles its code, which
-     * slows the others.
+     * Waits until all members follow the leader, have applied what it had committed, and are at
+     * rest. A member that has just started still compiles its code, which slows the others. One at
+     * rest uses less than 5 % of a processor, or with short intervals more, but hardly compiles.
      */
     public void awaitRest() {
         final long committed = awaitLeader().counter(NodeCounter.COMMIT_INDEX);
@@ -210,8 +210,10 @@ public final class ProcessCluster implements ClusterUnderTest {
                 () -> members.stream().allMatch(member -> member.runs()
                         && member.counter(NodeCounter.LEADER) != 0
                         && member.counter(NodeCounter.APPLIED_INDEX) >= committed));
-        await("all members are idle",
-                () -> ProcessCpuTime.ofBusiest(this, SECOND_NS).allNs() < SECOND_NS / 20);
+        await("all members are idle", () -> {
+            final ProcessCpuTime time = ProcessCpuTime.ofBusiest(this, SECOND_NS);
+            return time.allNs() < SECOND_NS / 20 || time.compilerNs() < time.otherNs() / 10;
+        });
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.process;
 
 import io.quorate.benchmarks.cluster.Fault;
+import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.benchmarks.input.ParameterLabels;
 import io.quorate.results.Links;
 import io.quorate.results.network.Network;
@@ -32,11 +33,6 @@ import java.util.stream.Stream;
 public final class ProcessClusterPlan {
     /** Clients use the transport of the members. */
     public static final String SAME = "same";
-    /** The heartbeat interval of {@link #ofExamples}. */
-    public static final int HEARTBEAT_MS = 50;
-    /** The shortest election timeout of {@link #ofExamples}. */
-    public static final int ELECTION_TIMEOUT_MS = 500;
-
     private static final String TCP_OFFSET = "transport." + TcpSettings.OFFSET;
     private static final int CLIENTS_BY_DEFAULT = 5_000;     // half of session.max
     private static final long SMALL_HEAP = 128 << 20;    // what a node is given at least
@@ -70,10 +66,9 @@ public final class ProcessClusterPlan {
      * members' transport, unless {@link #clientTransport} chooses another.
      */
     public static ProcessClusterPlan ofExamples(final int voters) {
-        return new ProcessClusterPlan(voters).set("durability", "page-cache")
-                .set("heartbeat", HEARTBEAT_MS + "ms")
-                .set("election-timeout", ELECTION_TIMEOUT_MS + "ms..1s").set("detector.link", "tcp")
-                .set(TCP_OFFSET, "1000").clientTransport(SAME);
+        final ProcessClusterPlan plan = new ProcessClusterPlan(voters).clientTransport(SAME);
+        MemberSettings.OF_EXAMPLES.forEach(plan::set);
+        return plan;
     }
 
     /** Sets the members' transport. Call it last, as it drops the options of the other one. */
@@ -113,6 +108,18 @@ public final class ProcessClusterPlan {
     public ProcessClusterPlan set(final String key, final String value) {
         common.put(key, value);
         return this;
+    }
+
+    /** Sets these keys, and makes the keys for {@code security}. Call it last. */
+    public ProcessClusterPlan settings(final Map<String, String> settings) {
+        common.putAll(settings);
+        clientTransport = settings.getOrDefault("transport.client", clientTransport);
+        common.keySet().removeAll(List.of("security", "transport.client"));
+        security(settings.getOrDefault("security", "off"));
+        if (!hasKeys) {
+            common.remove("security.clients");
+        }
+        return settings.containsKey("transport") ? transport(settings.get("transport")) : this;
     }
 
     /** Puts the members on these links, and sets the datagram length of members and clients. */
@@ -269,7 +276,10 @@ public final class ProcessClusterPlan {
     List<String> flags(final Host host) {
         final List<String> all = new ArrayList<>();
         if (hasSmallHeap) {
-            all.addAll(List.of("-XX:+UseSerialGC", "-Xmx" + Math.max(SMALL_HEAP, touchedBytes)));
+            if (flags.stream().noneMatch(flag -> flag.matches("-XX:\\+Use\\w+GC"))) {
+                all.add("-XX:+UseSerialGC");
+            }
+            all.add("-Xmx" + Math.max(SMALL_HEAP, touchedBytes));
         }
         if (touchedBytes > 0) {
             all.addAll(List.of("-Xms" + touchedBytes, "-XX:+AlwaysPreTouch"));
@@ -279,6 +289,11 @@ public final class ProcessClusterPlan {
         }
         all.addAll(flags);
         return all;
+    }
+
+    /** The flags that a launcher must find in its environment; none without a launcher. */
+    List<String> flagsForLauncher() {
+        return launcher == null ? List.of() : flags;
     }
 
     /** The command line of the member with that file of settings. */

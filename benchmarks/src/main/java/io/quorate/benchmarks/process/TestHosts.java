@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
@@ -130,6 +131,14 @@ public final class TestHosts implements AutoCloseable {
      * @throws BadInputException if test hosts were asked for and cannot be made
      */
     public static Links orLoopback(final boolean isAsked, final PrintWriter out) {
+        return orLoopback(isAsked, note -> {
+            out.println("note: " + note);
+            out.flush();
+        });
+    }
+
+    /** Does the same, but hands the reason to {@code notes}. */
+    public static Links orLoopback(final boolean isAsked, final Consumer<String> notes) {
         try {
             if (!isOnClient()) {
                 new TestHosts(1).close();
@@ -141,8 +150,7 @@ public final class TestHosts implements AutoCloseable {
                 throw new BadInputException(why + "; run as root, allow user namespaces, or use the"
                         + " links 'loopback'", e);
             }
-            out.println("note: " + why + ", so this run uses " + Links.LOOPBACK.description());
-            out.flush();
+            notes.accept(why + ", so this run uses " + Links.LOOPBACK.description());
             return Links.LOOPBACK;
         }
     }

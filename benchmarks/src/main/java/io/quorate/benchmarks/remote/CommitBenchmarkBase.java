@@ -20,22 +20,16 @@ public abstract class CommitBenchmarkBase extends ClientBenchmarkBase {
     @Param({"1", "64", "1024"})
     public int window;
 
-    private final String histogram;
     private int perCall;
 
-    /** Records latencies in histograms of that name. */
-    protected CommitBenchmarkBase(final String histogram) {
-        this.histogram = histogram;
-    }
-
     /** Connects to the cluster to measure, which it may have to start. */
-    protected abstract PutLoadTarget open();
+    protected abstract PutLoadTarget open(BenchmarkParams params);
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
         perCall = ClusterParams.perCall(params, REQUESTS);
-        target = open();
-        loop = new RecordedClosedLoop(histogram, params, target, window, payload);
+        target = open(params);
+        loop = new RecordedClosedLoop(params, target, window, payload);
     }
 
     @Benchmark

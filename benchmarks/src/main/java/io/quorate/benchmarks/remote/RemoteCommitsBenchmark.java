@@ -1,7 +1,10 @@
 package io.quorate.benchmarks.remote;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
+import io.quorate.benchmarks.input.Measures;
+import io.quorate.benchmarks.input.Members;
 import org.openjdk.jmh.annotations.Param;
+import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
  * How many commands a second does a cluster that runs elsewhere commit, and how long does each
@@ -13,16 +16,13 @@ import org.openjdk.jmh.annotations.Param;
  */
 @BenchmarkQuestion(
         "How many commands a second does a remote cluster commit, and how long does each take?")
+@Measures(members = Members.RUNNING, histogram = "remote-commit")
 public class RemoteCommitsBenchmark extends CommitBenchmarkBase {
     @Param({""})
     public String cluster;
 
-    public RemoteCommitsBenchmark() {
-        super("remote-commit");
-    }
-
     @Override
-    protected PutLoadTarget open() {
+    protected PutLoadTarget open(final BenchmarkParams params) {
         return new PutLoadTarget(cluster(cluster), window, payload);
     }
 }

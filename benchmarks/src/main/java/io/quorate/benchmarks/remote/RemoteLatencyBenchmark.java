@@ -1,6 +1,8 @@
 package io.quorate.benchmarks.remote;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
+import io.quorate.benchmarks.input.Measures;
+import io.quorate.benchmarks.input.Members;
 import io.quorate.benchmarks.load.RecordedClosedLoop;
 import io.quorate.benchmarks.load.RecordedOpenLoop;
 import java.util.concurrent.TimeUnit;
@@ -25,6 +27,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
         "How long does a commit take in a remote cluster when commands arrive at a fixed rate?")
 @BenchmarkMode(Mode.SampleTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
+@Measures(members = Members.RUNNING, histogram = "remote-open")
 public class RemoteLatencyBenchmark extends ClientBenchmarkBase {
     private static final int WINDOW = 1024;
 
@@ -44,7 +47,7 @@ public class RemoteLatencyBenchmark extends ClientBenchmarkBase {
         target = new PutLoadTarget(cluster(cluster), WINDOW, payload);
         target.watchClock();
         client = new RecordedOpenLoop(target, rate, WINDOW, payload);
-        loop = new RecordedClosedLoop("remote-open", params, client);
+        loop = new RecordedClosedLoop(params, client);
     }
 
     @Setup(Level.Invocation)

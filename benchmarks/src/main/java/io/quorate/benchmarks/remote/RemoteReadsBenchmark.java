@@ -1,6 +1,8 @@
 package io.quorate.benchmarks.remote;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
+import io.quorate.benchmarks.input.Measures;
+import io.quorate.benchmarks.input.Members;
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.load.RecordedClosedLoop;
 import io.quorate.node.ReadLevel;
@@ -20,6 +22,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * by a round.
  */
 @BenchmarkQuestion("How many reads a second does a remote cluster answer at each level?")
+@Measures(members = Members.RUNNING, histogram = "remote-read", ranges = "window=1..16384")
 public class RemoteReadsBenchmark extends ClientBenchmarkBase {
     @Param({""})
     public String cluster;
@@ -37,7 +40,7 @@ public class RemoteReadsBenchmark extends ClientBenchmarkBase {
     public void start(final BenchmarkParams params) {
         target = new GetLoadTarget(cluster(cluster),
                 ReadLevel.valueOf(level.toUpperCase(Locale.ROOT)), member, window);
-        loop = new RecordedClosedLoop("remote-read", params, target, window,
+        loop = new RecordedClosedLoop(params, target, window,
                 ClosedLoop.PAYLOAD_MIN);
     }
 

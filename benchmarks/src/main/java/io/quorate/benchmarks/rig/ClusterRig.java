@@ -12,7 +12,6 @@ import io.quorate.client.QuorateClient;
 import io.quorate.node.Answer;
 import io.quorate.node.AnswerHandler;
 import io.quorate.node.Health;
-import io.quorate.node.HealthLimits;
 import io.quorate.node.Outcome;
 import io.quorate.node.Submitter;
 import io.quorate.wire.ClientRequest;
@@ -231,9 +230,7 @@ public final class ClusterRig extends RigMembersView implements ClusterUnderTest
      * election.
      */
     public void awaitHealthy(final Runnable load) {
-        final long quietNs = HealthLimits.of(
-                TimeUnit.MILLISECONDS.toNanos(config.electionTimeoutMinMs()),
-                TimeUnit.MILLISECONDS.toNanos(config.electionTimeoutMaxMs())).quietNs();
+        final long quietNs = config.member().health().quietNs();
         await("all members to be healthy", quietNs + timeoutNs(), () -> {
             load.run();
             return members.stream()

@@ -1,6 +1,5 @@
 package io.quorate.benchmarks.rig;
 
-import io.quorate.Idle;
 import io.quorate.liveness.TcpLiveness;
 import io.quorate.node.Clocks;
 import io.quorate.node.HealthLimits;
@@ -39,6 +38,7 @@ public final class Member implements Agent {
     private static final long PURGE_STEP = 1 << 16;         // indexes between two purges
     /** Keeps entries before a snapshot, so that no follower that lags a little is sent one. */
     private static final SnapshotPolicy ON_REQUEST = new SnapshotPolicy(0, 0, 0, PURGE_STEP / 2);
+    private static final String SNAPSHOTS = "snapshot.";
     private static final ErrorHandler KEPT_BY_THE_NODE = error -> {};
 
     final MemberFaults faults = new MemberFaults();
@@ -65,6 +65,7 @@ public final class Member implements Agent {
         this.seeds = seeds;
         this.parts = parts;
         hasFaults = parts.customizer.hasFaults();
+        isPurgedBySnapshots = parts.config.isGiven(SNAPSHOTS);
         history = new RecordingStateMachine(id());
         machine = parts.config.ballastBytes() == 0 ? history
                 : new PaddedStateMachine(history, parts.config.ballastBytes());
@@ -86,14 +87,13 @@ public final class Member implements Agent {
     private void open(final Storage storage, final Transport transport) {
         final RaftConfig config = parts.raftConfig(id, seeds.nextLong());
         final IngressConfig limits = parts.ingress();
-        final HealthLimits health = parts.customizer.health(
-                HealthLimits.of(config.electionTimeoutNsMin(), config.electionTimeoutNsMax()));
+        final HealthLimits health = parts.health();
         log = storage.log();
         purgedTo = 0;
         events.forget();
         counters = NodeCounters.inMemory();
-        node = new NodeAgent(config, limits, machine == history ? ON_REQUEST : SnapshotPolicy.OFF,
-                storage, transport, parts.customizer.machine(id(), machine),
+        node = new NodeAgent(config, limits, snapshots(), storage, transport,
+                parts.customizer.machine(id(), machine),
                 hasFaults ? faults.clocks() : Clocks.system(), counters);
         node.watchHealth(health);
         node.watchHeap(HeapGauge.ofJvm(limits.admission().heapPercent()));
@@ -106,10 +106,16 @@ public final class Member implements Agent {
         isCrashed = false;
     }
 
+    private SnapshotPolicy snapshots() {
+        return parts.config.isGiven(SNAPSHOTS) ? parts.config.member().snapshots()
+                : machine == history ? ON_REQUEST : SnapshotPolicy.OFF;
+    }
+
     /** Runs the member on a thread of its own, unless the rig's members are inline. */
     void startThread() {
         if (!parts.config.isInline()) {
-            runner = new AgentRunner(Idle.BACKOFF.strategy(), KEPT_BY_THE_NODE, null, this);
+            runner = new AgentRunner(parts.config.member().idle().strategy(), KEPT_BY_THE_NODE,
+                    null, this);
             AgentRunner.startOnThread(runner, task -> {
                 final Thread thread = new Thread(task);
                 thread.setDaemon(true);

@@ -5,7 +5,6 @@ import io.quorate.node.HealthLimits;
 import io.quorate.node.IngressConfig;
 import io.quorate.port.StateMachine;
 import io.quorate.raft.RaftConfig;
-import java.util.concurrent.TimeUnit;
 
 /** Replaces the state machine and settings of a rig's members, beyond what parameters can say. */
 public interface RigCustomizer {
@@ -33,6 +32,16 @@ public interface RigCustomizer {
                                 usual.standAfter());
             }
         };
+    }
+
+    /** Returns the settings of {@code wanted}, with the ids, members and seed of {@code own}. */
+    static RaftConfig withSettingsOf(final RaftConfig wanted, final RaftConfig own) {
+        return RaftConfig.of(own.clusterId(), own.self(), own.configuration(), wanted.heartbeatNs(),
+                wanted.electionTimeoutNsMin(), wanted.electionTimeoutNsMax(), own.seed())
+                .withPromise(wanted.promiseNs())
+                .withLimits(wanted.windowMessages(), wanted.windowBytes(), wanted.maxUncommitted())
+                .withLeading(wanted.leasePercent(), wanted.preferenceHoldNs())
+                .with(wanted.detection());
     }
 
     /**
@@ -64,8 +73,8 @@ public interface RigCustomizer {
     }
 
     /** The interval of the disk probe; 0 for none. */
-    default long probeNs(final HealthLimits health) {
-        return health.diskNs() == 0 ? 0 : TimeUnit.SECONDS.toNanos(1);
+    default long probeNs(final long usual) {
+        return usual;
     }
 
     /** Whether to keep the whole log, because members restart without snapshots. */

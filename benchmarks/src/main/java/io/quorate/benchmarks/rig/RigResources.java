@@ -9,7 +9,6 @@ import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
 import io.quorate.liveness.TcpLiveness;
 import io.quorate.node.Adapters;
-import io.quorate.node.AdmissionLimits;
 import io.quorate.node.FileProbe;
 import io.quorate.node.FreePorts;
 import io.quorate.node.HealthLimits;
@@ -29,15 +28,12 @@ import io.quorate.storage.memory.MemoryVoteStore;
 import io.quorate.transport.aeron.AeronDriver;
 import io.quorate.transport.aeron.AeronTransportFactory;
 import io.quorate.wire.EntryFrame;
-import io.quorate.wire.SessionEntry;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import org.agrona.BitUtil;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
@@ -46,10 +42,6 @@ import org.agrona.concurrent.YieldingIdleStrategy;
  * between them. Opens each member's parts from these.
  */
 final class RigResources implements AutoCloseable {
-    private static final int SEGMENT_BYTES = 64 << 20;
-    /** For members with ballast, so that snapshots soon shorten their logs. */
-    private static final int SHORT_SEGMENT_BYTES = 4 << 20;
-
     final RigConfig config;
     final RigCustomizer customizer;
     final LeadersByTerm leaders = new LeadersByTerm();
@@ -103,21 +95,29 @@ final class RigResources implements AutoCloseable {
 
     /** The configuration of a member's Raft core, which begins with all voters and observers. */
     RaftConfig raftConfig(final int member, final long seed) {
+        final Map<Integer, Integer> priorities = config.member().roles().priorities();
         final Configuration founders = Configuration.of(peers.stream().limit(config.members())
-                .map(peer -> Configuration.Member.of(peer.id(), peer.id() <= config.nodes()
-                        ? MemberRole.VOTER : MemberRole.OBSERVER, peer.address()))
-                .toList());
-        return customizer.config(RaftConfig.of(clusterId, member, founders,
-                TimeUnit.MILLISECONDS.toNanos(config.heartbeatMs()),
-                TimeUnit.MILLISECONDS.toNanos(config.electionTimeoutMinMs()),
-                TimeUnit.MILLISECONDS.toNanos(config.electionTimeoutMaxMs()), seed)
-                .with(config.detection()));
+                .map(peer -> {
+                    final MemberRole role =
+                            peer.id() <= config.nodes() ? MemberRole.VOTER : MemberRole.OBSERVER;
+                    return new Configuration.Member(peer.id(), 0, role, role,
+                            priorities.getOrDefault(peer.id(), Configuration.DEFAULT_PRIORITY),
+                            peer.address());
+                }).toList());
+        final RaftConfig wanted = config.member().raft();
+        return customizer.config(RigCustomizer.withSettingsOf(wanted, RaftConfig.of(clusterId,
+                member, founders, wanted.heartbeatNs(), wanted.electionTimeoutNsMin(),
+                wanted.electionTimeoutNsMax(), seed)));
     }
 
     IngressConfig ingress() {
-        final IngressConfig usual = IngressConfig.of(config.payload(), 0);
-        return customizer.ingress(
-                config.hasBreakers() ? usual.with(AdmissionLimits.usual()) : usual);
+        return customizer.ingress(config.member().ingress());
+    }
+
+    /** The members' health limits. If any is given, all are as in a node. */
+    HealthLimits health() {
+        final HealthLimits ofNode = config.member().health();
+        return config.isGiven("health.") ? ofNode : customizer.health(ofNode);
     }
 
     /** Opens a member's storage; storage in memory is kept for its next start. */
@@ -129,7 +129,7 @@ final class RigResources implements AutoCloseable {
         }
         final Storage storage = storages.open(new StorageFactory.Settings(
                 files(member), clusterId, member, config.durability(), isFirst,
-                segmentBytes(), longestPayload()));
+                config.member().disk().segmentBytes(), config.entryBytes()));
         if (config.durability() == Durability.MEMORY) {
             inMemory.put(member, storage);
         }
@@ -138,7 +138,8 @@ final class RigResources implements AutoCloseable {
 
     /** Opens the probe of a member's disk, if the customizer asks for one. */
     DiskProbe probe(final int member, final HealthLimits health, final MemberFaults faults) {
-        final long probeNs = customizer.probeNs(health);
+        final long probeNs =
+                customizer.probeNs(health.diskNs() == 0 ? 0 : config.member().disk().probeNs());
         return probeNs == 0 || config.durability() == Durability.MEMORY ? DiskProbe.NONE
                 : new FileProbe("quorate-probe-" + member, probeNs, faults.stalling(
                         FileProbe.file(files(member), config.durability() == Durability.FSYNC)));
@@ -152,19 +153,8 @@ final class RigResources implements AutoCloseable {
     Transport transport(final int member) {
         final Transport bare = transports.open(new TransportFactory.Settings(config.transport(),
                 clusterId, member, peers, config.transportOptions(),
-                EntryFrame.frameLength(longestPayload())));
+                EntryFrame.frameLength(config.entryBytes())));
         return customizer.hasFaults() ? network.over(member, bare) : bare;
-    }
-
-    /** Chronicle Queue limits an entry to a little less than a quarter of a segment. */
-    private int segmentBytes() {
-        final long neededBytes = BitUtil.findNextPositivePowerOfTwo(5L * longestPayload());
-        return config.ballastBytes() == 0 ? SEGMENT_BYTES
-                : (int) Math.min(SEGMENT_BYTES, Math.max(SHORT_SEGMENT_BYTES, neededBytes));
-    }
-
-    private int longestPayload() {
-        return Math.max(config.payload() + SessionEntry.HEAD_LENGTH, 4096);
     }
 
     /** Opens a member's TCP links to the others. */

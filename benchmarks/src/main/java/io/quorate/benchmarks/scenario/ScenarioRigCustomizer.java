@@ -42,15 +42,7 @@ final class ScenarioRigCustomizer implements RigCustomizer {
 
     @Override
     public RaftConfig config(final RaftConfig usual) {
-        final RaftConfig wanted = config.raft();
-        return RaftConfig.of(usual.clusterId(), usual.self(), usual.configuration(),
-                wanted.heartbeatNs(), wanted.electionTimeoutNsMin(),
-                wanted.electionTimeoutNsMax(), usual.seed())
-                .withPromise(wanted.promiseNs())
-                .withLimits(wanted.windowMessages(), wanted.windowBytes(),
-                        wanted.maxUncommitted())
-                .withLeading(wanted.leasePercent(), wanted.preferenceHoldNs())
-                .with(wanted.detection());
+        return RigCustomizer.withSettingsOf(config.raft(), usual);
     }
 
     @Override
@@ -64,7 +56,7 @@ final class ScenarioRigCustomizer implements RigCustomizer {
     }
 
     @Override
-    public long probeNs(final HealthLimits health) {
+    public long probeNs(final long usual) {
         return config.isDiskAsked() ? config.disk().probeNs() : 0;
     }
 

@@ -60,6 +60,11 @@ public final class ElectionTrial implements RepeatableTrial {
         }
     }
 
+    @Override
+    public Map<Measure, Long> counts() {
+        return start.counts();
+    }
+
     /** Causes the election; returns when a member has received a message of the new leader. */
     @Override
     public void perform() {

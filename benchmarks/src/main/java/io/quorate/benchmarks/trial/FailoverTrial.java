@@ -2,11 +2,14 @@ package io.quorate.benchmarks.trial;
 
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.cluster.FaultStrength;
+import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.Member;
 import io.quorate.benchmarks.rig.RigConfig;
-import io.quorate.detector.DetectorKind;
 import io.quorate.detector.DetectorSettings;
+import io.quorate.node.NodeConfig;
+import io.quorate.node.Units;
+import io.quorate.results.network.Network;
 import io.quorate.results.run.Measure;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -37,8 +40,7 @@ public final class FailoverTrial implements RepeatableTrial {
         this.rig = rig;
         this.fault = fault;
         requireFailoverPossible(rig.config());
-        strength = FaultStrength.crippling(fault,
-                TimeUnit.MILLISECONDS.toNanos(rig.config().electionTimeoutMaxMs()));
+        strength = FaultStrength.crippling(fault, rig.config().timing().electionTimeoutNsMax());
         client = new OpenLoopClient(rig, ratePerSecond);
         start = new TrialStartWaiter(rig, ratePerSecond, seed);
     }
@@ -51,38 +53,27 @@ public final class FailoverTrial implements RepeatableTrial {
      */
     public static void requireFailoverPossible(final RigConfig config) {
         requireMajorityWithoutOne(config.nodes());
-        requireRoundTripFits(config);
+        requireRoundTripFits(config.timing(), config.network(), config.nodes() + config.spares());
     }
 
     /** Refuses a round trip that is too long to elect or to keep a leader. */
-    public static void requireRoundTripFits(final RigConfig config) {
-        requireAboveRoundTrip(config, "electionTimeoutMinMs", config.electionTimeoutMinMs(),
-                "a leader steps down before its followers can answer");
-        if (TimeUnit.MILLISECONDS.toNanos(config.electionTimeoutMinMs() - config.heartbeatMs())
-                <= config.roundTripNs()) {
-            throw new IllegalArgumentException("electionTimeoutMinMs="
-                    + config.electionTimeoutMinMs() + " must be above heartbeatMs="
-                    + config.heartbeatMs() + " plus " + roundTripOf(config)
+    public static void requireRoundTripFits(final NodeConfig.Timing timing, final Network network,
+            final int voters) {
+        final long roundTripNs = network.longestRoundTripNs(voters);
+        if (timing.electionTimeoutNsMin() - timing.heartbeatNs() <= roundTripNs) {
+            throw new IllegalArgumentException("the shortest election-timeout of "
+                    + Units.duration(timing.electionTimeoutNsMin()) + " must be above heartbeat="
+                    + Units.duration(timing.heartbeatNs()) + " plus "
+                    + network.describeRoundTrip(voters)
                     + ", or a leader steps down between two heartbeats: raise it");
         }
-        final DetectorSettings detector = config.detection().detector();
-        if (detector.kinds().contains(DetectorKind.LEADER_CHECK)
-                || detector.kinds().contains(DetectorKind.RTT)) {
-            requireAboveRoundTrip(config, "checkTimeoutMs",
-                    TimeUnit.NANOSECONDS.toMillis(detector.checkTimeoutNs()), "every check fails");
+        final DetectorSettings detector = timing.detection().detector();
+        if (MemberSettings.hasChecks(detector.toString())
+                && detector.checkTimeoutNs() <= roundTripNs) {
+            throw new IllegalArgumentException("check.timeout="
+                    + Units.duration(detector.checkTimeoutNs()) + " must be above "
+                    + network.describeRoundTrip(voters) + ", or every check fails: raise it");
         }
-    }
-
-    private static void requireAboveRoundTrip(final RigConfig config, final String param,
-            final long ms, final String otherwise) {
-        if (TimeUnit.MILLISECONDS.toNanos(ms) <= config.roundTripNs()) {
-            throw new IllegalArgumentException(param + "=" + ms + " must be above "
-                    + roundTripOf(config) + ", or " + otherwise + ": raise it");
-        }
-    }
-
-    private static String roundTripOf(final RigConfig config) {
-        return config.network().describeRoundTrip(config.nodes() + config.spares());
     }
 
     /**
@@ -93,7 +84,7 @@ public final class FailoverTrial implements RepeatableTrial {
     public static void requireMajorityWithoutOne(final int nodes) {
         if (nodes < 3) {
             throw new IllegalArgumentException("nodes=" + nodes
-                    + " has no majority once the leader is gone: use 3 or more");
+                    + " has no majority once a member is down: use 3 or more");
         }
     }
 
@@ -110,6 +101,16 @@ public final class FailoverTrial implements RepeatableTrial {
                     + " leader-killed --processes --repeat 30\"");
         }
         return fault;
+    }
+
+    /** Has each later trial watch the healthy cluster for that long, before its fault. */
+    public void watchFor(final long calmNs) {
+        start.watchFor(calmNs);
+    }
+
+    @Override
+    public Map<Measure, Long> counts() {
+        return start.counts();
     }
 
     /** Starts the load and waits for the moment to inject the fault. */
@@ -180,7 +181,7 @@ public final class FailoverTrial implements RepeatableTrial {
     private void awaitUsualLatency() {
         final RecoveryTimeMeter brownout = client.brownout();
         final long untilNs = System.nanoTime() + Math.max(TimeUnit.SECONDS.toNanos(1),
-                TimeUnit.MILLISECONDS.toNanos(rig.config().electionTimeoutMaxMs()));
+                rig.config().timing().electionTimeoutNsMax());
         if (brownout.canEnd()) {
             rig.await("a request that is committed with normal latency", () -> {
                 client.step();

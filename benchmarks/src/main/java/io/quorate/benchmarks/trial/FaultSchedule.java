@@ -2,6 +2,7 @@ package io.quorate.benchmarks.trial;
 
 import io.quorate.detector.DetectorKind;
 import io.quorate.detector.DetectorSettings;
+import io.quorate.node.NodeConfig;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
@@ -15,8 +16,6 @@ import java.util.stream.Stream;
  * the periods, whatever the others add.
  */
 public final class FaultSchedule {
-    private static final long HEARTBEAT_OF_EXAMPLES_NS = 50_000_000;
-
     private final List<Long> periodsNs;
     private final long leadInNs;
     private final boolean hasChecks;
@@ -33,9 +32,9 @@ public final class FaultSchedule {
         return new FaultSchedule(List.of(heartbeatNs), 0, false);
     }
 
-    /** The schedule for processes with the settings of {@code examples/}, which send no checks. */
-    public static FaultSchedule ofExamples() {
-        return of(HEARTBEAT_OF_EXAMPLES_NS);
+    /** The schedule for members with these settings. */
+    public static FaultSchedule of(final NodeConfig.Timing timing, final long roundTripNs) {
+        return of(timing.heartbeatNs(), timing.detection().detector(), roundTripNs);
     }
 
     /**

@@ -14,6 +14,11 @@ public interface RepeatableTrial {
     /** Brings the cluster into the state in which a trial begins. */
     void prepare();
 
+    /** Returns what the last {@link #prepare} has counted, which holds even for a missed trial. */
+    default Map<Measure, Long> counts() {
+        return Map.of();
+    }
+
     /** Runs the measured step. */
     void perform();
 

@@ -53,7 +53,7 @@ public final class TrialRunner implements AutoCloseable {
 
     private void record(final RepeatableTrial.Result result, final Collection<String> flags,
             final boolean isWarmup) {
-        Trial measured = result.addTo(next());
+        Trial measured = result.addTo(next().with(experiment.counts()));
         for (final String flag : flags) {
             measured = measured.flagged(flag);
         }

@@ -3,6 +3,8 @@ package io.quorate.benchmarks.trial;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.Member;
 import io.quorate.benchmarks.rig.RigConfig;
+import io.quorate.results.run.Measure;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
@@ -21,6 +23,10 @@ final class TrialStartWaiter {
     private final FaultSchedule schedule;
     private final SplittableRandom random;
     private boolean isFirstTrial = true;
+    private long calmNs;
+    private long seenTerm;                               // the newest that had a leader
+    private long needless;
+    private long watchedNs;
 
     /** For trials on an idle cluster. */
     TrialStartWaiter(final ClusterRig rig, final long seed) {
@@ -39,8 +45,17 @@ final class TrialStartWaiter {
     }
 
     private static FaultSchedule schedule(final RigConfig config) {
-        return FaultSchedule.of(TimeUnit.MILLISECONDS.toNanos(config.heartbeatMs()),
-                config.detection().detector(), config.roundTripNs());
+        return FaultSchedule.of(config.timing(), config.roundTripNs());
+    }
+
+    /** Adds that much time to each later wait, in which needless elections can show. */
+    void watchFor(final long ns) {
+        calmNs = ns;
+    }
+
+    /** Returns the needless elections during the last wait, and its length. */
+    Map<Measure, Long> counts() {
+        return Map.of(Measure.NEEDLESS_ELECTIONS, needless, Measure.WATCHED_NS, watchedNs);
     }
 
     /**
@@ -54,8 +69,27 @@ final class TrialStartWaiter {
             startNewTerm(load);
         }
         isFirstTrial = false;
-        return awaitTenure(load, schedule.drawWaitNs(random)
-                + HEARTBEATS_STABLE * TimeUnit.MILLISECONDS.toNanos(rig.config().heartbeatMs()));
+        seenTerm = rig.awaitLeader().term();
+        needless = 0;
+        final long startNs = System.nanoTime();
+        while (System.nanoTime() - startNs < calmNs) {
+            turn(load);
+        }
+        final Member leader = awaitTenure(load, schedule.drawWaitNs(random)
+                + HEARTBEATS_STABLE * rig.config().timing().heartbeatNs());
+        watchedNs = System.nanoTime() - startNs;
+        return leader;
+    }
+
+    private void turn(final Runnable load) {
+        final Member leader = rig.leader();
+        if (leader != null && leader.term() > seenTerm) {
+            seenTerm = leader.term();
+            needless++;
+        }
+        rig.turn();
+        load.run();
+        rig.idle(0);
     }
 
     /**
@@ -71,9 +105,7 @@ final class TrialStartWaiter {
                 if (System.nanoTime() - startNs >= waitNs) {
                     return leader;
                 }
-                rig.turn();
-                load.run();
-                rig.idle(0);
+                turn(load);
             }
         }
         throw new IllegalStateException("none of " + NEEDLESS_ELECTIONS_MAX + " leaders kept its"

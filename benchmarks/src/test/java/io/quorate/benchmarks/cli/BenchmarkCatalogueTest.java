@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
-import org.openjdk.jmh.runner.BenchmarkListEntry;
 
 class BenchmarkCatalogueTest {
     @Test
@@ -35,13 +34,8 @@ class BenchmarkCatalogueTest {
 
     @Test
     void whatIsTypedTakesThePlaceOfDefaults() {
-        final BenchmarkListEntry failover =
-                BenchmarkCatalogue.matching(List.of("Failover"), List.of()).iterator().next();
-
-        final Map<String, List<String>> params =
-                BenchmarkCatalogue.params(failover, JmhLauncher.parse("-p", "heartbeatMs=5,7"));
-
-        assertEquals(List.of("5", "7"), params.get("heartbeatMs"));
-        assertEquals(List.of("3"), params.get("nodes"));
+        assertEquals(List.of("5 3", "7 3"), Planned.asTyped("FailoverTime", "-p", "heartbeatMs=5,7")
+                .stream().map(BenchmarkCase::params)
+                .map(params -> params.get("heartbeatMs") + " " + params.get("nodes")).toList());
     }
 }

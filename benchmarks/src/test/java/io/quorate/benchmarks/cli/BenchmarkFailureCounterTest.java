@@ -25,7 +25,7 @@ class BenchmarkFailureCounterTest {
     private final PrintStream nowhere =
             new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
     private final BenchmarkFailureCounter tally = new BenchmarkFailureCounter(
-            OutputFormatFactory.createFormatInstance(nowhere, VerboseMode.SILENT));
+            List.of(OutputFormatFactory.createFormatInstance(nowhere, VerboseMode.SILENT)));
 
     /** One of JMH's own making, of two iterations. */
     private static BenchmarkResult measured() throws RunnerException {

@@ -7,57 +7,60 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.server.BadInputException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import picocli.CommandLine;
+import org.openjdk.jmh.runner.options.Options;
 
 class CompareForkOptionsTest {
-    private static List<JmhStage> stages(final String words) {
-        final CompareForkOptions options = new CompareForkOptions();
-        new CommandLine(options).parseArgs(words.split(" ", -1));
-        final ParameterPreset side = ParameterPreset.of("nodes=5");
-        return options.stages(List.of("nodes=3", "nodes=5")).of(side, List.of(side), 1, 42);
+    private static List<BenchmarkCase> stages(final String words) {
+        return Planned.by("compare nodes=3 nodes=5 " + words).sides().get(1);
+    }
+
+    /** Returns the number and the milliseconds of the warm-up's iterations, then of the others. */
+    private static List<Long> iterations(final BenchmarkCase of) {
+        final Options options = of.options();
+        return List.of((long) of.warmups(),
+                options.getWarmupTime().get().convertTo(TimeUnit.MILLISECONDS),
+                (long) options.getMeasurementIterations().get(),
+                options.getMeasurementTime().get().convertTo(TimeUnit.MILLISECONDS));
     }
 
     @Test
     void eachValueOfAParameterIsAForkOfTheBenchmarksThatHaveIt() {
-        final List<JmhStage> stages =
+        final List<BenchmarkCase> cases =
                 stages("--benchmark CommitThroughput|FailoverTime -p window=1,64");
 
-        assertEquals(Arrays.asList(List.of("1"), List.of("64"), null),
-                stages.stream().map(stage -> stage.params().get("window")).toList());
-        stages.forEach(stage -> assertEquals(List.of("5"), stage.params().get("nodes")));
+        assertEquals(Arrays.asList("1", "64", null),
+                cases.stream().map(each -> each.params().get("window")).toList());
+        cases.forEach(each -> assertEquals("5", each.params().get("nodes")));
     }
 
     @Test
     void iterationsAreThoseThatWereTypedAndTrialsGoBeforeThem() {
-        final List<JmhStage> stages = stages("-wi 4 -w 3s -i 7 -r 500ms --trials 9");
+        final List<BenchmarkCase> cases = stages("-wi 4 -w 3s -i 7 -r 500ms --trials 9");
 
-        final JmhStage failover = stages.get(0);
-        final JmhStage commits = stages.get(1);
-        assertEquals(List.of(0, 9), List.of(failover.warmups(), failover.iterations()));
-        assertEquals(List.of(4, 3.0, 7, 0.5), List.of(commits.warmups(), commits.warmupSeconds(),
-                commits.iterations(), commits.seconds()));
+        assertEquals(List.of(0, 9), List.of(cases.get(0).warmups(), cases.get(0).iterations()));
+        assertEquals(List.of(4L, 3000L, 7L, 500L), iterations(cases.get(1)));
     }
 
     @Test
     void commitsWarmUpEquallyLongWhetherOrNotTheirBenchmarkIsNamed() {
-        final JmhStage usual = stages("-p window=64").get(1);
-        final JmhStage named = stages("-p window=64 --benchmark CommitThroughput").get(0);
+        final List<Long> usual = iterations(stages("-p window=64").get(1));
+        final List<Long> named =
+                iterations(stages("-p window=64 --benchmark CommitThroughput").get(0));
 
-        assertEquals(16, usual.warmups() * usual.warmupSeconds());
-        assertEquals(16, named.warmups() * named.warmupSeconds());
+        assertEquals(16_000, usual.get(0) * usual.get(1));
+        assertEquals(16_000, named.get(0) * named.get(1));
     }
 
     @Test
     void aParameterThatTakesAwayADifferenceOfTwoPresetsIsNamed() {
-        final CompareForkOptions options = new CompareForkOptions();
-        new CommandLine(options).parseArgs("-p", "heartbeatMs=5", "-p", "window=1");
-        final List<String> sides = List.of("raft-default", "raft-fast");
-
-        assertEquals(List.of("heartbeatMs"), options.stages(sides)
-                .replacedDifferences(sides.stream().map(ParameterPreset::of).toList()));
+        assertEquals(List.of("the sides differ in heartbeat, but -p sets the same value for all of"
+                + " them"), Planned.by(
+                        "compare raft-default raft-fast -p heartbeat=5ms -p window=1")
+                        .notes().stream().filter(note -> note.contains("differ")).toList());
     }
 
     @ParameterizedTest

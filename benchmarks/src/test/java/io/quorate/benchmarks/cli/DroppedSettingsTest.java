@@ -29,7 +29,7 @@ class DroppedSettingsTest {
         final StringWriter said = new StringWriter();
         final PrintWriter out = new PrintWriter(said, true);
         assertEquals(ExitCode.BAD_INPUT, new Quorate(out, out).run(typed.split(" ", -1)));
-        return said.toString();
+        return said.toString().replaceAll("\\s+", " ");
     }
 
     @Tag("ci")
@@ -42,10 +42,11 @@ class DroppedSettingsTest {
         "compare wan wan -r 2s; -r and -w have no effect where an iteration is one trial",
         "compare wan wan --benchmark Floor --trials 5; --trials has no effect",
         "compare wan wan --benchmark Election --trials 5 -wi 2; -wi and -i have no effect",
-        "compare nodes=3 electionTimeoutMaxMs=200; commits are measured with election timeouts of",
-        "compare es-tight detector=phi; detector has no effect in LeaderCheckCost.commit",
-        "compare es-tight detector=rtt,checkIntervalMs=5; on a side without leader checks",
-        "compare roundTripMs=1 roundTripMs=50; failovers run with roundTripMs=0, because election",
+        "compare nodes=3 electionTimeoutMaxMs=200; commits are measured with timeouts of",
+        "compare es-tight detector=phi,checkRetries=5; CommitThroughput.commit with detector=phi",
+        "run Election|Restart -p links=loopback -p security=off; because only members that are",
+        "compare roundTripMs=1 roundTripMs=50; failovers run with roundTripMs=0, because the"
+                + " shortest",
         "experiment --short -p roundTripMs=10; The network is round trip 10 ms between all members",
         "run DeployedCommits -p network=three-regions; running with links=loopback, because",
         "run Restart -p roundTripMs=5 -p links=loopback-64k; is a laboratory set-up: a relay",
@@ -53,14 +54,14 @@ class DroppedSettingsTest {
         "compare nodes=3 network=one-rack --benchmark DeployedFailover; running with links=loopb",
         "run Floor|CommitLatency -p network=one-rack; network has no effect in Floor.floor",
         "experiment --short -p rate=5 -p rate=6; rate=5 has no effect: rate=6 replaces it",
-        "experiment --short -p cause=cold-start; --checks: checkIntervalMs has no effect in Elect",
+        "experiment --short -p cause=cold-start; --checks: check.interval has no effect in Elect",
         "run Election|CommitLatency -p roundTripMs=50; failovers run with roundTripMs=0",
         "run Election --config wan -p detector=leader-check; failovers run with roundTripMs=0",
-        "run Election --config wan -p detector=rtt; roundTripMs=0, because checkTimeoutMs=30",
+        "run Election --config wan -p detector=rtt; roundTripMs=0, because check.timeout=30ms",
         "run Harness.*bare -p payload=0; payload has no effect",
         "compare checkIntervalMs=0 checkIntervalMs=10; 10: running with detector=leader-check",
         "run Election -p checkIntervalMs=0,10; with checkIntervalMs=0 no detector sends checks",
-        "run Election -p checkIntervalMs=0 -p checkRetries=2; elect with checkIntervalMs=0",
+        "run Election -p checkIntervalMs=0 -p checkRetries=2; elect with check.interval=0",
         "run Election -p=phiThreshold=4; running with detector=phi",
         "run Election --config bars; client, legs, window have no effect in ElectionLatency.elect",
         "run Crc --config bytes=1,bytes=2; bytes=1 has no effect: bytes=2 replaces it",
@@ -76,14 +77,14 @@ class DroppedSettingsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
-        "ElectionLatency -p heartbeatMs=100; must be above heartbeatMs=100",
-        "run Election -p roundTripMs=50 --resume; must be above roundTripMs=50",
+        "ElectionLatency -p heartbeatMs=100; heartbeat = 100ms must be shorter",
+        "run Election -p roundTripMs=50 --resume; plus roundTripMs=50",
         "run Election -p network=three-regions --resume; the 74 ms that a round trip can take",
-        "run Election -p roundTripMs=45 --resume; above heartbeatMs=10 plus roundTripMs=45",
+        "run Election -p roundTripMs=45 --resume; above heartbeat=10ms plus roundTripMs=45",
         "run Read -p network=three-region --resume; did you mean three-regions?",
         "run Restart -p network=one-rack -p links=hosts --resume; leave out links=hosts",
         "compare links=hosts nodes=3 -p roundTripMs=5 --benchmark Restart --resume; links=hosts",
-        "run ShardsFailover -p roundTripMs=450 --resume; heartbeat of 50 ms plus roundTripMs=450",
+        "run ShardsFailover -p roundTripMs=450 --resume; heartbeat=50ms plus roundTripMs=450",
         "run DeployedCommits -p window=0 --resume; window=0 is not valid for",
         "run Detector -p weather=fog --resume; choose from calm, jitter, loss-2%",
         "compare wan wan --effect 0 --resume; the smallest effect of interest",

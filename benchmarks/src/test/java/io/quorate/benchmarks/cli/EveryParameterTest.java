@@ -5,9 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.benchmarks.ForkSeed;
-import io.quorate.benchmarks.cli.ParameterEffects.IdleParameters;
+import io.quorate.benchmarks.input.Declaration;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.detector.DetectorKind;
+import io.quorate.results.run.Spellings;
 import io.quorate.server.NearbyCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,7 +85,7 @@ class EveryParameterTest {
         return BenchmarkCatalogue.matching(List.of(), List.of()).stream().flatMap(entry -> {
             final String name = BenchmarkCatalogue.shortName(entry);
             return BenchmarkCatalogue.defaults(entry).keySet().stream()
-                    .filter(key -> new IdleParameters(name, Map.of()).why(key).isEmpty())
+                    .filter(key -> !Declaration.of(entry.getUsername()).ignores(key))
                     .map(key -> proof(name, key)).collect(Collectors.groupingBy(Proof::setUp))
                     .entrySet().stream()
                     .map(each -> new SetUp(entry, each.getKey(), each.getValue()));
@@ -95,7 +96,7 @@ class EveryParameterTest {
         return PROOFS.stream().filter(proof -> proof.key().equals(key)
                 && benchmark.matches("(" + proof.benchmarks() + ").*")).findFirst()
                 .orElseThrow(() -> new AssertionError(key + " of " + benchmark
-                        + " needs a line in parameter-proofs.txt, or one in IdleParameters"));
+                        + " needs a line in parameter-proofs.txt, or in its @Measures"));
     }
 
     static Stream<SetUp> quick() {
@@ -116,7 +117,9 @@ class EveryParameterTest {
         }
 
         setUp.proofs().forEach(proof -> assertEquals(Optional.empty(),
-                new IdleParameters(setUp.name(), params).why(proof.key()), proof.key()));
+                new IdleParameters(BenchmarkCase.of(List.of(setUp.entry()), JmhLauncher.parse(),
+                        GivenParameters.NONE).get(0).with(Spellings.unpacked(params)))
+                        .why(Spellings.name(proof.key()), List.of()), proof.key()));
         assertProofs(true, setUp, params);
     }
 
@@ -143,9 +146,10 @@ class EveryParameterTest {
     }
 
     private static Set<Object> numbersIn(final DetectorKind kind, final String key,
-            final String value) {
+            final String number) {
+        final String value = number + (key.matches(".*(interval|timeout|pause)") ? "ms" : "");
         return new ObjectGraph(List.of(RigConfig.of(Map.of("detector", kind.label(), key, value))
-                .detection().detector().detector(10_000_000, 50_000_000, 100_000_000,
+                .timing().detection().detector().detector(10_000_000, 50_000_000, 100_000_000,
                         new SplittableRandom(1), 0)))
                 .instancesOf("Number").collect(Collectors.toSet());
     }

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.server.BadInputException;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -39,24 +38,29 @@ class ExperimentCommandTest {
 
     @Test
     void timeoutsFollowTheHeartbeatExceptWhereCommitsAreMeasured() {
-        final List<JmhStage> stages = stages("--heartbeats 20 --checks 30 -f 1 -p rate=500");
+        final Planned plan = planned("--heartbeats 20 --checks 30 -f 1 -p rate=500");
 
-        assertEquals(List.of(List.of("100"), List.of("100"), List.of("1000")), stages.stream()
-                .map(stage -> stage.params().get("electionTimeoutMinMs")).toList());
-        assertEquals(Arrays.asList(null, List.of("500"), null),
-                stages.stream().map(stage -> stage.params().get("rate")).toList());
-        stages.forEach(stage -> assertEquals(List.of("30"), stage.params().get("checkIntervalMs")));
+        assertEquals(List.of("100", "100", "1000"), plan.parameter("electionTimeoutMinMs"));
+        assertEquals(List.of("", "500", ""), plan.parameter("rate"));
+        assertEquals(List.of("30ms", "30ms", "30ms"), plan.setting("check.interval"));
+        assertEquals(List.of("30ms", "30ms", "1s"), plan.setting("check.timeout"));
     }
 
     @Test
     void onANetworkTheGridGrowsAndEveryTimeoutClearsTwoRoundTrips() {
-        final List<JmhStage> stages = stages("--short --network three-regions");
+        final Planned plan = planned("--short --network three-regions");
 
-        assertEquals("election, heartbeat 10 ms, checks 20 ms", stages.get(3).title());
-        assertEquals(List.of("198"), stages.get(3).params().get("electionTimeoutMinMs"));
-        assertEquals(List.of("168"), stages.get(3).params().get("checkTimeoutMs"));
-        stages.forEach(stage ->
-                assertTrue(stage.params().get("network").get(0).startsWith("three-regions:")));
+        assertEquals("election, heartbeat 10 ms, checks 20 ms", plan.cases().get(3).title());
+        assertEquals("198", plan.parameter("electionTimeoutMinMs").get(3));
+        assertEquals("168", plan.parameter("checkTimeoutMs").get(3));
+        plan.parameter("network").forEach(each -> assertTrue(each.startsWith("three-regions:")));
+    }
+
+    private static Planned planned(final String words) {
+        final ExperimentCommand command = new ExperimentCommand();
+        new CommandLine(command).parseArgs(words.split(" ", -1));
+        return new Planned(List.of(command.cases(new PlanResolver(new HostsOptions(), List.of()))),
+                List.of());
     }
 
     @ParameterizedTest
@@ -67,7 +71,7 @@ class ExperimentCommandTest {
         "--round-trip 5 -p roundTripMs=6, set the same thing"})
     void whatCannotBeRunIsRefusedBeforeAnyFork(final String words, final String reason) {
         final String message =
-                assertThrows(BadInputException.class, () -> stages(words)).getMessage();
+                assertThrows(BadInputException.class, () -> planned(words)).getMessage();
 
         assertTrue(message.contains(reason), message);
     }

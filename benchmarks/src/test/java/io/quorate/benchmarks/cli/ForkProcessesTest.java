@@ -31,7 +31,9 @@ class ForkProcessesTest {
             forks.reportAfter(Duration.ZERO,
                     text -> assertTrue(text.endsWith("kill -9 " + own.pid()), text)).join();
 
-            forks.kill();
+            forks.killAfter(Duration.ofHours(1)).cancel(false);
+            assertTrue(own.isAlive());
+            forks.killAfter(Duration.ZERO).join();
 
             assertEquals(137, own.waitFor());
             assertTrue(other.isAlive());

@@ -15,7 +15,7 @@ import picocli.CommandLine;
 
 class HostsOptionsTest {
     private static List<BenchmarkCase> cases(final String typed) {
-        return BenchmarkCase.of(JmhLauncher.parse((typed + " -p links=ssh").split(" ")));
+        return Planned.asTyped((typed + " -p links=ssh").split(" "));
     }
 
     /** With that proxy, an ssh that is started by mistake fails without using the network. */

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.openjdk.jmh.runner.options.Options;
@@ -75,8 +76,21 @@ class JmhLauncherTest {
     void aLockOfAnotherUserIsNamedWithItsOwner(@TempDir final Path folder) throws IOException {
         final Path lock = Files.createFile(folder.resolve("jmh.lock"));
 
-        assertTrue(JmhLauncher.foreignLock(lock).startsWith("JMH's lock " + lock + " belongs to "
+        assertTrue(MachineLock.foreignLock(lock).startsWith("JMH's lock " + lock + " belongs to "
                 + Files.getOwner(lock).getName() + " and cannot be opened"));
+    }
+
+    @Test
+    void plainJmhGetsTheSettingsThatItWouldDropInOneParameter() {
+        final List<String> words = List.of("FailoverTime", "-p", "heartbeatMs=5", "-p",
+                "check.interval=5ms,20ms");
+
+        assertEquals(Map.of("heartbeatMs", List.of("5"), "settings", List.of(
+                "check.interval=5ms detector=leader-check",
+                "check.interval=20ms detector=leader-check")),
+                JmhLauncher.withSettings(
+                        BenchmarkCatalogue.matching(words.subList(0, 1), List.of()),
+                        JmhLauncher.params(words), note -> {}));
     }
 
     @Test
@@ -84,7 +98,7 @@ class JmhLauncherTest {
         final String[] words = {"Floor", "-p", "windw=1", "-p", "window=0,1"};
         final List<String> notes = new ArrayList<>();
 
-        assertFalse(JmhLauncher.review(JmhLauncher.parse(words),
+        assertFalse(JmhLauncher.review(Planned.asTyped(words),
                 JmhLauncher.params(List.of(words)), notes::add));
         assertEquals(List.of(
                 "some cases will fail: window=0 is not valid for Floor.floor: it must be 1 or more",

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.openjdk.jmh.runner.options.Options;
 
 class MeasurementPlanTest {
     private static MeasurementPlan.Side side(final String typed) {
-        return new MeasurementPlan.Side("a",
-                BenchmarkCase.of(JmhLauncher.parse(typed.split(" ", -1))), new JmhFork());
+        return new MeasurementPlan.Side("a", Planned.asTyped(typed.split(" ", -1)), new JmhFork());
     }
 
     private static List<MeasurementPlan.Turn> turns(final String typed) {
@@ -36,8 +36,10 @@ class MeasurementPlanTest {
         for (final MeasurementPlan.Turn turn : turns("FloorBenchmark|CommitThroughput -f 3")) {
             final Options fork = turn.of().ofOneFork();
 
-            assertEquals(List.of(turn.of().params()),
-                    BenchmarkCase.of(fork).stream().map(BenchmarkCase::params).toList());
+            assertEquals(Set.of(turn.of().benchmark()),
+                    BenchmarkCatalogue.matching(fork.getIncludes(), fork.getExcludes()));
+            turn.of().params().forEach((name, value) ->
+                    assertEquals(List.of(value), List.copyOf(fork.getParameter(name).get())));
             assertEquals(1, fork.getForkCount().get());
         }
     }
@@ -58,7 +60,7 @@ class MeasurementPlanTest {
     /** The recorded run of this benchmark took 172 s. */
     @Test
     void theEstimateForRestartsIncludesTheLoadBeforeEachOne() {
-        final List<BenchmarkCase> cases = BenchmarkCase.of(JmhLauncher.parse("RestartBenchmark"));
+        final List<BenchmarkCase> cases = Planned.asTyped("RestartBenchmark");
 
         assertEquals(170, MeasurementPlan
                 .of(List.of(), new MeasurementPlan.Side("run", cases, new JmhFork())).seconds());

@@ -3,9 +3,12 @@ package io.quorate.benchmarks.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.results.run.Spellings;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,7 +21,8 @@ class ParameterEffectsTest {
         "rttLosses checkIntervalMs, rtt", "phiThreshold checkTimeoutMs, any(leader-check+phi)"})
     void aDetectorsParameterSelectsItUnlessOneIsNamed(final String given, final String detector) {
         assertEquals(Optional.ofNullable(detector),
-                ParameterEffects.impliedDetector(List.of(given.split(" ", -1))));
+                PlanResolver.impliedDetector(Stream.of(given.split(" ", -1)).map(Spellings::name)
+                        .collect(Collectors.toSet())));
     }
 
     @ParameterizedTest
@@ -33,12 +37,18 @@ class ParameterEffectsTest {
         "Election -p cause=cold-start -p detector=phi -p evidence=connection; detector, evidence"
                 + " have no effect in ElectionLatency.elect with cause=cold-start",
         "FailoverTime -p evidence=connection -p detector=phi; detector has no effect in"
-                + " FailoverTime.failover with evidence=connection",
+                + " FailoverTime.failover with detector.link=tcp, which reports a crash at once",
         "FailoverTime -p evidence=connection -p detector=phi -p fault=pause; evidence has no effect"
                 + " in FailoverTime.failover with fault=pause",
         "LeaderCheckCost -p detector=leader-check; ''",
-        "LeaderCheckCost -p=detector=phi --p checkTimeoutMs=5; checkTimeoutMs, detector have no"
-                + " effect in LeaderCheckCost.commit, which has no such parameter",
+        "LeaderCheckCost -p=detector=phi --p checkTimeoutMs=5; checkTimeoutMs has no effect in"
+                + " LeaderCheckCost.commit with detector=phi",
+        "CommitThroughput -p idle=spin; idle has no effect in CommitThroughput.commit with"
+                + " threading=inline",
+        "Election -p election.max=1s; election.max has no effect in ElectionLatency.elect with"
+                + " election=random",
+        "DeployedFailover -p detector=phi -p fault=pause; ''",
+        "DeployedCommits -p detector=phi; ''",
         "CommitThroughput -p nodes=1 -p roundTripMs=5; roundTripMs has no effect in"
                 + " CommitThroughput.commit with nodes=1",
         "DeployedCommits -p nodes=1 -p links=loopback; ''",
@@ -50,36 +60,28 @@ class ParameterEffectsTest {
         final String[] words = typed.split(" ", -1);
 
         assertEquals(note, String.join("\n", ParameterEffects.notes(
-                BenchmarkCase.of(JmhLauncher.parse(words)),
+                Planned.asTyped(words),
                 JmhLauncher.params(List.of(words)))));
     }
 
     @Test
     void aComparedCheckIntervalReachesFailoversAndCommitsAndTheOtherSideHasNoChecks() {
-        final List<ParameterPreset> sides =
-                List.of(ParameterPreset.of("checkIntervalMs=20"), ParameterPreset.of("nodes=3"));
-        final ComparisonRoundPlan round = new CompareForkOptions().stages(List.of());
-        final List<BenchmarkCase> checked = JmhStage.cases(round.of(sides.get(0), sides, 2, 7));
-        final List<BenchmarkCase> plain = JmhStage.cases(round.of(sides.get(1), sides, 2, 7));
+        final Planned plan = Planned.by("compare checkIntervalMs=20 nodes=3 --seed 7");
 
-        assertEquals("leader-check", checked.get(0).params().get("detector"));
-        assertEquals("7", checked.get(0).params().get("seed"));
-        assertEquals("20", checked.get(1).params().get("checkIntervalMs"));
-        assertEquals("0", plain.get(1).params().get("checkIntervalMs"));
+        assertEquals(List.of("leader-check", "leader-check", "election-timeout", ""),
+                plan.setting("detector"));
+        assertEquals(List.of("20ms", "20ms"), plan.setting("check.interval").subList(0, 2));
+        assertEquals(List.of("7", "7", "7", "7"), plan.parameter("seed"));
         assertEquals(List.of("checkIntervalMs-20: running with detector=leader-check, which"
-                + " reads checkIntervalMs"), round.notes(sides));
+                + " reads check.interval"), plan.notes());
     }
 
     @Test
     void aSideWithoutChecksHasNoneWhenTheirCostIsAskedForByName() {
-        final List<ParameterPreset> sides =
-                List.of(ParameterPreset.of("raft-default"), ParameterPreset.of("es-default"));
-        final ComparisonRoundPlan round = new ComparisonRoundPlan("LeaderCheckCost", Map.of(),
-                new ComparisonRoundPlan.Iterations(null, null, null, null, null));
-
-        assertEquals(List.of("0", "1000"), sides.stream().map(side -> JmhStage
-                .cases(round.of(side, sides, 2, 7)).get(0).params().get("checkIntervalMs"))
-                .toList());
+        assertEquals(List.of("0", "1000"),
+                Planned.by("compare raft-default es-default --benchmark LeaderCheckCost -p"
+                        + " window=1")
+                        .parameter("checkIntervalMs"));
     }
 
     @Test
@@ -96,9 +98,8 @@ class ParameterEffectsTest {
 
     @Test
     void aRoundTripThatFailoversCannotBearStillReachesTheCommits() {
-        final List<BenchmarkCase> cases = FailoverDelay.fitted(BenchmarkCase.of(JmhLauncher.parse(
-                "FailoverTime|CommitLatency", "-p", "roundTripMs=1,50")),
-                List.of(), note -> {});
+        final List<BenchmarkCase> cases =
+                Planned.by("run FailoverTime|CommitLatency -p roundTripMs=1,50").cases();
 
         assertEquals(List.of("CommitLatency.commit 1", "CommitLatency.commit 50",
                 "FailoverTime.failover 0"), cases.stream().map(each -> each.title() + " "
@@ -113,7 +114,7 @@ class ParameterEffectsTest {
             final String note) {
         final Options typed = JmhLauncher.parse(words.split(" ", -1));
 
-        assertTrue(ParameterEffects.notesOnOptions(BenchmarkCase.of(typed), typed).toString()
-                .contains(note));
+        assertTrue(ParameterEffects.notesOnOptions(Planned.asTyped(words.split(" ", -1)), typed)
+                .toString().contains(note));
     }
 }

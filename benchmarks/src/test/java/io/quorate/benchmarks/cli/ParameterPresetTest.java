@@ -84,8 +84,8 @@ class ParameterPresetTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "nodes = 3 nodes         | f is not valid TOML: line 1",
-        "electionTimeoutM = 150  | did you mean electionTimeoutMaxMs?",
-        "nodes = { a = 1 }       | f: nodes must be a value or a list of values",
+        "electionTimeoutM = 150  | did you mean election-timeout?",
+        "nodes = { a = 1 }       | f: there is no key nodes.a",
         "nodes = []              | f: nodes must be a value or a list of values",
     })
     void aFileIsReadStrictly(final String text, final String why) {

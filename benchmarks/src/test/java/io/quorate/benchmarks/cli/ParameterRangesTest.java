@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
-import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,9 +12,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class ParameterRangesTest {
     private static List<String> refusals(final String typed) {
-        return BenchmarkCase.of(JmhLauncher.parse(typed.split(" ", -1))).stream()
-                .flatMap(each -> BenchmarkCatalogue.whyNot(each.benchmark(), each.params())
-                        .stream()).toList();
+        return Planned.asTyped(typed.split(" ", -1)).stream()
+                .flatMap(each -> BenchmarkCatalogue.whyNot(each).stream()).toList();
     }
 
     @Test
@@ -24,14 +23,13 @@ class ParameterRangesTest {
 
     @Test
     void everyParameterButSeedAndClusterRefusesMinusOne() {
-        for (final BenchmarkCase each : BenchmarkCase.of(
-                JmhLauncher.parse("-e", "RemoteReads", "-p", "cluster=any"))) {
+        for (final BenchmarkCase each : Planned.asTyped("-e", "RemoteReads", "-p", "cluster=any")) {
             for (final String key : each.params().keySet()) {
-                final Map<String, String> params = new TreeMap<>(each.params());
+                final SortedMap<String, String> params = new TreeMap<>(each.params());
                 params.put(key, "-1");
 
                 assertEquals(!key.matches("seed|cluster"),
-                        BenchmarkCatalogue.whyNot(each.benchmark(), params).isPresent(),
+                        BenchmarkCatalogue.whyNot(each.with(params)).isPresent(),
                         each.title() + " " + key);
             }
         }
@@ -50,14 +48,14 @@ class ParameterRangesTest {
         "ShardsFailover -p shards=4; a multiple of 3",
         "StartUp -p archive=false; archive must be on or off",
         "CommitThroughput -p client=network -p window=2048; it must be 1 to 1024",
-        "CommitThroughput -p roundTripMs=1000; must be above roundTripMs=1000",
+        "CommitThroughput -p roundTripMs=1000; plus roundTripMs=1000",
         "FailoverTime -p rate=300000; it must be 1 to 100000",
         "Producers -p window=4; producers=8 is not valid for",
         "ReadBenchmark -p nodes=1; 2 or more for member=follower",
-        "SnapshotBenchmark -p nodes=2; nodes=2 is not valid for Snapshot.installed",
+        "SnapshotBenchmark -p nodes=2; nodes=2 has no majority once a member is down",
         "RemoteReads -p cluster=any -p level=fresh; level must be",
         "LogSync -p storage=memory; storage must be mapped or chronicle",
-        "CoreStep -p batch=100; a divisor of 64"})
+        "CoreStep -p batch=100; batch must be 1, 2, 4, 8, 16, 32 or 64"})
     void whatCannotRunIsRefusedWithItsReason(final String typed, final String reason) {
         final String refusal = refusals(typed).get(0);
 

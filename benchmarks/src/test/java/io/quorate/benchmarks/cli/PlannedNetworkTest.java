@@ -3,18 +3,13 @@ package io.quorate.benchmarks.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.benchmarks.ClusterParams;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,8 +20,7 @@ class PlannedNetworkTest {
     private Path folder;
 
     private static MeasurementPlan.Side side(final String... words) {
-        return new MeasurementPlan.Side("a", BenchmarkCase.of(JmhLauncher.parse(words)),
-                new JmhFork());
+        return new MeasurementPlan.Side("a", Planned.asTyped(words), new JmhFork());
     }
 
     private String file(final String roundTrip) throws IOException {
@@ -55,21 +49,7 @@ class PlannedNetworkTest {
     }
 
     @Test
-    void anotherBuildIsToldOfTheWindowOnlyIfItsBenchmarkCompletesThatMany() throws IOException {
-        final Path jar = folder.resolve("old.jar");
-        try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar))) {
-            for (final String name : List.of("ClusterParams", "CommitThroughputBenchmark")) {
-                out.putNextEntry(new ZipEntry("io/quorate/benchmarks/" + name + ".class"));
-                try (InputStream in = ClusterParams.class.getResourceAsStream(name + ".class")) {
-                    in.transferTo(out);
-                }
-            }
-        }
-        final ComparedBuild old = new ComparedBuild("old", null, jar, null);
-
-        assertTrue(old.countsPerCall(distant("CommitThroughput")));
-        assertTrue(old.countsPerCall(distant("LeaderCheckCost")), "by its superclass");
-        assertFalse(old.countsPerCall(distant("Producers")));
+    void anotherBuildIsToldOfTheWindowOnlyOverANetwork() {
         assertEquals(List.of("-opi", "8"), JmhProcess.perCallArguments(distant("Producers")));
         assertEquals(List.of(), JmhProcess.perCallArguments(side("Producers").cases().get(0)));
     }
@@ -79,16 +59,12 @@ class PlannedNetworkTest {
     }
 
     @Test
-    void aNetworkSelectsLoopbackOnlyForProcessesWhoseLinksAreNotGiven() {
-        assertEquals(List.of("-p", "links=loopback"), added("Restart", "-p", "roundTripMs=0,5"));
-        assertEquals(List.of(), added("Restart"));
-        assertEquals(List.of(), added("Restart", "-p", "roundTripMs=5", "-p", "links=hosts"));
-        assertEquals(List.of(), added("StartUp|CommitLatency", "-p", "roundTripMs=5"));
-    }
-
-    private static List<String> added(final String... words) {
-        final List<String> all = PlannedNetwork.withLinks(List.of(words), note -> {});
-        return all.subList(words.length, all.size());
+    void aNetworkSelectsLoopbackForAllProcessesOfARun() {
+        assertEquals(List.of("loopback", "loopback"),
+                Planned.by("run Restart -p roundTripMs=0,5").parameter("links"));
+        assertFalse(PlannedNetwork.needsLoopback(Planned.asTyped("Restart")));
+        assertFalse(PlannedNetwork.needsLoopback(
+                Planned.asTyped("StartUp|CommitLatency", "-p", "roundTripMs=5")));
     }
 
     @Test

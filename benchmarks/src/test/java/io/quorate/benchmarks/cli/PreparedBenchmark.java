@@ -91,7 +91,7 @@ final class PreparedBenchmark implements AutoCloseable {
         for (final Map.Entry<String, String> each : values.entrySet()) {
             final Field field = state.getClass().getField(each.getKey());
             field.set(state, field.getType() == String.class ? each.getValue()
-                    : Integer.valueOf(each.getValue()));
+                    : Integer.valueOf(each.getValue()));         // it widens to a double
             workload.put(each.getKey(), each.getValue(), 0);
         }
         final IterationParams once =

@@ -8,6 +8,8 @@ import io.quorate.benchmarks.cli.JmhFork.BenchmarkFailureCounter;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.openjdk.jmh.runner.format.OutputFormat;
 
@@ -25,6 +27,17 @@ class ProgressLineTest {
     }
 
     @Test
+    void aBriefLineGrowsByATenthAtATime() {
+        progress.brief().begin("floor", 5, 20, 40);
+        IntStream.range(0, 5).forEach(iteration -> progress.tick());
+        progress.begin("commits", 2, 40, 0);
+        progress.tick();
+        progress.endRun(List.of());
+
+        assertEquals("2 forks, about 60 s: 10% 20% 30% 40% 50% 60% 70%\n", text());
+    }
+
+    @Test
     void whatForksSayIsKeptBackUntilOneFails() {
         progress.begin("floor", 10, 20, 40);
         progress.startBenchmark(null);
@@ -38,7 +51,8 @@ class ProgressLineTest {
 
     @Test
     void aBenchmarkThatBeginsAndDoesNotEndHasFailed() {
-        final BenchmarkFailureCounter tally = new BenchmarkFailureCounter(progress);
+        final BenchmarkFailureCounter tally =
+                new BenchmarkFailureCounter(List.of(progress));
         final OutputFormat format = tally.format();
 
         format.startBenchmark(null);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.OneJmhAtATime;
 import io.quorate.benchmarks.rig.SafetyViolation;
+import io.quorate.results.TextTable;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RunJournal;
 import io.quorate.server.ExitCode;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -102,6 +104,31 @@ class RecordedForksTest {
         try (Stream<Path> here = Files.list(Path.of(""))) {
             assertTrue(here.noneMatch(file -> file.toString().endsWith(".jfr")),
                     "the warm-up fork leaves no recording");
+        }
+    }
+
+    @Test
+    void aRunEndsWithOneNarrowTableAndAReportWithItsCurve() throws IOException {
+        assertEquals(ExitCode.OK, run("-f", "1", "-p", "bytes=4096"), err.toString());
+
+        assertEquals(List.of("32", "4096"),
+                TextTable.read(out.toString()).stream().limit(2).map(row -> row.get("bytes"))
+                        .toList());
+        assertTrue(out.toString().lines().filter(line -> !line.contains(home.toString()))
+                .allMatch(line -> line.length() <= 100), out.toString());
+        assertTrue(Files.readString(runs().get(0).resolve("report.html"))
+                .contains("Effect of bytes"));
+        assertTrue(Files.readString(runs().get(0).resolve("jmh.log")).contains("# JMH version"));
+    }
+
+    @Test
+    void aRunKeepsTheMachineBetweenItsForks() {
+        final MeasurementPlan plan = MeasurementPlan.of("run", List.of("run"),
+                List.of(new JmhStage("crc", "CrcBenchmark.checksum", Map.of(), 1, 0, 1, 0.01)));
+        try (PlanRunner waiting = PlanRunner.open(plan, false)) {
+            assertTrue(waiting.forksLeft() > 0);
+            assertEquals(ExitCode.FAILED, run("-f", "1"));
+            assertTrue(err.toString().contains("another run of JMH is under way"), err.toString());
         }
     }
 

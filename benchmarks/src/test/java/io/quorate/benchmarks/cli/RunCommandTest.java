@@ -1,6 +1,5 @@
 package io.quorate.benchmarks.cli;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,17 +9,13 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.openjdk.jmh.runner.BenchmarkListEntry;
-import org.openjdk.jmh.runner.options.CommandLineOptions;
 import picocli.CommandLine;
 
 /** With which parameters benchmarks run when nobody says. */
@@ -34,8 +29,9 @@ class RunCommandTest {
         "'',                                   false",
     })
     void commitsBesideTheFloorHaveWhatTheirBarsNeed(final String typed, final boolean isForBars) {
-        assertEquals(isForBars, RunCommand.isForBars(
-                typed.isEmpty() ? List.of() : List.of(typed.split(" "))));
+        assertEquals(isForBars,
+                Planned.by(("run -e Deployed|Restart|StartUp|ShardsF " + typed).strip())
+                        .parameter("client").contains("network"));
     }
 
     @Test
@@ -59,17 +55,6 @@ class RunCommandTest {
         assertTrue(held.get(0).startsWith("throughput / floor"), held.toString());
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
-        "Failover -p heartbeatMs=10,50 | -p electionTimeoutMinMs=150 -p electionTimeoutMaxMs=300",
-        "FailoverTime -p heartbeatMs=10,25 | ''",
-        "Failover -p heartbeatMs=50 -p electionTimeoutMinMs=40 | ''"})
-    void heartbeatsThatAreTooSlowForTheDefaultTimeoutsGetLongerOnes(final String typed,
-            final String added) {
-        assertEquals(added,
-                String.join(" ", RunCommand.timeoutsThatFit(List.of(typed.split(" ")))));
-    }
-
     @Test
     void theExamplesOfTheReadmeAndOfTheHelpAreNotRefused() throws IOException {
         final StringWriter pages = new StringWriter();
@@ -78,21 +63,13 @@ class RunCommandTest {
         final CommandLine commands = new Quorate(out, out).commands("run"::equals);
         commands.usage(out);
         commands.getSubcommands().get("run").usage(out);
-        final List<String> examples = Pattern.compile("quorate run (\\w+( -p \\w+=[\\w,.-]+)+)")
+        final List<String> examples = Pattern.compile("quorate run (\\w+( -p [\\w.-]+=[\\w,.-]+)+)")
                 .matcher(pages.toString()).results().map(found -> found.group(1)).toList();
 
         assertTrue(examples.size() >= 2, examples.toString());
         for (final String example : examples) {
-            final List<String> words = new ArrayList<>(List.of(example.split(" ")));
-            words.addAll(RunCommand.timeoutsThatFit(words));
-            final CommandLineOptions typed = JmhLauncher.parse(words.toArray(String[]::new));
-            final Set<BenchmarkListEntry> chosen =
-                    BenchmarkCatalogue.matching(typed.getIncludes(), List.of());
-
-            assertFalse(chosen.isEmpty(), example);
-            assertDoesNotThrow(
-                    () -> BenchmarkCatalogue.check(chosen, typed, RunCommand.paramNames(words)),
-                    example);
+            assertFalse(Planned.by("run " + example.replaceFirst(" -p links=\\S+", "")
+                    + " -p links=loopback").cases().isEmpty());
         }
     }
 }

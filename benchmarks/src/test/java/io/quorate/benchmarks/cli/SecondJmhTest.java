@@ -76,7 +76,7 @@ class SecondJmhTest {
     @Test
     void aMeasurementWithoutJmhIsRefusedToo() {
         final String said =
-                assertThrows(IllegalStateException.class, JmhLauncher::lockMachine).getMessage();
+                assertThrows(IllegalStateException.class, MachineLock::ofRun).getMessage();
         assertTrue(said.contains("wait until it has ended"), said);
     }
 

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.openjdk.jmh.runner.options.CommandLineOptions;
 
 @Timeout(300)
 class TestHostLauncherTest {
@@ -72,25 +71,23 @@ class TestHostLauncherTest {
         "CommitThroughput, false", "FloorBenchmark, false"})
     void benchmarksOfProcessesNeedTestHostsByDefault(final String typed, final boolean needsHosts) {
         assertEquals(needsHosts, TestHostLauncher.needHosts(
-                TestHostLauncher.params(JmhLauncher.parse(typed.split(" ")))));
+                BenchmarkCase.params(Planned.asTyped(typed.split(" ")))));
     }
 
     @ParameterizedTest
     @CsvSource({"FloorBenchmark -p links=hosts, links=hosts needs a process for each member",
         "DeployedCommits -p links=wifi, links must be hosts"})
     void linksThatABenchmarkCannotHaveAreRefused(final String words, final String refusal) {
-        final CommandLineOptions typed = JmhLauncher.parse(words.split(" "));
-        final String message = assertThrows(BadInputException.class, () -> BenchmarkCatalogue.check(
-                BenchmarkCatalogue.matching(typed.getIncludes(), List.of()), typed, List.of()))
-                .getMessage();
+        final String message = assertThrows(BadInputException.class,
+                () -> BenchmarkCatalogue.check(Planned.asTyped(words.split(" ")))).getMessage();
         assertTrue(message.startsWith(refusal), message);
     }
 
     @Test
     void aRunRecordsItsLinksDatagramLengthsAndThreading() {
-        final Map<String, String> settings = BenchmarkCatalogue.common(BenchmarkCatalogue.params(
-                BenchmarkCatalogue.matching(List.of("DeployedCommits"), List.of()),
-                JmhLauncher.parse("-p", "links=hosts,loopback-64k", "-p", "driver=own-thread")));
+        final Map<String, String> settings = BenchmarkCatalogue.common(BenchmarkCase.params(
+                Planned.asTyped("DeployedCommits", "-p", "links=hosts,loopback-64k", "-p",
+                        "driver=own-thread")));
 
         assertEquals(List.of("hosts,loopback-64k", "1408,65504", "shared"),
                 List.of(settings.get("links"), settings.get("datagram_bytes"),

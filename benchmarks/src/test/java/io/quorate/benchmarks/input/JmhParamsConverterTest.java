@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.CommitThroughputBenchmark;
+import io.quorate.results.run.Spellings;
 import java.lang.reflect.Field;
 import java.util.Arrays;
 import java.util.Map;
@@ -41,7 +42,7 @@ class JmhParamsConverterTest {
         params.putAll(Map.of("payload", "1048576", "window", "32768", "heartbeatMs", "1000",
                 "electionTimeoutMinMs", "10000", "electionTimeoutMaxMs", "20000",
                 "dir", "/mnt/a disk/with a long name", "client", "network", "seed", "1234567890"));
-        final int length = JmhParamsConverter.name("commit", params).length();
+        final int length = JmhParamsConverter.name("commit", Spellings.unpacked(params)).length();
         assertTrue(length <= LONGEST, length + " characters");
     }
 

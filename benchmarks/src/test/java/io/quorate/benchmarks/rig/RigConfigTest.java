@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.input.ParameterLabels;
 import io.quorate.detector.DetectorKind;
+import io.quorate.node.IngressConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -22,28 +23,26 @@ class RigConfigTest {
         "nodes=8                        | nodes must be 1 to 7, not 8",
         "nodes=three                    | nodes must be a whole number, not 'three'",
         "observers=11                   | observers must be 0 to 10, not 11",
-        "heartbeatMs=0                  | heartbeatMs must be 1 or more, not 0",
-        "heartbeatMs=50                 | electionTimeoutMinMs=50 must be above heartbeatMs=50",
-        "electionTimeoutMaxMs=49        | electionTimeoutMaxMs=49 must not be below election",
+        "heartbeatMs=0                  | heartbeat = 0 is out of range",
+        "heartbeatMs=50                 | heartbeat = 50ms must be shorter than election-timeout",
+        "electionTimeoutMaxMs=49        | election-timeout = 50ms..49ms must be MIN..MAX",
         "transport=udp                  | transport must be loopback, aeron-ipc, aeron-udp or tcp",
         "storage=rocks                  | storage must be memory, mapped or chronicle, not 'rocks'",
-        "storage=memory                 | storage=memory does not support durability=page-cache:"
-                + " set",
-        "storage=memory durability=fsync| storage=memory does not support durability=fsync: set"
-                + " durab",
+        "storage=memory                 | durability = page-cache is not possible with storage",
+        "storage=memory durability=fsync| durability = fsync is not possible with storage",
         "durability=memory              | storage=chronicle does not support durability=memory:"
                 + " set",
-        "durability=sometimes           | durability must be memory, page-cache or fsync, not 'so",
-        "threading=green                | threading must be inline or thread-per-node, not 'green'",
-        "detector=fixed                 | detector=fixed must be election-timeout, leader-check,",
-        "detector=any(phi+phi)          | detector=any(phi+phi) must name each detector once",
-        "election=never                 | election must be random or back-off, not 'never'",
-        "checkRetries=0                 | the check retries must be 1 or more",
-        "phiThreshold=17                | the phi threshold must be 1 to 16",
-        "payload=7                      | payload must be 8 to 1048576 bytes, not 7",
+        "durability=sometimes           | durability = sometimes must be memory or page-cache",
+        "threading=green                | threading = green must be",
+        "detector=fixed                 | detector = fixed must be election-timeout, leader-check",
+        "detector=any(phi+phi)          | detector = any(phi+phi) must name each detector once",
+        "election=never                 | election = never must be random or back-off",
+        "checkRetries=0                 | check.retries = 0 is out of range",
+        "phiThreshold=17                | phi.threshold = 17 is out of range",
+        "payload=7                      | payload must be 8 to 1048576, not 7",
         "driver=nobody                  | driver must be auto or own-thread, not 'nobody'",
         "evidence=rumour                | evidence must be timeout or connection, not 'rumour'",
-        "evidence=connection transport=aeron-ipc | evidence=connection needs members with address",
+        "evidence=connection transport=aeron-ipc | detector.link=tcp needs members with addresses",
         "roundTripMs=-1                 | roundTripMs must be 0 to 1000, not -1",
         "breakers=ON                    | breakers must be off or on, not 'ON'",
         "window=0                       | window must be 1 to 32768, not 0",
@@ -65,7 +64,7 @@ class RigConfigTest {
         assertEquals("chronicle", config.storage());
         assertEquals("page-cache", config.durability().label());
         assertFalse(config.hasLinks());
-        assertFalse(config.hasBreakers());
+        assertEquals(IngressConfig.of(32, 0), config.member().ingress());
         assertTrue(config.network().isNone());
     }
 
@@ -90,6 +89,6 @@ class RigConfigTest {
     void aCheckIntervalOfZeroLeavesTheDetectorsThatSendNoChecks(final String named,
             final DetectorKind left) {
         assertEquals(List.of(left), RigConfig.of(params("checkIntervalMs=0 detector=" + named))
-                .detection().detector().kinds());
+                .timing().detection().detector().kinds());
     }
 }

@@ -148,10 +148,12 @@ class ElectionTrialTest {
 
     @Test
     void aRoundTripThatOutlastsATimeoutIsRefused() {
-        assertEquals("electionTimeoutMinMs=50 must be above roundTripMs=50, or a leader steps down"
-                + " before its followers can answer: raise it", refusal("roundTripMs", "50"));
-        assertEquals("checkTimeoutMs=30 must be above roundTripMs=30, or every check fails:"
-                + " raise it", refusal("roundTripMs", "30", "detector", "leader-check"));
+        assertEquals("the shortest election-timeout of 50ms must be above heartbeat=10ms plus"
+                + " roundTripMs=50, or a leader steps down between two heartbeats: raise it",
+                refusal("roundTripMs", "50"));
+        assertEquals("check.timeout=30ms must be above roundTripMs=30, or every check fails:"
+                + " raise it",
+                refusal("roundTripMs", "30", "detector", "leader-check", "check.timeout", "30ms"));
     }
 
     private static String refusal(final String... params) {

@@ -51,8 +51,8 @@ class FaultScheduleTest {
 
     private static FaultSchedule schedule(final String detector) {
         return FaultSchedule.of(HEARTBEAT,
-                Rigs.config("detector", detector, "checkIntervalMs", "300").detection().detector(),
-                ROUND_TRIP);
+                Rigs.config("detector", detector, "checkIntervalMs", "300").timing().detection()
+                        .detector(), ROUND_TRIP);
     }
 
     private static long[] waitsNs(final FaultSchedule schedule) {

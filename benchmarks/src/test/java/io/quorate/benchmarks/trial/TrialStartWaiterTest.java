@@ -1,10 +1,12 @@
 package io.quorate.benchmarks.trial;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.Member;
 import io.quorate.benchmarks.rig.Rigs;
+import io.quorate.results.run.Measure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -23,6 +25,31 @@ class TrialStartWaiterTest {
     private static boolean drawsLongThenShort(final FaultSchedule schedule, final long seed) {
         final SplittableRandom random = new SplittableRandom(seed);
         return schedule.drawWaitNs(random) > 900 * MS && schedule.drawWaitNs(random) < 100 * MS;
+    }
+
+    @Test
+    void aChangeOfLeaderDuringTheWatchIsCountedAndTheNextTrialBeginsAtZero() {
+        try (ClusterRig rig =
+                Rigs.launch("electionTimeoutMinMs", "2000", "electionTimeoutMaxMs", "2500")) {
+            final Member first = rig.awaitLeader();
+            final List<Future<?>> transfers = new ArrayList<>();
+            final TrialStartWaiter waiter = new TrialStartWaiter(rig, 1);
+            final int[] turns = {0};
+            waiter.watchFor(1000 * MS);
+
+            waiter.await(() -> {
+                if (++turns[0] == 100) {
+                    transfers.add(first.node().transfer(0));
+                }
+            });
+            assertTrue(transfers.get(0).isDone());
+            assertEquals(1, waiter.counts().get(Measure.NEEDLESS_ELECTIONS));
+            assertTrue(waiter.counts().get(Measure.WATCHED_NS) >= 1000 * MS);
+
+            waiter.watchFor(0);
+            waiter.await(() -> {});
+            assertEquals(0, waiter.counts().get(Measure.NEEDLESS_ELECTIONS));
+        }
     }
 
     @Test

@@ -57,7 +57,7 @@ class PauseToleranceTest {
         final VirtualCluster cluster = new VirtualCluster(!checks.isOn() ? plain
                 : plain.detection(Rigs.config("detector", "leader-check",
                         "checkIntervalMs", "" + of[0], "checkTimeoutMs", "" + of[1],
-                        "checkRetries", "" + of[2]).detection()));
+                        "checkRetries", "" + of[2]).timing().detection()));
         final long deposed = IntStream.range(0, PAUSES)
                 .filter(i -> isDeposed(cluster, isLoaded, pauseMs)).count();
 

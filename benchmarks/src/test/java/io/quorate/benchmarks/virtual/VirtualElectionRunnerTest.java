@@ -97,7 +97,8 @@ class VirtualElectionRunnerTest {
             final int retries) {
         return VirtualClusterSettings.of(3, 1000, 2000, Wire.of(0.05)).detection(Rigs.config(
                 "detector", "leader-check", "checkIntervalMs", "" + intervalMs,
-                "checkTimeoutMs", "" + timeoutMs, "checkRetries", "" + retries).detection());
+                "checkTimeoutMs", "" + timeoutMs, "checkRetries", "" + retries).timing()
+                .detection());
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.quorate.peers.locks;
 
 import io.quorate.benchmarks.cli.IgnoredOptions;
-import io.quorate.benchmarks.cli.JmhLauncher;
+import io.quorate.benchmarks.cli.MachineLock;
 import io.quorate.benchmarks.deployed.RunningMembers;
 import io.quorate.benchmarks.process.Host;
 import io.quorate.benchmarks.process.TempDataDirectory;
@@ -85,7 +85,7 @@ public final class LocksCommand extends Verb {
         if (!systems.contains(LockServiceKind.QUORATE)) {
             IgnoredOptions.note(spec, "unless --only includes quorate", "--owner-jdk");
         }
-        final Closeable lock = JmhLauncher.lockMachine();
+        final Closeable lock = MachineLock.ofRun();
         try (lock) {
             for (final LockServiceKind system : systems) {
                 if (system == LockServiceKind.ETCD && !EtcdPeer.isInstalled(Host.LOOPBACK)) {

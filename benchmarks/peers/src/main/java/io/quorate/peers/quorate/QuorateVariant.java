@@ -1,5 +1,6 @@
 package io.quorate.peers.quorate;
 
+import io.quorate.benchmarks.cli.ParameterPreset;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -9,42 +10,36 @@ import java.util.Map;
 /** A way to deploy Quorate that differs from the default in one thing, for members and client. */
 public enum QuorateVariant {
     /** The settings of the examples. */
-    DEFAULT("", Map.of(), List.of()),
-    /** Plain datagrams, as where the kernel or the device refuses segmentation offload. */
-    NO_OFFLOAD("-no-offload", Map.of("transport.aeron.offload", "off"), List.of()),
+    DEFAULT(""),
+    /** The preset of that name, as {@link #KEYS} and {@link #DRIVER_THREAD} are. */
+    NO_OFFLOAD("-no-offload"),
     /** The JVMs are told that the machine has eight processors. */
-    EIGHT_PROCESSORS("-8-processors", Map.of(), List.of("-XX:ActiveProcessorCount=8")),
-    /** All connections are authenticated and encrypted. */
-    KEYS("-keys", Map.of("security", "required"), List.of()),
-    /** Each media driver has a thread of its own. */
-    DRIVER_THREAD("-driver-thread", Map.of("transport.aeron.threading", "shared"), List.of()),
+    EIGHT_PROCESSORS("-8-processors", "-XX:ActiveProcessorCount=8"),
+    KEYS("-keys"),
+    DRIVER_THREAD("-driver-thread"),
     /** Sockets get the buffers that Linux grants until {@code net.core.rmem_max} is raised. */
-    SMALL_SOCKETS("-small-sockets", Map.of(), List.of("-Dio.quorate.aeron.socketBytes=212992")),
+    SMALL_SOCKETS("-small-sockets", "-Dio.quorate.aeron.socketBytes=212992"),
     /** {@code /dev/shm} has 64 MiB, as in a container, so Aeron's buffers lie on the disk. */
-    SMALL_SHM("-small-shm", Map.of(), List.of()),
+    SMALL_SHM("-small-shm"),
     /** The heaps are in ordinary pages. */
-    SMALL_PAGES("-small-pages", Map.of(), List.of("-XX:-UseTransparentHugePages")),
+    SMALL_PAGES("-small-pages", "-XX:-UseTransparentHugePages"),
     /** The logs lie on XFS, where they are written by system calls, on a loop device. */
-    XFS("-xfs", Map.of(), List.of("-Djava.io.tmpdir=" + xfsDirectory())),
+    XFS("-xfs", "-Djava.io.tmpdir=" + xfsDirectory()),
     /**
      * Members and client are those of the release that {@code QUORATE_LAST_RELEASE} names. They run
      * their drivers as today's do, which b527f619 does by itself only below four processors.
      */
-    RELEASED("-released", Map.of("transport.aeron.threading", "invoker"), List.of());
+    RELEASED("-released");
 
     private static final String RELEASE = "QUORATE_LAST_RELEASE";
 
     private final String suffix;
-    @SuppressWarnings("ImmutableEnumChecker")            // made by Map.of
-    private final Map<String, String> settings;
     @SuppressWarnings("ImmutableEnumChecker")            // made by List.of
     private final List<String> jvmFlags;
 
-    QuorateVariant(final String suffix, final Map<String, String> settings,
-            final List<String> jvmFlags) {
+    QuorateVariant(final String suffix, final String... jvmFlags) {
         this.suffix = suffix;
-        this.settings = settings;
-        this.jvmFlags = jvmFlags;
+        this.jvmFlags = List.of(jvmFlags);
     }
 
     /** The peer's name on the command line and in tables. */
@@ -54,7 +49,12 @@ public enum QuorateVariant {
 
     /** The keys that the files of members and client have in addition. */
     Map<String, String> settings() {
-        return settings;
+        return switch (this) {
+            case NO_OFFLOAD, KEYS,
+                    DRIVER_THREAD -> ParameterPreset.of(suffix.substring(1)).single();
+            case RELEASED -> Map.of("transport.aeron.threading", "invoker");
+            default -> Map.of();
+        };
     }
 
     /** The flags that the JVMs of members and client have in addition. */

@@ -27,13 +27,16 @@ final class ComparabilityCheck {
      * if they can.
      */
     List<String> obstacles(final List<SeriesMatcher.Pair> pairs) {
-        final Set<String> obstacles = new LinkedHashSet<>(host());
+        final boolean areRecorded = !a.isOfPlainJmh() && !b.isOfPlainJmh();
+        final Set<String> obstacles = new LinkedHashSet<>(areRecorded ? host() : List.of());
         for (final SeriesMatcher.Pair pair : pairs) {
             final String title = pair.a().title();
             unequal(title + " has durability",
                     durability(a, pair.a()), durability(b, pair.b()), obstacles);
-            unequal(title + " has storage class",
-                    storage(a, pair.a()), storage(b, pair.b()), obstacles);
+            if (areRecorded) {
+                unequal(title + " has storage class",
+                        storage(a, pair.a()), storage(b, pair.b()), obstacles);
+            }
             if (!wereConfiguredTogether()) {
                 network(pair, obstacles);
             }

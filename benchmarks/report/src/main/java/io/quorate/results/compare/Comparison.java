@@ -125,6 +125,10 @@ public record Comparison(
         obstacles.forEach(obstacle -> caveats.add("the set-ups differ: " + obstacle));
         matcher.pairs().stream().flatMap(pair -> changedNetwork(pair).stream()).distinct()
                 .forEach(caveats::add);
+        if (obstacles.isEmpty() && a.environment().hasOtherBootThan(b.environment())) {
+            caveats.add("A and B have different boot ids, so they may come from different machines"
+                    + " that look alike");
+        }
         final List<String> notes = new ArrayList<>();
         final List<ComparisonRow.Unjudged> rows = new ArrayList<>();
         final boolean isInTurns = isInTurns(a, b);

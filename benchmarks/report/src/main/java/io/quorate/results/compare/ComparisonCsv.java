@@ -1,8 +1,10 @@
 package io.quorate.results.compare;
 
 import io.quorate.results.Csv;
+import io.quorate.results.run.ParameterColumns;
 import io.quorate.results.run.Series;
 import io.quorate.results.stats.Interval;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
@@ -18,9 +20,9 @@ public final class ComparisonCsv {
 
     /** Formats the comparison as CSV with a header; times are in nanoseconds. */
     public static String render(final Comparison comparison) {
-        final StringBuilder out = new StringBuilder(Csv.join(COLUMNS)).append('\n');
+        final List<String> lines = new ArrayList<>(List.of(Csv.join(COLUMNS)));
         for (final ComparisonRow row : comparison.rows()) {
-            out.append(Csv.join(List.of(
+            lines.add(Csv.join(List.of(
                     row.benchmark(), Series.text(row.key()), row.metric().name(), row.statistic(),
                     DisplayUnit.of(row.metric().unit(), 1).symbol(),
                     figure(row.a().figure().estimate()), low(row.a().figure()),
@@ -32,10 +34,10 @@ public final class ComparisonCsv {
                     figure(row.ratio().estimate()), low(row.ratio()),
                     figure(row.ratio().high()), row.verdict().name().toLowerCase(Locale.ROOT),
                     Integer.toString(row.moreForks()),
-                    Boolean.toString(comparison.isHeadline(row)))))
-                    .append('\n');
+                    Boolean.toString(comparison.isHeadline(row)))));
         }
-        return out.toString();
+        return ParameterColumns.added(lines,
+                comparison.rows().stream().map(ComparisonRow::key).toList());
     }
 
     private static String low(final Interval interval) {

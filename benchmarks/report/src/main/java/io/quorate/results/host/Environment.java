@@ -32,6 +32,8 @@ public record Environment(Map<String, Map<String, String>> sections) {
 
     private static final List<String> OF_PROCESSORS = List.of("model", "logical_count",
             "available_to_jvm", "cgroup_quota_cpus", "governor", "turbo", "smt");
+    private static final String GOVERNORS = "powersave|performance|ondemand|conservative|schedutil";
+    private static final double SAME_HARDWARE = 0.02;
     /** Further facts that the members' hosts of comparable runs have in common. */
     private static final List<List<String>> OF_HOSTS = List.of(List.of("jvm", "version"),
             List.of("log_directory", "file_system"), List.of("network", "interface"),
@@ -139,9 +141,34 @@ public record Environment(Map<String, Map<String, String>> sections) {
                 && fact("host", "boot_id").equals(other.fact("host", "boot_id"));
     }
 
+    /** Returns whether both are known to have been captured on different running kernels. */
+    public boolean hasOtherBootThan(final Environment other) {
+        return hasKernelOf(this) && other.hasKernelOf(other) && !hasKernelOf(other);
+    }
+
     /** Returns a clause for each difference between the processors of run A, this one, and B. */
     public List<String> processorDifferences(final Environment b) {
-        return OF_PROCESSORS.stream().flatMap(name -> difference(b, "cpu", name)).toList();
+        return Stream.concat(OF_PROCESSORS.stream().flatMap(name -> difference(b, "cpu", name)),
+                hardwareDifferences(b)).toList();
+    }
+
+    /**
+     * Tells apart clones of one image, which share their name. Both facts vary a little from boot
+     * to boot, and the frequency says nothing where a governor changes it.
+     */
+    private Stream<String> hardwareDifferences(final Environment b) {
+        final boolean isScaled = fact("cpu", "governor").matches(GOVERNORS);
+        return hasKernelOf(b) ? Stream.of() : Stream.concat(
+                isScaled ? Stream.of() : clearDifference(b, "cpu", "nominal_mhz"),
+                clearDifference(b, "memory", "total_bytes"));
+    }
+
+    private Stream<String> clearDifference(final Environment b, final String section,
+            final String name) {
+        final List<Double> both = Stream.of(fact(section, name), b.fact(section, name))
+                .filter(fact -> fact.matches("\\d+(\\.\\d+)?")).map(Double::valueOf).toList();
+        return both.size() == 2 && Math.abs(both.get(0) / both.get(1) - 1) > SAME_HARDWARE
+                ? difference(b, section, name) : Stream.of();
     }
 
     private Stream<String> difference(final Environment b, final String section,

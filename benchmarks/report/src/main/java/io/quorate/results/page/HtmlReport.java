@@ -57,9 +57,11 @@ public final class HtmlReport {
         return new HtmlReport(folders.stream().map(RecordedRun::open).toList());
     }
 
-    /** Returns the report's default path: {@code report.html} in the first run's folder. */
+    /** Returns the report's default path: {@code report.html} with the first run. */
     public Path place() {
-        return runs.get(0).path().resolve("report.html");
+        final Path first = runs.get(0).path();
+        return runs.get(0).isOfPlainJmh() ? first.resolveSibling("report.html")
+                : first.resolve("report.html");
     }
 
     /** Returns the number of figures in the report. */
@@ -78,8 +80,10 @@ public final class HtmlReport {
     }
 
     private List<ReportChart> data() {
-        final List<ReportChart> figures = new ArrayList<>(new ReportOverview(runs).charts());
+        final List<ReportChart> figures = new ArrayList<>();
         plots().forEach(plot -> figures.add(ReportChart.of(plot, ReportLabels.commands(runs))));
+        figures.addAll(new RunPlotBuilder(runs).opening().size(),
+                new ReportOverview(runs).charts());
         figures.addAll(new HeadlineCharts(runs).all());
         figures.addAll(new TrialCharts(runs).all());
         figures.addAll(new ThroughputAndLatencyCharts(runs).all());
@@ -193,11 +197,16 @@ public final class HtmlReport {
     /** The limits of these figures, a sentence each. */
     private static Set<String> caveats(final List<RecordedRun> runs) {
         final Set<String> caveats = new LinkedHashSet<>();
-        if (runs.stream().allMatch(run -> run.environment().hosts().isEmpty())) {
+        if (runs.stream()
+                .allMatch(run -> run.environment().hosts().isEmpty() && !run.isOfPlainJmh())) {
             caveats.add("All members ran on one machine, so no figure includes a real network.");
         }
         for (final RecordedRun run : runs) {
             final String name = run.info().name();
+            run.warnings().forEach(note -> caveats.add(name + ": " + note + "."));
+            if (run.isOfPlainJmh()) {
+                continue;
+            }
             NetworkSetup.statedLinks(run).forEach(links ->
                     caveats.add(name + " used the links " + links.label() + ": "
                     + links.description() + "."));
@@ -220,7 +229,6 @@ public final class HtmlReport {
             run.trials().stream().filter(trial -> trial.flags().contains(Trial.FAILED)).findFirst()
                     .ifPresent(trial -> caveats.add(name + " has failed trials, which all figures"
                             + " leave out."));
-            run.warnings().forEach(note -> caveats.add(name + ": " + note + "."));
             RunNotes.untimed(run).ifPresent(note -> caveats.add(name + ": " + note + "."));
         }
         return caveats;

@@ -26,7 +26,8 @@ import java.util.stream.Stream;
 record OverviewPanel(String title, List<Side> sides) {
     /** Parameters that say what is asked of a system; all others say which system it is. */
     private static final Set<String> WORKLOAD =
-            Set.of("payload", "window", "rate", "batch", "entries", "setting", "client", "legs");
+            Set.of("payload", "window", "rate", "batch", "entries", "setting", "client", "legs",
+                    "fault", "cause");
     private static final String PEER = "peer";
     private static final String LAYOUT = "layout";
     private static final Set<String> ALWAYS_NAMED =
@@ -59,7 +60,7 @@ record OverviewPanel(String title, List<Side> sides) {
     }
 
     /** Whether a series is what its benchmark is about; of an open loop, that is the latency. */
-    private static boolean isMain(final Series series, final RecordedRun run) {
+    static boolean isMain(final Series series, final RecordedRun run) {
         final BenchmarkMetric metric = series.metric();
         final boolean isOpenLoop = series.params().getOrDefault("rate", "").matches("[1-9]\\d*");
         return series.quantile(0.5).isSupported() && switch (metric.name()) {
@@ -84,8 +85,13 @@ record OverviewPanel(String title, List<Side> sides) {
         return groups.size() == entries.size() ? Map.of(title, entries) : groups;
     }
 
+    /** What varies for one system in one layout, such as the fault, is asked of it too. */
     private static Set<String> workload(final List<Entry> entries) {
         final Set<String> names = new HashSet<>(WORKLOAD);
+        entries.stream().filter(entry -> entry.series.params().containsKey(PEER))
+                .collect(Collectors.groupingBy(entry -> List.of(entry.run.path(),
+                        entry.series.params(Set.of(PEER, LAYOUT, "setting")))))
+                .values().forEach(ofSystem -> names.addAll(varying(ofSystem)));
         if (entries.stream().anyMatch(entry -> hasGroups(entry.series))) {
             names.add(LAYOUT);
         }

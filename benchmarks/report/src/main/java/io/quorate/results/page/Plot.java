@@ -24,14 +24,26 @@ import java.util.stream.Stream;
  * @param id    names its file, and is its anchor in a report
  * @param note  what a reader must know
  * @param xAxis the label of the logarithmic x axis that all panels have
+ * @param xLabels words that stand on that axis in place of numbers
  */
-public record Plot(String id, String title, String note, String xAxis, List<Panel> panels) {
+public record Plot(String id, String title, String note, String xAxis, List<Panel> panels,
+        Map<Double, String> xLabels) {
     /** The most curves of a figure: the eye tells no more colours apart. */
     static final int CURVES_MAX = 6;
 
     /** Leaves out curves and panels without points. */
     public Plot {
         panels = panels.stream().filter(panel -> !panel.curves.isEmpty()).toList();
+    }
+
+    /** A plot with numbers on its x axis. */
+    public Plot(final String id, final String title, final String note, final String xAxis,
+            final List<Panel> panels) {
+        this(id, title, note, xAxis, panels, Map.of());
+    }
+
+    String xLabel(final double x) {
+        return xLabels.getOrDefault(x, PlotAxis.label(x));
     }
 
     /**
@@ -91,7 +103,7 @@ public record Plot(String id, String title, String note, String xAxis, List<Pane
                         final Map<String, List<Point>> kept = new LinkedHashMap<>(panel.curves);
                         kept.keySet().retainAll(some);
                         return new Panel(panel.title, panel.unit, panel.isFromZero, kept);
-                    }).toList()));
+                    }).toList(), xLabels));
         }
         return plots;
     }
@@ -105,7 +117,7 @@ public record Plot(String id, String title, String note, String xAxis, List<Pane
         for (final String name : names()) {
             panels.stream().flatMap(panel -> panel.curves.getOrDefault(name, List.of()).stream())
                     .mapToDouble(Point::x).distinct().sorted().forEach(x -> table.row(
-                            Stream.concat(Stream.of(name, PlotAxis.label(x)),
+                            Stream.concat(Stream.of(name, xLabel(x)),
                                     panels.stream().map(panel -> cell(panel, name, x))).toList()));
         }
         return table.toString();

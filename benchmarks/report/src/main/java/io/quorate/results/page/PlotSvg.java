@@ -121,7 +121,7 @@ final class PlotSvg {
         for (final double tick : xs.ticks()) {
             rule(format("M%.1f,%.1fv5", box.x(xs.share(tick)), box.y(0)), 0.7);
             text(box.x(xs.share(tick)), box.y(0) + LINE, "text-anchor='middle'",
-                    PlotAxis.label(tick));
+                    plot.xLabel(tick));
         }
         rule(format("M%.1f,%.1fv%.1fh%.1f", box.left, box.top, box.height, box.width), 0.7);
         text(box.x(0.5), box.y(0) + 2 * LINE, "text-anchor='middle'", plot.xAxis());
@@ -138,7 +138,7 @@ final class PlotSvg {
         final DoubleSummaryStatistics range = plot.panels().stream()
                 .filter(other -> other.unit().equals(panel.unit())).flatMap(Plot.Panel::points)
                 .map(Plot.Point::y).flatMapToDouble(PlotSvg::extent).summaryStatistics();
-        return panel.isFromZero() ? PlotAxis.fromZero(range.getMax())
+        return panel.isFromZero() ? PlotAxis.fromZero(range.getMax() > 0 ? range.getMax() : 1)
                 : PlotAxis.logarithmic(range.getMin(), range.getMax());
     }
 

@@ -43,9 +43,10 @@ final class ReportOverview {
         if (runs.size() > 1) {
             return runs.stream().skip(1).flatMap(run -> verdicts(run).stream()).toList();
         }
-        return Stream.concat(shown.isEmpty()
-                ? Stream.of("This run has too few observations for a median.")
-                : shown.stream().map(OverviewPanel::sentence),
+        final List<String> sentences = IntervalAnswer.of(runs.get(0)).map(IntervalAnswer::sentences)
+                .orElseGet(() -> shown.stream().map(OverviewPanel::sentence).toList());
+        return Stream.concat(sentences.isEmpty()
+                ? Stream.of("This run has too few observations for a median.") : sentences.stream(),
                 RunNotes.of(runs.get(0)).stream().map(note -> "Note: " + note + ".")).toList();
     }
 

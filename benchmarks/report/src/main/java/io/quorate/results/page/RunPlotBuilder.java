@@ -2,8 +2,10 @@ package io.quorate.results.page;
 
 import io.quorate.results.network.Network;
 import io.quorate.results.run.BenchmarkMetric;
+import io.quorate.results.run.Quantity;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.Series;
+import io.quorate.results.run.Spellings;
 import io.quorate.results.stats.Quantiles.Quantile;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,11 +21,11 @@ import java.util.stream.Collectors;
 import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
-/** Finds the curves that recorded runs have: by heartbeat, by offered load, and by window. */
+/** Finds the curves that recorded runs have. */
 public final class RunPlotBuilder {
     /** The name of the runs of {@code quorate experiment}. */
     public static final String EXPERIMENT = "experiment";
-    private static final String INTERVALS = "Error bars are 95 % intervals across forks (JVMs). A"
+    static final String INTERVALS = "Error bars are 95 % intervals across forks (JVMs). A"
             + " bar without a cap extends beyond the panel, and a single fork has no bar.";
     private static final Set<String> OPEN_LOOPS = Set.of("open", "remote-open", "peer-open");
     /** Parameters that may reach only some panels of an experiment, with their defaults. */
@@ -42,7 +44,21 @@ public final class RunPlotBuilder {
 
     /** All figures that have data. */
     public List<Plot> all() {
-        return Stream.of(byHeartbeat(), byLoad(), byWindow()).flatMap(List::stream).toList();
+        return Stream.of(opening(), byHeartbeat(), byLoad(), byWindow()).flatMap(List::stream)
+                .distinct().toList();
+    }
+
+    /** Returns the figures that show the effect of what the runs have varied. */
+    public List<Plot> opening() {
+        final List<Plot> ofVerbs = Stream.concat(byHeartbeat().stream(), IntervalAnswer
+                .of(runs.get(0)).map(IntervalAnswer::plot).stream()).toList();
+        if (!ofVerbs.isEmpty()) {
+            return ofVerbs;
+        }
+        final Map<String, List<Plot>> plots = new ParameterCurves(runs).byParameter();
+        Map.of("rate", byLoad(), "window", byWindow()).forEach((name, own) ->
+                plots.computeIfPresent(name, (same, general) -> own.isEmpty() ? general : own));
+        return plots.values().stream().flatMap(List::stream).toList();
     }
 
     /**
@@ -109,8 +125,10 @@ public final class RunPlotBuilder {
 
     /** The interval of leader checks; 0 if there are none. */
     private static int checkMs(final Series series) {
-        return series.params().getOrDefault("detector", "").equals("election-timeout") ? 0
-                : Integer.parseInt(series.params().getOrDefault("checkIntervalMs", "0"));
+        final Map<String, String> params = Spellings.ofMember(series.params());
+        return params.getOrDefault("detector", "").equals("election-timeout") ? 0
+                : Quantity.of(params.getOrDefault("check.interval", "0")).orElseThrow().amount()
+                        .intValue();
     }
 
     /** Latency against offered load, a curve for each system or configuration. */
@@ -172,7 +190,7 @@ public final class RunPlotBuilder {
         return curves;
     }
 
-    private static void add(final Map<String, List<Plot.Point>> curves, final String name,
+    static void add(final Map<String, List<Plot.Point>> curves, final String name,
             final Plot.Point point) {
         if (point.y().estimate() > 0) {
             curves.computeIfAbsent(name, first -> new ArrayList<>()).add(point);

@@ -39,6 +39,8 @@ final class ForkOutputMerger {
         mergeTrials(byStart);
         mergeNoise(byStart);
         mergeHistograms(byStart);
+        ParameterColumns.addTo(run.resolve(RunPart.TRIALS));
+        ParameterColumns.addTo(run.resolve(IterationNoise.FILE));
     }
 
     /** Deletes the parts, whose contents are in the merged files. */

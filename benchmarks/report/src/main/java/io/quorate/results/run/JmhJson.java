@@ -99,7 +99,7 @@ public final class JmhJson {
         final SortedMap<String, String> params = new TreeMap<>();
         result.path("params").properties().forEach(
                 param -> params.put(param.getKey(), param.getValue().asText()));
-        return params;
+        return Spellings.unpacked(params);
     }
 
     /**

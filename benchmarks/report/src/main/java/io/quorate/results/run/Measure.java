@@ -61,7 +61,11 @@ public enum Measure {
     /** Reserved and empty: pre-votes that found no majority. */
     PRE_VOTES_FAILED(Kind.COUNT),
     /** Requests of the load that never got an answer, or one that leaves them in doubt. */
-    UNANSWERED(Kind.COUNT);
+    UNANSWERED(Kind.COUNT),
+    /** How often a healthy leader was replaced while the trial waited for its fault. */
+    NEEDLESS_ELECTIONS(Kind.COUNT),
+    /** For how long those were counted. */
+    WATCHED_NS(Kind.MARK);
 
     /** What a measure is good for. */
     enum Kind {

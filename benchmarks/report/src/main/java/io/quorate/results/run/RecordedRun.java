@@ -1,5 +1,6 @@
 package io.quorate.results.run;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.results.Json;
 import io.quorate.results.ResultsException;
 import io.quorate.results.host.Environment;
@@ -7,9 +8,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -26,9 +31,14 @@ public record RecordedRun(Path path, RunInfo info, Environment environment, List
     /**
      * Reads a run.
      *
-     * @param path its folder, or a file such as {@code results/runs/latest} that holds its name.
+     * @param path its folder, a file such as {@code results/runs/latest} that holds its name, or a
+     *             JSON file of plain JMH.
      */
     public static RecordedRun open(final Path path) {
+        if (Files.isRegularFile(path)
+                && path.toString().toLowerCase(Locale.ROOT).endsWith(".json")) {
+            return ofJmh(path);
+        }
         final Path run = Files.isRegularFile(path) ? pointedAt(path) : path;
         if (!Files.isRegularFile(run.resolve(RunInfo.FILE))) {
             throw new ResultsException(run + " is not a run folder: it has no " + RunInfo.FILE
@@ -41,6 +51,28 @@ public record RecordedRun(Path path, RunInfo info, Environment environment, List
         Checksums.verify(run);
         return new RecordedRun(
                 run, RunInfo.read(run), Environment.read(run), SeriesReader.read(run));
+    }
+
+    /** Such a file tells the scores and the JVM, but nothing of the machine. */
+    private static RecordedRun ofJmh(final Path file) {
+        final List<Series> series = SeriesReader.readJmh(file);
+        if (series.isEmpty()) {
+            throw new ResultsException(file + " has no results; run JMH again with -rf json");
+        }
+        final JsonNode first = Json.tree(file).path(0);
+        final String written =
+                Instant.ofEpochSecond(file.toFile().lastModified() / 1000).toString();
+        final RunInfo info = new RunInfo(RunInfo.SCHEMA, file.getFileName().toString(), written,
+                written, Environment.UNKNOWN, List.of("report", file.toString()), new TreeMap<>(),
+                0, Git.NONE, first.path("jvmArgs").valueStream().map(JsonNode::asText).toList(),
+                Map.of());
+        return new RecordedRun(file, info, new Environment(Map.of("jvm",
+                Map.of("version", first.path("jdkVersion").asText(Environment.UNKNOWN)))), series);
+    }
+
+    /** Returns whether this is a single file of JMH, and not a folder that the suite recorded. */
+    public boolean isOfPlainJmh() {
+        return Files.isRegularFile(path);
     }
 
     /** Returns this run without its disturbed samples; empty if no sample was disturbed. */
@@ -62,7 +94,9 @@ public record RecordedRun(Path path, RunInfo info, Environment environment, List
 
     /** Returns the ways in which the set-up was not what it seems, without full stops. */
     public List<String> warnings() {
-        return Stream.of(syncWarning(), environment.sharedKernelWarning())
+        final Optional<String> plain = Optional.of("a JSON file of JMH does not say on which"
+                + " machine it was measured").filter(warning -> isOfPlainJmh());
+        return Stream.of(syncWarning(), environment.sharedKernelWarning(), plain)
                 .flatMap(Optional::stream).toList();
     }
 

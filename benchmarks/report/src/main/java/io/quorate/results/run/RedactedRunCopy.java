@@ -143,8 +143,8 @@ public final class RedactedRunCopy {
     private static void copyOne(final Path file, final Path to, final List<String> homes)
             throws IOException {
         final String name = file.getFileName().toString();
-        if (name.equals("report.html")) {
-            return;                          // made again from the copy
+        if (name.equals("report.html") || name.equals(RunFolder.LOG)) {
+            return;                          // one is made again, the other is full of paths
         }
         if (TEXTS.contains(name.substring(name.lastIndexOf('.') + 1))) {
             AtomicFileWriter.replace(to, shown(Files.readString(file), homes));

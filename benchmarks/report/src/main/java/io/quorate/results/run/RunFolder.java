@@ -36,6 +36,9 @@ public final class RunFolder {
     /** System property that tells a forked JVM which folder it belongs to. */
     public static final String PROPERTY = "quorate.run";
 
+    /** The file with all that JMH has printed. */
+    public static final String LOG = "jmh.log";
+
     static final String INCOMPLETE = "INCOMPLETE";
     static final String LATEST = "latest";
 

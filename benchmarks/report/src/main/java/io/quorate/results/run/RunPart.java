@@ -21,6 +21,9 @@ import org.HdrHistogram.Histogram;
  * Thread-safe. Every call writes through, so a killed JVM loses at most the line it was writing.
  */
 public final class RunPart implements AutoCloseable {
+    /** The system property that tells a JVM with several cases when the current one began. */
+    public static final String STARTED = "quorate.started";
+
     static final String PARTS = "parts";
     static final String TRIALS = "trials.csv";
     static final String HIST = "hist";
@@ -56,7 +59,7 @@ public final class RunPart implements AutoCloseable {
     }
 
     private static long started() {
-        return ManagementFactory.getRuntimeMXBean().getStartTime();
+        return Long.getLong(STARTED, ManagementFactory.getRuntimeMXBean().getStartTime());
     }
 
     /** Whether this part has a directory to write to; otherwise records are discarded. */

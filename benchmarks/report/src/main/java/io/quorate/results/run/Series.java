@@ -1,5 +1,6 @@
 package io.quorate.results.run;
 
+import io.quorate.results.network.Network;
 import io.quorate.results.stats.ForkEstimate;
 import io.quorate.results.stats.ForkGroups;
 import io.quorate.results.stats.Interval;
@@ -18,6 +19,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.apache.commons.statistics.distribution.BinomialDistribution;
 
 /**
  * One metric of one benchmark with one set of parameters, as a run observed it.
@@ -34,6 +36,8 @@ public record Series(
         Observations observations) {
 
     private static final double RATE_MET = 0.99;
+    private static final double TAIL = 0.025;
+    private static final int BRIEF_LETTERS = 24;
 
     public Series {
         params = Collections.unmodifiableSortedMap(new TreeMap<>(params));
@@ -86,6 +90,12 @@ public record Series(
                 .collect(Collectors.joining(" "));
     }
 
+    /** Shortens a long value, such as a whole network, so that it still differs from others. */
+    public static String brief(final String value) {
+        return Network.parse(value).map(Network::name).orElse(value.length() <= BRIEF_LETTERS
+                ? value : ".." + value.substring(value.length() - BRIEF_LETTERS + 2));
+    }
+
     /**
      * Whether this series is an open loop's throughput, and fell below 99 % of the offered rate in
      * the mean of any fork. That fork's backlog is in the latencies, however well the others did.
@@ -110,6 +120,21 @@ public record Series(
         final double[] forks = byFork(q);
         return Optional.of(forks.length == 1 ? Interval.unbounded(forks[0])
                 : ForkEstimate.of(forks).interval());
+    }
+
+    /**
+     * Returns the median of a series that has one fork, with a 95 % interval from the ranks of its
+     * observations. That says how much they vary, but not how much forks do. It needs six of them.
+     */
+    public Optional<Interval> medianOfOneFork() {
+        if (observations.forks() > 1 || !(observations instanceof SingleValueObservations values)) {
+            return figure(0.5);
+        }
+        final double[] sorted = Arrays.stream(values.ofFork(0)).sorted().toArray();
+        final int rank =
+                BinomialDistribution.of(sorted.length, 0.5).inverseCumulativeProbability(TAIL);
+        return figure(0.5).map(median -> rank == 0 ? median
+                : new Interval(median.estimate(), sorted[rank - 1], sorted[sorted.length - rank]));
     }
 
     /** Estimates this series' quantile {@code q} divided by that of another of the same run. */

@@ -42,6 +42,13 @@ final class SeriesReader {
         this.quiet = quiet;
     }
 
+    /** Reads a result file that JMH has written by itself. */
+    static List<Series> readJmh(final Path file) {
+        final SeriesReader reader = new SeriesReader(null);
+        JmhJson.read(file).forEach(reader::add);
+        return List.copyOf(reader.byKey.values());
+    }
+
     static List<Series> read(final Path run) {
         return read(run, null);
     }
@@ -189,7 +196,7 @@ final class SeriesReader {
                         .add(values);
             }
         }
-        final String[] words = name.split("_(?=[A-Za-z]+=)", -1);
+        final String[] words = name.split("_(?=[A-Za-z][A-Za-z0-9.-]*=)", -1);
         final SortedMap<String, String> params = paramsOfLogName(words);
         iteration.ifPresent(row -> params.replaceAll(Map.copyOf(row.params())::getOrDefault));
         return forks.isEmpty() ? null : new Series(words[0], params, BenchmarkMetric.latency(),

@@ -54,6 +54,21 @@ class ReportOverviewTest {
     }
 
     @Test
+    void systemsAreComparedFaultByFault() {
+        final Runs runs = new Runs(results);
+        final RunFolder run = runs.start("failover");
+        runs.failovers(run, Map.of("peer", "quorate", "fault", "kill9"), 3, 5, 10);
+        runs.failovers(run, Map.of("peer", "quorate", "fault", "pause"), 3, 5, 900);
+        runs.failovers(run, Map.of("peer", "etcd", "fault", "kill9"), 3, 5, 700);
+        runs.failovers(run, Map.of("peer", "etcd", "fault", "pause"), 3, 5, 600);
+        run.finish();
+
+        assertEquals(List.of("kill9", "kill9", "pause", "pause"),
+                rows(overview(run.path())).stream()
+                        .map(row -> row.replaceFirst(".*fault=(\\w+).*", "$1")).toList());
+    }
+
+    @Test
     void twoRunsOpenWithTheVerdictOfTheirComparison() {
         final Runs runs = new Runs(results);
         final ReportOverview overview =

@@ -77,7 +77,7 @@ class RecordedRunTest {
 
     @Test
     void aFileThatNamesNoRunIsRefusedWithoutItsContent() throws IOException {
-        final Path file = Files.copy(JmhJsonTest.golden(), results.resolve("a.json"));
+        final Path file = Files.copy(JmhJsonTest.golden(), results.resolve("a.txt"));
         assertRefused(file, file + " is a file, and does not contain the name of a recorded run");
         assertTrue(assertThrows(ResultsException.class, () -> RecordedRun.open(file)).getMessage()
                 .length() < 300);

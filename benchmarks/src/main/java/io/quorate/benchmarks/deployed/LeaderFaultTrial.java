@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.deployed;
 
 import io.quorate.CompilerThreads;
+import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.load.ClientTarget;
 import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
@@ -26,11 +27,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
 
 /**
- * Kills the leader's process with {@code kill -9}, and divides the {@link FailoverTimer}'s time
+ * Kills or pauses the leader's process, and divides the {@link FailoverTimer}'s time
  * into phases. These are from the counters that members publish. Only the processes of one machine
  * have one monotonic clock, so on other machines only the phases within the new leader are known.
  */
-final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
+final class LeaderFaultTrial implements RepeatableTrial, AutoCloseable {
     private static final byte[] WRITE = KeyValue.put("key", "value");
     private static final int WRITES = 250;
     /** Ends the writes early on a network, where each takes a round trip or two. */
@@ -38,18 +39,24 @@ final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final ProcessCluster cluster;
+    private final boolean isPaused;
+    private final FaultSchedule schedule;
     private final SplittableRandom random;
     private final QuorateClient client;
     private long beganNs;                                // when all members last had a leader
+    private Map<Measure, Long> counts = Map.of();
     private MemberProcess victim;
     private FailoverTimer timer;
     private RepeatedWrites writes;
     private WitnessWrite witness;
     private List<Long> establishedBefore;                // by member, each by its own clock
 
-    /** Trials on a cluster; {@code seed} decides when within a heartbeat each kill happens. */
-    LeaderKillTrial(final ProcessCluster cluster, final long seed) {
+    /** Trials on a cluster; {@code seed} decides when in the schedule each fault strikes. */
+    LeaderFaultTrial(final ProcessCluster cluster, final Fault fault, final FaultSchedule schedule,
+            final long seed) {
         this.cluster = cluster;
+        isPaused = fault == Fault.PAUSE;
+        this.schedule = schedule;
         random = new SplittableRandom(seed);
         client = cluster.connect(cluster.client().inline());
         CompilerThreads.yieldToOthers();                 // the members' processors are these, too
@@ -59,6 +66,7 @@ final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
     @Override
     public void prepare() {
         cluster.awaitRest();
+        final long term = cluster.awaitLeader().counter(NodeCounter.TERM);
         beganNs = System.nanoTime();
         for (int i = 0; i < WRITES && System.nanoTime() - beganNs < WRITING_NS_MAX; i++) {
             awaitCommit(client.submit(WRITE));
@@ -67,8 +75,10 @@ final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
         witness = new WitnessWrite(client, call -> ClientTarget.await(client, call));
         establishedBefore = cluster.members().stream()
                 .map(member -> member.counter(NodeCounter.ESTABLISHED_NS)).toList();
-        LockSupport.parkNanos(FaultSchedule.ofExamples().drawWaitNs(random));
+        LockSupport.parkNanos(schedule.drawWaitNs(random));
         victim = cluster.awaitLeader();
+        counts = Map.of(Measure.NEEDLESS_ELECTIONS, victim.counter(NodeCounter.TERM) - term,
+                Measure.WATCHED_NS, System.nanoTime() - beganNs);
         timer = new FailoverTimer(cluster.timeout());
         writes = new RepeatedWrites(1, cluster.members().indexOf(victim) + 1,
                 group -> client.submit(WRITE), this::awaitCommit);
@@ -83,13 +93,18 @@ final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
     }
 
     @Override
+    public Map<Measure, Long> counts() {
+        return counts;
+    }
+
+    @Override
     public void perform() {
-        timer.time(victim::kill, writes);
+        timer.time(isPaused ? () -> victim.pause(true) : victim::kill, writes);
     }
 
     /**
-     * Starts the killed member again, once the new leader has published its timestamps. The trial
-     * is missed if the election began before the kill, which only a common clock can tell.
+     * Brings the member back, once the new leader has published its timestamps. The trial
+     * is missed if the election began before the fault, which only a common clock can tell.
      */
     @Override
     public Result recover() {
@@ -99,7 +114,11 @@ final class LeaderKillTrial implements RepeatableTrial, AutoCloseable {
         cluster.await("the new leader publishes the time of its first commit",
                 () -> successor.counter(NodeCounter.ESTABLISHED_NS) != beforeNs);
         witness.verify();
-        victim.start();
+        if (isPaused) {
+            victim.pause(false);
+        } else {
+            victim.start();
+        }
         if (!hasOneClock) {
             return new Result(timesByOwnClocks(successor), List.of());
         }

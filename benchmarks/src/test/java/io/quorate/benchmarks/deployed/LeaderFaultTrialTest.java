@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.cluster.Fault;
+import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
+import io.quorate.benchmarks.trial.FaultSchedule;
 import io.quorate.benchmarks.trial.RepeatableTrial.Result;
 import io.quorate.node.NodeCounter;
 import io.quorate.results.run.Measure;
@@ -16,11 +18,11 @@ import org.junit.jupiter.api.Timeout;
 
 @Tag("long")
 @Timeout(600)
-class LeaderKillTrialTest {
+class LeaderFaultTrialTest {
     @Test
     void killingAMemberThatNoLongerLeadsGivesAMissedTrialAndTheNextOneIsMeasured() {
         try (ProcessCluster cluster = patientCluster();
-                LeaderKillTrial kills = new LeaderKillTrial(cluster, 42)) {
+                LeaderFaultTrial kills = trial(cluster, Fault.KILL9)) {
             kills.prepare();
             final int victim = cluster.leaderId();
             cluster.strike(victim, Fault.PAUSE);
@@ -41,7 +43,7 @@ class LeaderKillTrialTest {
     @Test
     void killingALeaderThatIsSuspectedAlreadyGivesAMissedTrial() {
         try (ProcessCluster cluster = patientCluster();
-                LeaderKillTrial kills = new LeaderKillTrial(cluster, 42)) {
+                LeaderFaultTrial kills = trial(cluster, Fault.KILL9)) {
             kills.prepare();
             final int victim = cluster.leaderId();
             final int suspicious = victim % 3 + 1;
@@ -58,6 +60,25 @@ class LeaderKillTrialTest {
             resumed.join();
             assertEquals(Result.MISSED, kills.recover());
         }
+    }
+
+    @Test
+    void aPausedLeaderIsReplacedOnlyAfterTheTimeoutAndThenRunsAgain() {
+        try (ProcessCluster cluster = patientCluster();
+                LeaderFaultTrial pauses = trial(cluster, Fault.PAUSE)) {
+            pauses.prepare();
+            final MemberProcess victim = cluster.awaitLeader();
+            final long pid = victim.pid();
+            pauses.perform();
+
+            assertTrue(pauses.recover().times().get(Measure.FAILOVER_NS) > 4_000_000_000L);
+            assertTrue(victim.runs());
+            assertEquals(pid, victim.pid());
+        }
+    }
+
+    private static LeaderFaultTrial trial(final ProcessCluster cluster, final Fault fault) {
+        return new LeaderFaultTrial(cluster, fault, FaultSchedule.of(50_000_000), 42);
     }
 
     /** Its timeout is so long that a busy machine causes no election. */

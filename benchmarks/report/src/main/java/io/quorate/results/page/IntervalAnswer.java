@@ -1,0 +1,162 @@
+package io.quorate.results.page;
+
+import io.quorate.results.TextTable;
+import io.quorate.results.run.NeedlessElections;
+import io.quorate.results.run.Quantity;
+import io.quorate.results.run.RecordedRun;
+import io.quorate.results.run.Series;
+import io.quorate.results.run.Spellings;
+import io.quorate.results.run.Trial;
+import io.quorate.results.stats.FigureFormat;
+import io.quorate.results.stats.Interval;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** What a run of {@code quorate quick} says about the heartbeat and the check interval. */
+public final class IntervalAnswer {
+    /** How to read the intervals of the table and of the plot. */
+    public static final String INTERVALS = "Each figure is a median from one JVM. Its 95 % interval"
+            + " leaves out how much JVMs differ.";
+
+    private static final double NANOS_PER_MILLI = 1e6;
+    private static final String HEARTBEAT = "heartbeat";
+    private static final String CHECKS = "check.interval";
+
+    private final RecordedRun run;
+    private final List<Trial> trials;
+    private final List<Cell> cells;
+
+    /** The interval that decides when a follower suspects its leader. */
+    private record Cell(String setting, String value) {
+        static Cell of(final Map<String, String> recorded) {
+            final Map<String, String> params = Spellings.ofMember(recorded);
+            final String setting =
+                    params.getOrDefault("detector", "").equals("leader-check") ? CHECKS : HEARTBEAT;
+            return new Cell(setting, params.getOrDefault(setting, ""));
+        }
+
+        double millis() {
+            return Quantity.of(value).map(number -> number.amount().doubleValue()).orElse(0.0);
+        }
+
+        @Override
+        public String toString() {
+            return setting + " = " + value;
+        }
+    }
+
+    private IntervalAnswer(final RecordedRun run) {
+        this.run = run;
+        trials = run.trials();
+        cells = run.series().stream().filter(series -> series.benchmark().contains("Benchmark."))
+                .map(series -> Cell.of(series.params())).distinct()
+                .sorted(Comparator.comparing((Cell cell) -> cell.setting.equals(CHECKS))
+                        .thenComparingDouble(Cell::millis)).toList();
+    }
+
+    /** Returns the answer of a run; empty unless {@code quick} has varied the intervals in it. */
+    public static Optional<IntervalAnswer> of(final RecordedRun run) {
+        return run.info().commandLine().indexOf("quick") != 0 ? Optional.empty()
+                : Optional.of(new IntervalAnswer(run)).filter(answer ->
+                        answer.cells.stream().anyMatch(cell -> cell.setting.equals(CHECKS)));
+    }
+
+    private Optional<Series> series(final Cell cell, final String benchmark, final String metric) {
+        return run.series().stream().filter(series -> series.title().startsWith(benchmark)
+                && series.metric().name().equals(metric) && Cell.of(series.params()).equals(cell))
+                .findFirst();
+    }
+
+    private Optional<Interval> election(final Cell cell) {
+        return series(cell, "ElectionLatency", "election").flatMap(Series::medianOfOneFork)
+                .map(nanos -> nanos.dividedBy(NANOS_PER_MILLI));
+    }
+
+    private Optional<Interval> failover(final Cell cell) {
+        return series(cell, "FailoverTime", "failover").flatMap(Series::medianOfOneFork)
+                .map(nanos -> nanos.dividedBy(NANOS_PER_MILLI));
+    }
+
+    private Optional<Interval> commits(final Cell cell) {
+        return series(cell, "CommitThroughput", "throughput").flatMap(Series::medianOfOneFork);
+    }
+
+    private Optional<NeedlessElections> needless(final Cell cell) {
+        return NeedlessElections.of(trials.stream().filter(trial ->
+                trial.benchmark().contains("FailoverTime")
+                && Cell.of(trial.params()).equals(cell)));
+    }
+
+    /** Returns a row for each interval. */
+    public TextTable table() {
+        final TextTable table = new TextTable().left("").right("election, ms").right("failover, ms")
+                .right("commits/s").right("needless");
+        cells.forEach(cell -> table.row(cell, text(election(cell)), text(failover(cell)),
+                text(commits(cell)), needless(cell).map(Object::toString).orElse("-")));
+        return table;
+    }
+
+    private static String text(final Optional<Interval> figure) {
+        return figure.map(FigureFormat::of).orElse("-");
+    }
+
+    /** Returns a sentence on the heartbeat, and one on the check interval. */
+    public List<String> sentences() {
+        return List.of(sentence(HEARTBEAT), sentence(CHECKS));
+    }
+
+    /** Names the shortest interval that was calm, and whose longer neighbours were calm too. */
+    private String sentence(final String setting) {
+        final List<Cell> all = cells.stream().filter(cell -> cell.setting.equals(setting)).toList();
+        int calm = all.size();
+        while (calm > 0 && needless(all.get(calm - 1)).filter(seen -> seen.count() == 0).isPresent()
+                && failover(all.get(calm - 1)).isPresent()) {
+            calm--;
+        }
+        if (calm == all.size()) {
+            return "Even the longest " + setting + " caused needless elections or missed trials,"
+                    + " so this machine needs a longer one.";
+        }
+        final Cell best = all.get(calm);
+        final Cell baseline = cells.stream().filter(cell -> cell.setting.equals(HEARTBEAT))
+                .reduce((shorter, longer) -> longer).orElse(best);
+        final String cost = commits(best).filter(rate -> !best.equals(baseline))
+                .flatMap(rate -> commits(baseline).map(usual -> rate.high() >= usual.low()
+                        ? ", and commits are not clearly slower than with " + baseline
+                        : ", and commits run at " + Math.round(100 * rate.estimate()
+                                / usual.estimate()) + " % of their rate with " + baseline))
+                .orElse("");
+        return best + " is the shortest here without a needless election: a failover takes "
+                + FigureFormat.estimate(failover(best).orElseThrow()) + " ms" + cost + ".";
+    }
+
+    /** Plots the table, with a curve for the heartbeat and one for the check interval. */
+    public Plot plot() {
+        return new Plot("intervals", "Effect of the heartbeat and of the check interval",
+                "Without checks, the election timeout is 5 to 10 heartbeats. With checks, a"
+                        + " follower suspects its leader after 3 failed ones. A needless election"
+                        + " replaces a healthy leader. " + INTERVALS
+                        + " All cells and members share that"
+                        + " JVM, on " + run.environment().fact("cpu", "logical_count")
+                        + " processors.", "interval, ms",
+                List.of(panel("Election, idle", "ms", false, this::election),
+                        panel("Failover, under load", "ms", false, this::failover),
+                        panel("Commits", "ops/s", true, this::commits),
+                        panel("Needless elections", "per minute", true, cell -> needless(cell)
+                                .map(seen -> Interval.unbounded(seen.perMinute())))));
+    }
+
+    private Plot.Panel panel(final String title, final String unit, final boolean isFromZero,
+            final Function<Cell, Optional<Interval>> figure) {
+        final Map<String, List<Plot.Point>> curves = new LinkedHashMap<>();
+        cells.forEach(cell -> figure.apply(cell).ifPresent(y -> curves
+                .computeIfAbsent(cell.setting, first -> new ArrayList<>())
+                .add(new Plot.Point(cell.millis(), y, false))));
+        return new Plot.Panel(title, unit, isFromZero, curves);
+    }
+}

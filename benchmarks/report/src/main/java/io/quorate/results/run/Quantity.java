@@ -1,0 +1,47 @@
+package io.quorate.results.run;
+
+import java.math.BigDecimal;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The value of a parameter as a number, such as a plot needs for its axis.
+ *
+ * @param unit {@code ms} for any duration, {@code bytes} for any size, and else empty
+ */
+public record Quantity(BigDecimal amount, String unit) {
+    /** The unit of all durations. */
+    public static final String MILLISECONDS = "ms";
+
+    private static final Pattern TEXT = Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?) ?([A-Za-z]*)");
+    private static final Map<String, String> MILLIS =
+            Map.of("ns", "0.000001", "us", "0.001", "ms", "1", "s", "1000", "min", "60000");
+    private static final Map<String, Integer> BYTES =
+            Map.of("B", 1, "KiB", 1 << 10, "MiB", 1 << 20, "GiB", 1 << 30);
+
+    /** Reads a number with one of the units of a member's file, or none; empty for other text. */
+    public static Optional<Quantity> of(final String text) {
+        final Matcher parts = TEXT.matcher(text.strip());
+        if (!parts.matches()) {
+            return Optional.empty();
+        }
+        final BigDecimal number = new BigDecimal(parts.group(1));
+        final String unit = parts.group(2);
+        if (MILLIS.containsKey(unit)) {
+            return Optional.of(
+                    new Quantity(number.multiply(new BigDecimal(MILLIS.get(unit))), MILLISECONDS));
+        }
+        if (BYTES.containsKey(unit)) {
+            return Optional.of(
+                    new Quantity(number.multiply(BigDecimal.valueOf(BYTES.get(unit))), "bytes"));
+        }
+        return unit.isEmpty() ? Optional.of(new Quantity(number, "")) : Optional.empty();
+    }
+
+    /** The amount without needless digits. */
+    public String digits() {
+        return amount.stripTrailingZeros().toPlainString();
+    }
+}

@@ -1,0 +1,126 @@
+package io.quorate.benchmarks.cli;
+
+import io.quorate.benchmarks.input.Declaration;
+import io.quorate.benchmarks.input.Measures.Trait;
+import io.quorate.benchmarks.input.MemberSettings;
+import io.quorate.benchmarks.input.Members;
+import io.quorate.benchmarks.network.NetworkFiles;
+import io.quorate.detector.DetectorKind;
+import io.quorate.results.Links;
+import io.quorate.results.network.Network;
+import io.quorate.results.run.Spellings;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** Knows where a parameter that a benchmark takes does not reach what that benchmark times. */
+final class IdleParameters {
+    /** The settings of failure detectors, and which detectors read each; the usual one first. */
+    static final Map<String, List<DetectorKind>> READERS = Map.of(
+            MemberSettings.CHECK_INTERVAL, List.of(DetectorKind.LEADER_CHECK, DetectorKind.RTT),
+            MemberSettings.CHECK_TIMEOUT, List.of(DetectorKind.LEADER_CHECK, DetectorKind.RTT),
+            "check.retries", List.of(DetectorKind.LEADER_CHECK),
+            "phi.threshold", List.of(DetectorKind.PHI),
+            "phi.pause", List.of(DetectorKind.PHI),
+            "rtt.losses", List.of(DetectorKind.RTT));
+
+    private final Declaration benchmark;
+    private final Map<String, String> params;            // with settings as a member names them
+
+    IdleParameters(final BenchmarkCase of) {
+        benchmark = of.declaration();
+        params = benchmark.members() == Members.UNKNOWN ? new TreeMap<>()
+                : Spellings.ofMember(of.params());
+        if (benchmark.members().takeSettings()) {
+            of.settings().forEach((key, value) -> params.putIfAbsent(key, value));
+            Map.of(MemberSettings.DETECTOR, DetectorKind.ELECTION_TIMEOUT.label(),
+                    "election", "random", "security", "off").forEach(params::putIfAbsent);
+        }
+    }
+
+    /** Returns why a parameter with these values is idle, as words to follow the benchmark. */
+    Optional<String> why(final String name, final List<String> values) {
+        if (benchmark.ignores(name)) {
+            return Optional.of(", whose timed part does not depend on that");
+        }
+        if (READERS.containsKey(name)) {
+            return name.equals(MemberSettings.CHECK_INTERVAL) && values.contains("0")
+                    && !hasInterval() ? Optional.empty() : unread(name);
+        }
+        if (name.startsWith("transport.aeron.")) {
+            return with("transport", "tcp"::equals);
+        }
+        return name.startsWith("election.") ? with("election", "random"::equals) : switch (name) {
+            case MemberSettings.DETECTOR -> withoutDetection();
+            case MemberSettings.LINK -> withoutCrash();
+            case Network.KEY, Network.ROUND_TRIP -> alone().filter(why -> !hasDistantClient());
+            case "dir", "segment", "health.probe" -> with("storage", "memory"::equals);
+            case Links.KEY -> benchmark.members() == Members.PROCESSES ? Optional.empty()
+                    : with("transport", kind -> !kind.equals("aeron-udp"))
+                            .or(() -> alone().filter(why -> !hasNetworkClient()));
+            case "driver" -> with("transport", kind -> !kind.startsWith("aeron-"));
+            case "clientTransport" -> with("transport", "tcp"::equals);
+            case "payload" ->
+                with("warm", "none"::equals).filter(why -> !params.containsKey("rate"));
+            case "idle" -> with("threading", "inline"::equals);
+            case "security.clients" -> with("security", "off"::equals);
+            case "lease", "lease.trust-clock" -> params.containsKey("promise")
+                    || params.containsKey("level") ? Optional.empty()
+                            : Optional.of(" without a promise");
+            default -> Optional.empty();
+        };
+    }
+
+    private Optional<String> unread(final String name) {
+        return with(MemberSettings.DETECTOR, detector -> MemberSettings.detectors(detector)
+                .noneMatch(named -> READERS.get(name).stream()
+                        .anyMatch(kind -> kind.label().equals(named))))
+                .or(() -> with(MemberSettings.CHECK_INTERVAL, "0"::equals)
+                        .filter(why -> !name.startsWith("phi.")))
+                .or(this::withoutDetection).or(this::alone);
+    }
+
+    private boolean hasInterval() {
+        return !"0".equals(params.get(MemberSettings.CHECK_INTERVAL));
+    }
+
+    /** No detector decides if there is no leader, if it resigns, or if its links end first. */
+    private Optional<String> withoutDetection() {
+        return with("cause", "cold-start"::equals).or(() -> with("fault", "transfer"::equals))
+                .or(() -> with(MemberSettings.LINK, "tcp"::equals)
+                        .filter(why ->
+                                benchmark.has(Trait.STOPS_LEADER) && withoutCrash().isEmpty())
+                        .map(why -> why + ", which reports a crash at once"));
+    }
+
+    private Optional<String> withoutCrash() {
+        return with("cause", cause -> !cause.equals("crash"))
+                .or(() -> with("fault", fault -> !fault.matches("crash|kill9")));
+    }
+
+    private boolean hasNetworkClient() {
+        return "network".equals(params.get("client")) || benchmark.members().areProcesses();
+    }
+
+    private boolean hasDistantClient() {
+        return hasNetworkClient() && !NetworkFiles.of(params).client().isEmpty();
+    }
+
+    /** A member without observers or spares sends nothing to another. */
+    private Optional<String> alone() {
+        return with("nodes", "1"::equals).filter(why -> hasOnlyVoters());
+    }
+
+    boolean hasOnlyVoters() {
+        return !benchmark.has(Trait.ADDS_MEMBER)
+                && params.getOrDefault("observers", "0").equals("0")
+                && !"observer".equals(params.get("member"));
+    }
+
+    private Optional<String> with(final String other, final Predicate<String> makesIdle) {
+        return Optional.ofNullable(params.get(other)).filter(makesIdle)
+                .map(value -> " with " + other + "=" + value);
+    }
+}

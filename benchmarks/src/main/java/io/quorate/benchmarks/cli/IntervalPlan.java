@@ -1,0 +1,81 @@
+package io.quorate.benchmarks.cli;
+
+import io.quorate.benchmarks.input.MemberSettings;
+import io.quorate.detector.DetectorKind;
+import io.quorate.results.run.Quantity;
+import io.quorate.results.run.Spellings;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/**
+ * The plan of {@code quick} and of {@code experiment}: in each cell, elections of an idle cluster,
+ * failovers under load, and commits.
+ *
+ * @param trials      crashes in each fork
+ * @param iterations  of commits in each fork, after {@code warmupSeconds}
+ * @param seconds     of each of these
+ * @param params      further ones, for each benchmark that has them
+ * @param allowanceMs what the network adds to the timeouts of elections and checks
+ */
+record IntervalPlan(List<Cell> cells, int forks, int trials, int warmupSeconds, int iterations,
+        double seconds, Map<String, List<String>> params, int allowanceMs) {
+    private static final int ALLOWANCES_IN_A_TRIAL = 5;
+    private static final int HEARTBEATS_IN_A_TIMEOUT = 5;
+    private static final int COMMIT_TIMEOUT_MS = 1000;   // no pause shall depose the leader
+    private static final double RESTART_SECONDS = 0.2;
+
+    /** With a {@code checkMs} of 0 there are no checks, so that the election timeout decides. */
+    record Cell(int heartbeatMs, int checkMs) {
+        @Override
+        public String toString() {
+            return "heartbeat " + heartbeatMs + " ms"
+                    + (checkMs == 0 ? "" : ", checks " + checkMs + " ms");
+        }
+    }
+
+    List<JmhStage> stages() {
+        return cells.stream().flatMap(cell -> Stream.of(
+                crashes("election", "ElectionLatencyBenchmark", cell, 0),
+                crashes("failover", "FailoverTimeBenchmark", cell, calmMs()), commits(cell)))
+                .toList();
+    }
+
+    private double calmMs() {
+        return Quantity.of(params.getOrDefault("calmMs", List.of("0")).get(0))
+                .map(calm -> calm.amount().doubleValue()).orElse(0.0);
+    }
+
+    private JmhStage crashes(final String what, final String benchmark, final Cell cell,
+            final double calmMs) {
+        final int timeoutMs = HEARTBEATS_IN_A_TIMEOUT * cell.heartbeatMs + allowanceMs;
+        final Map<String, List<String>> all = params(cell, timeoutMs);
+        if (cell.checkMs > 0) {
+            all.put(MemberSettings.CHECK_TIMEOUT, List.of(cell.checkMs + allowanceMs + "ms"));
+        }
+        final double waitedMs = 2.5 * cell.heartbeatMs + ALLOWANCES_IN_A_TRIAL * allowanceMs
+                + (cell.checkMs > 0 ? 6 * cell.checkMs : 1.3 * timeoutMs) + calmMs;
+        return new JmhStage(what + ", " + cell, benchmark, all, forks, 0, trials,
+                RESTART_SECONDS + waitedMs / 1000);
+    }
+
+    private JmhStage commits(final Cell cell) {
+        final Map<String, List<String>> all = params(cell, allowanceMs
+                + Math.max(COMMIT_TIMEOUT_MS, HEARTBEATS_IN_A_TIMEOUT * cell.heartbeatMs));
+        all.putIfAbsent("window", List.of("64"));
+        return new JmhStage("commits, " + cell, "CommitThroughputBenchmark", all, forks,
+                warmupSeconds, iterations, seconds, 1);
+    }
+
+    private Map<String, List<String>> params(final Cell cell, final int timeoutMs) {
+        final Map<String, List<String>> all = new TreeMap<>(params);
+        all.put(MemberSettings.HEARTBEAT, List.of(cell.heartbeatMs + "ms"));
+        all.put(Spellings.TIMEOUT, List.of(timeoutMs + "ms.." + 2 * timeoutMs + "ms"));
+        if (cell.checkMs > 0) {
+            all.put(MemberSettings.DETECTOR, List.of(DetectorKind.LEADER_CHECK.label()));
+            all.put(MemberSettings.CHECK_INTERVAL, List.of(cell.checkMs + "ms"));
+        }
+        return all;
+    }
+}

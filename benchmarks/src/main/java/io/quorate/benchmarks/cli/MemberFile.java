@@ -1,0 +1,76 @@
+package io.quorate.benchmarks.cli;
+
+import io.quorate.benchmarks.input.MemberSettings;
+import io.quorate.node.ConfigException;
+import io.quorate.node.NodeConfig;
+import io.quorate.node.config.ConfigFileReader;
+import io.quorate.node.config.Setting;
+import io.quorate.node.config.Settings;
+import io.quorate.results.run.Spellings;
+import io.quorate.server.BadInputException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+
+/** Reads a member's own file as the parameters of benchmarks. */
+final class MemberFile {
+    private static final String SUFFIX = ".properties";
+
+    private MemberFile() {
+    }
+
+    static boolean isOne(final String word) {
+        return word.toLowerCase(Locale.ROOT).endsWith(SUFFIX);
+    }
+
+    /**
+     * Reads a whole file, or one with only some lines. What it leaves out has the default of a
+     * member, and not that of a benchmark.
+     *
+     * @throws BadInputException with the member's own refusal
+     */
+    static ParameterPreset read(final Path file) {
+        final Map<String, String> settings = lines(file);
+        final long voters = settings.entrySet().stream().filter(line -> line.getKey()
+                .matches("member\\.\\d+") && !line.getValue().endsWith(Settings.OBSERVER)).count();
+        final List<String> leftOut = settings.keySet().stream()
+                .filter(key -> MemberSettings.whyNever(key).isPresent()).toList();
+        settings.keySet().removeAll(leftOut);
+        settings.putIfAbsent(MemberSettings.LINK, "tcp");
+        final boolean hasChecks =
+                MemberSettings.hasChecks(settings.getOrDefault(MemberSettings.DETECTOR, ""));
+        Settings.ALL.stream().filter(setting -> setting.key().matches("heartbeat|election-timeout"
+                + "|detector|storage|durability" + (hasChecks ? "|check.(interval|timeout)" : "")))
+                .forEach(setting -> settings.putIfAbsent(setting.key(), setting.defaultText()));
+        final SortedMap<String, List<String>> params = new TreeMap<>();
+        settings.forEach((key, value) ->
+                params.put(key.equals("window") ? Spellings.PREFIX + key : key, List.of(value)));
+        if (voters > 0) {
+            params.put("nodes", List.of(Long.toString(voters)));
+        }
+        final String name = file.getFileName().toString();
+        return new ParameterPreset(
+                ParameterPreset.label(name.substring(0, name.length() - SUFFIX.length())), params,
+                List.of(), leftOut.isEmpty() ? List.of() : List.of(file + ": a benchmark founds its"
+                        + " own cluster, so it leaves out " + String.join(", ", leftOut)));
+    }
+
+    private static Map<String, String> lines(final Path file) {
+        try {
+            ConfigFileReader.load(file, true, NodeConfig.builder(), () -> null);
+            final Map<String, String> settings = new TreeMap<>();
+            ConfigFileReader.lines(file).forEach((key, text) -> settings.put(key,
+                    key.matches(".*directory|security\\.keys?") ? text : ConfigFileReader
+                            .value(file, new Setting<>(key, "", null, "",
+                                    Function.<String>identity()))
+                            .orElseThrow()));
+            return settings;
+        } catch (final ConfigException e) {
+            throw new BadInputException(e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package io.quorate.benchmarks.cli;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.server.BadInputException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the words of a command mean for the members. */
+class PlanResolverTest {
+    @TempDir
+    private Path folder;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"FailoverTime", "DeployedFailover -p links=loopback",
+        "CommitThroughput -p window=64", "ShardsBenchmark -p shards=3"})
+    void heartbeatsAndCheckIntervalsMultiplyAndSelectTheDetector(final String benchmark) {
+        final Planned plan =
+                Planned.by("run " + benchmark
+                        + " -p heartbeat=10ms,50ms -p check.interval=500us,1s");
+
+        assertEquals(List.of("10ms", "50ms", "10ms", "50ms"), plan.setting("heartbeat"));
+        assertEquals(List.of("500us", "500us", "1s", "1s"), plan.setting("check.interval"));
+        assertEquals(Set.of("leader-check"), Set.copyOf(plan.setting("detector")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {
+        "FailoverTime -p heartbeatMs=5; FailoverTime -p heartbeat=5000us",
+        "FailoverTime -p evidence=connection; FailoverTime -p detector.link=tcp",
+        "FailoverTime -p settings=heartbeat=5ms; FailoverTime -p member.heartbeat=5ms",
+        "Restart -p links=loopback -p electionTimeoutMaxMs=2000;"
+                + " Restart -p links=loopback -p election-timeout=500ms..2s",
+        "Election --config raft-fast -p election-timeout=1s..2s;"
+                + " Election -p electionTimeoutMinMs=1000 -p electionTimeoutMaxMs=2000"})
+    void twoSpellingsPlanAndRecordTheSameCase(final String one, final String other) {
+        assertEquals(Planned.by("run " + one).cases().get(0).id(),
+                Planned.by("run " + other).cases().get(0).id());
+    }
+
+    @Test
+    void theEndsOfEachTimeoutStayTogether() {
+        assertEquals(List.of("50ms..100ms", "200ms..400ms"),
+                Planned.by("run Election -p election-timeout=50ms..100ms,200ms..400ms")
+                        .setting("election-timeout"));
+    }
+
+    @Test
+    void windowStaysTheClientsAndTheMembersHasAPrefix() {
+        final Planned plan = Planned.by("run CommitThroughput -p window=8 -p member.window=32");
+
+        assertEquals(List.of("8"), plan.parameter("window"));
+        assertEquals(List.of("32"), plan.setting("window"));
+        assertEquals("member.window=32", plan.cases().get(0).paramsOfJmh().get("settings"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {
+        "run FailoverTime -p heartbeatMs=10,50; 150ms..300ms",
+        "run FailoverTime -p heartbeat=10ms,25ms; 50ms..100ms",
+        "run Restart -p links=loopback -p heartbeat=10ms,1s; 3s..6s",
+        "compare heartbeat=10ms heartbeat=100ms --benchmark Election; 300ms..600ms"})
+    void allHeartbeatsGetOneTimeoutThatFitsTheLongest(final String typed, final String timeout) {
+        assertEquals(List.of(timeout, timeout), Planned.by(typed).setting("election-timeout"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {
+        "run DeployedFailover; kill9",
+        "run DeployedFailover -p idle=yield; kill9",
+        "run DeployedFailover -p heartbeat=10ms; pause",
+        "run DeployedFailover -p heartbeat=10ms -p fault=kill9; kill9",
+        "compare nodes=3 check.interval=5ms --benchmark DeployedFailover; pause"})
+    void anIntervalSelectsTheSilentFaultOnAllSides(final String typed, final String fault) {
+        assertEquals(Set.of(fault),
+                Set.copyOf(Planned.by(typed + " -p links=loopback").parameter("fault")));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {
+        "run FailoverTime -p heartbeat=10; heartbeat = 10 ",
+        "run FailoverTime -p hartbeat=10ms; did you mean heartbeat?",
+        "run FailoverTime -p window=8; did you mean member.window?",
+        "run FailoverTime -p heartbeat=5ms -p heartbeatMs=6; are the same setting",
+        "run FailoverTime -p heartbeat=50ms -p election-timeout=40ms..80ms; must be shorter",
+        "run FailoverTime -p detector=no.such.Detector; is not on the class path",
+        "run FailoverTime -p settings=hartbeat=5ms; did you mean heartbeat?",
+        "run FailoverTime -p max-command=16B; at most max-command",
+        "run Restart -p links=loopback -p transport.aeron.mtu=100B; must be a multiple of 32B",
+        "run Crc -p heartbeat=5ms; no selected benchmark has a parameter heartbeat",
+        "compare heartbeat=5ms heartbeat=9ms --benchmark Crc; has a parameter heartbeat",
+        "compare security=off security=required; only members that are processes",
+        "compare heartbeat=5ms heartbeat=9ms -p heartbeatMs=7; would replace",
+        "compare jvm= jvm=UseZGC; is not a JVM flag"})
+    void whatCannotWorkOrWouldMisleadIsRefused(final String typed, final String reason) {
+        final String said =
+                assertThrows(BadInputException.class, () -> Planned.by(typed)).getMessage();
+
+        assertTrue(said.contains(reason), said);
+    }
+
+    @Test
+    void aMembersFileRunsAsProcessesWithAMembersDefaults() throws IOException {
+        final Path tuned = Files.writeString(folder.resolve("tuned.properties"), """
+                \uFEFFheartbeat = 10ms   # fast\r
+                detector = any(phi, leader-check)\r
+                window = 64\r
+                durability = page-cache\r
+                """);
+
+        final Planned plan = Planned.by(
+                "compare ../examples/cluster-1.properties " + tuned + " -p links=loopback");
+
+        assertEquals(List.of("pause", "", "pause", ""), plan.parameter("fault"));
+        assertEquals(List.of("50ms", "50ms", "10ms", "10ms"), plan.setting("heartbeat"));
+        assertEquals(List.of("30ms", "", "10s", "10s"), plan.setting("check.timeout"));
+        assertEquals(List.of("", "", "64", "64"), plan.setting("window"));
+        assertTrue(plan.notes().toString().contains("leaves out bootstrap, cluster.id"),
+                plan.notes()::toString);
+    }
+
+    @Test
+    void aWrongLineOfAMembersFileIsNamed() throws IOException {
+        final Path file = Files.writeString(folder.resolve("a.properties"), "\nheartbeat = 1h0\n");
+
+        final String said = assertThrows(BadInputException.class,
+                () -> Planned.by("compare " + file + " " + file)).getMessage();
+
+        assertTrue(said.startsWith(file + ": line 2: heartbeat"), said);
+    }
+
+    @Test
+    void aProfileOfAllocationsBeginsAfterTheClustersStart() {
+        assertEquals(1, Planned.by("run FailoverTime -prof gc").cases().get(0).warmups());
+        assertEquals(0, Planned.by("run FailoverTime").cases().get(0).warmups());
+    }
+
+    @Test
+    void theEstimateOfAForkIncludesTheTimeOfItsDetector() {
+        assertTrue(Planned.by("run FailoverTime --config es-default -i 10").cases().get(0)
+                .seconds() > 330);
+    }
+}
