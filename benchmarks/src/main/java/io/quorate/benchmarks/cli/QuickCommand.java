@@ -79,6 +79,9 @@ final class QuickCommand extends Verb {
         out.println(answer.table());
         answer.sentences().forEach(sentence -> NarrowText.print(out, "", sentence));
         out.println();
+        NarrowText.print(out, "", "The election-timeout is 5 to 10 heartbeats. The checks use"
+                + " detector = leader-check, a check.timeout of one interval, and a heartbeat of "
+                + HEARTBEAT_WITH_CHECKS_MS + "ms.");
         NarrowText.print(out, "",
                 IntervalAnswer.INTERVALS + " All cells and members share that JVM, and"
                         + " nothing is synced to disk. A needless election replaces a healthy"
