@@ -10,7 +10,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /** The profile "no-processes" of the parent POM relies on a property of the JDK. */
 @EnabledOnOs(OS.LINUX)
-@EnabledIfSystemProperty(named = "quorate.tags", matches = "!ci & !long")
+@EnabledIfSystemProperty(named = "quorate.tags", matches = ".*!\\s*ci.*")
 class QuickTierTest {
     @Test
     void aTestThatStartsAProcessFailsAndIsToldItsTag() {

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A cluster of which nothing is known but a file that names its members. They are threads of this
- * JVM here, so that nobody can strike them; .ci/run plays a scenario on nodes that are.
+ * JVM here, so that nobody can strike them; the long run plays one on nodes that are.
  */
 @Tag("ci")
 @Timeout(180)
