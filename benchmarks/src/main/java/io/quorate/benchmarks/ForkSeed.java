@@ -44,11 +44,6 @@ public final class ForkSeed {
         return of(runSeed, thisFork);
     }
 
-    /** Returns the seed of this JVM for a benchmark without the parameter {@code seed}. */
-    public static long ofDefaultRun() {
-        return ofThisFork(DEFAULT_RUN_SEED);
-    }
-
     /** Parses a fork's number, or draws and prints one if {@code property} is null. */
     static int number(final String property, final PrintStream out) {
         if (property == null) {

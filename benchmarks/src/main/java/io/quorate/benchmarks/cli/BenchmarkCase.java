@@ -2,6 +2,7 @@ package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.input.Declaration;
 import io.quorate.benchmarks.input.MemberSettings;
+import io.quorate.benchmarks.input.Members;
 import io.quorate.results.run.Spellings;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -37,6 +38,7 @@ public record BenchmarkCase(String title, BenchmarkListEntry benchmark,
     private static final double TRIAL_SECONDS = 0.5;
     /** Of a JVM and its cluster. */
     static final double START_SECONDS = 2;
+    private static final double START_SECONDS_OF_PROCESSES = 20;
 
     /** Returns a case for each benchmark that the options select, and each combination. */
     static List<BenchmarkCase> of(final Options options, final GivenParameters given) {
@@ -67,7 +69,13 @@ public record BenchmarkCase(String title, BenchmarkListEntry benchmark,
                                 entry.getMeasurementTime().orElse(Defaults.MEASUREMENT_TIME)));
         return new BenchmarkCase(BenchmarkCatalogue.shortName(entry), entry, params, options,
                 options.getForkCount().orElse(entry.getForks().orElse(Defaults.MEASUREMENT_FORKS)),
-                warmups + measured, START_SECONDS + seconds);
+                warmups + measured, startSeconds(entry) + seconds);
+    }
+
+    /** Estimates how long a fork takes to start and to end its cluster. */
+    static double startSeconds(final BenchmarkListEntry entry) {
+        return Declaration.of(entry.getUsername()).members() == Members.PROCESSES
+                ? START_SECONDS_OF_PROCESSES : START_SECONDS;
     }
 
     /** Estimates how long one trial of a single-shot benchmark takes. */

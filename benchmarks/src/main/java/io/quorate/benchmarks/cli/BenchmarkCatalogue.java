@@ -5,6 +5,7 @@ import io.quorate.benchmarks.input.Members;
 import io.quorate.results.Links;
 import io.quorate.results.compare.NetworkSetup;
 import io.quorate.results.run.Series;
+import io.quorate.results.run.Spellings;
 import io.quorate.server.BadInputException;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
@@ -191,7 +192,7 @@ final class BenchmarkCatalogue {
                 throw new BadInputException("-p " + param + " is not KEY=VALUES; for example: -p"
                         + " window=1,64");
             }
-            final String[] words = param.split("=", 2);
+            final String[] words = Spellings.withoutInnerCommas(param).split("=", 2);
             typed.put(words[0], List.of(words[1].split(",", -1)));
         }
         return typed;

@@ -269,7 +269,7 @@ final class CompareCommand extends Verb {
 
     private static boolean isRun(final String word) {
         final Path path = Path.of(word);
-        return Files.isDirectory(path)
+        return Files.isDirectory(path) || word.endsWith(".json") && !word.contains("=")
                 || Files.isRegularFile(path) && !TomlFiles.isToml(word) && !MemberFile.isOne(word);
     }
 

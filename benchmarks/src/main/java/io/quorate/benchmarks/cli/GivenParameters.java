@@ -141,13 +141,20 @@ record GivenParameters(List<Map<String, List<String>>> layers) {
             if (benchmarks.stream().allMatch(each -> whyLeftOut(each, name, values).isPresent())) {
                 throw refusal(benchmarks, name, values);
             }
-            for (final String other : typed.keySet()) {
-                if (!other.equals(name) && Spellings.isSame(name, other)) {
+            for (final String other : others(typed, name)) {
+                if (Spellings.isSame(name, other)) {
                     throw new BadInputException(name + " and " + other
                             + " are the same setting; leave one out");
                 }
             }
         });
+    }
+
+    /** Returns the names of the other parameters, with those inside {@code settings}. */
+    private static List<String> others(final Map<String, List<String>> typed, final String name) {
+        return typed.entrySet().stream().filter(each -> !each.getKey().equals(name))
+                .flatMap(each -> each.getValue().stream()
+                        .flatMap(value -> parts(each.getKey(), value).keySet().stream())).toList();
     }
 
     private static BadInputException refusal(final Collection<BenchmarkListEntry> benchmarks,

@@ -45,6 +45,9 @@ final class IdleParameters {
         if (benchmark.ignores(name)) {
             return Optional.of(", whose timed part does not depend on that");
         }
+        if (params.containsKey(Spellings.OVERRIDDEN_BY.getOrDefault(name, ""))) {
+            return with(Spellings.OVERRIDDEN_BY.get(name), any -> true);
+        }
         if (READERS.containsKey(name)) {
             return name.equals(MemberSettings.CHECK_INTERVAL) && values.contains("0")
                     && !hasInterval() ? Optional.empty() : unread(name);
@@ -54,6 +57,7 @@ final class IdleParameters {
         }
         return name.startsWith("election.") ? with("election", "random"::equals) : switch (name) {
             case MemberSettings.DETECTOR -> withoutDetection();
+            case MemberSettings.HEARTBEAT, Spellings.TIMEOUT -> withReportedCrash();
             case MemberSettings.LINK -> withoutCrash();
             case Network.KEY, Network.ROUND_TRIP -> alone().filter(why -> !hasDistantClient());
             case "dir", "segment", "health.probe" -> with("storage", "memory"::equals);
@@ -89,10 +93,13 @@ final class IdleParameters {
     /** No detector decides if there is no leader, if it resigns, or if its links end first. */
     private Optional<String> withoutDetection() {
         return with("cause", "cold-start"::equals).or(() -> with("fault", "transfer"::equals))
-                .or(() -> with(MemberSettings.LINK, "tcp"::equals)
-                        .filter(why ->
-                                benchmark.has(Trait.STOPS_LEADER) && withoutCrash().isEmpty())
-                        .map(why -> why + ", which reports a crash at once"));
+                .or(this::withReportedCrash);
+    }
+
+    private Optional<String> withReportedCrash() {
+        return with(MemberSettings.LINK, "tcp"::equals)
+                .filter(why -> benchmark.has(Trait.STOPS_LEADER) && withoutCrash().isEmpty())
+                .map(why -> why + ", which reports a crash at once");
     }
 
     private Optional<String> withoutCrash() {

@@ -172,17 +172,19 @@ public final class JmhLauncher {
 
     static CommandLineOptions parse(final String... arguments) {
         try {
-            return new CommandLineOptions(withProfilers(arguments));
+            return new CommandLineOptions(forJmh(arguments));
         } catch (final CommandLineOptionException e) {
             throw new BadInputException("JMH does not understand the arguments: " + e.getMessage()
                     + "; -h lists its options", e);
         }
     }
 
-    /** Replaces the short names of our profilers by their class names. */
-    private static String[] withProfilers(final String... arguments) {
+    /** Replaces the short names of our profilers, and commas at which JMH must not split. */
+    private static String[] forJmh(final String... arguments) {
         final String[] words = arguments.clone();
         for (int i = 1; i < words.length; i++) {
+            words[i] = words[i].contains("detector=") ? Spellings.withoutInnerCommas(words[i])
+                    : words[i];
             if (words[i - 1].equals("-prof")) {
                 final String name = words[i].replaceFirst(":.*", "");
                 words[i] = PROFILERS.getOrDefault(name, name) + words[i].substring(name.length());

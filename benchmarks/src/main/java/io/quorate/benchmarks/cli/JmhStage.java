@@ -34,10 +34,10 @@ public record JmhStage(String title, String benchmark, Map<String, List<String>>
 
     /** Does the same with further parameters, which override those of this stage. */
     List<BenchmarkCase> cases(final GivenParameters given) {
-        final double all =
-                BenchmarkCase.START_SECONDS + warmups * warmupSeconds + iterations * seconds;
-        return BenchmarkCase.of(options(), given.over(params)).stream()
-                .map(each -> each.describedAs(title, all)).toList();
+        final double timed = warmups * warmupSeconds + iterations * seconds;
+        return BenchmarkCase.of(options(), given.over(params)).stream().map(each ->
+                each.describedAs(title, BenchmarkCase.startSeconds(each.benchmark()) + timed))
+                .toList();
     }
 
     /** Returns the cases of all these stages. */

@@ -9,15 +9,18 @@ import io.quorate.node.config.Settings;
 import io.quorate.results.run.Spellings;
 import io.quorate.server.BadInputException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
 /** Reads a member's own file as the parameters of benchmarks. */
 final class MemberFile {
+    private static final String PRIORITY = "priority.";
     private static final String SUFFIX = ".properties";
 
     private MemberFile() {
@@ -35,12 +38,15 @@ final class MemberFile {
      */
     static ParameterPreset read(final Path file) {
         final Map<String, String> settings = lines(file);
-        final long voters = settings.entrySet().stream().filter(line -> line.getKey()
-                .matches("member\\.\\d+") && !line.getValue().endsWith(Settings.OBSERVER)).count();
+        final List<String> voters = members(settings, false);
+        final int observers = members(settings, true).size();
+        renumberPriorities(settings, voters);
         final List<String> leftOut = settings.keySet().stream()
                 .filter(key -> MemberSettings.whyNever(key).isPresent()).toList();
         settings.keySet().removeAll(leftOut);
-        settings.putIfAbsent(MemberSettings.LINK, "tcp");
+        if ("memory".equals(settings.get("storage"))) {
+            settings.putIfAbsent("durability", "memory");
+        }
         final boolean hasChecks =
                 MemberSettings.hasChecks(settings.getOrDefault(MemberSettings.DETECTOR, ""));
         Settings.ALL.stream().filter(setting -> setting.key().matches("heartbeat|election-timeout"
@@ -49,14 +55,37 @@ final class MemberFile {
         final SortedMap<String, List<String>> params = new TreeMap<>();
         settings.forEach((key, value) ->
                 params.put(key.equals("window") ? Spellings.PREFIX + key : key, List.of(value)));
-        if (voters > 0) {
-            params.put("nodes", List.of(Long.toString(voters)));
+        if (!voters.isEmpty()) {
+            params.put("nodes", List.of(Integer.toString(voters.size())));
+        }
+        if (observers > 0) {
+            params.put("observers", List.of(Integer.toString(observers)));
         }
         final String name = file.getFileName().toString();
         return new ParameterPreset(
                 ParameterPreset.label(name.substring(0, name.length() - SUFFIX.length())), params,
                 List.of(), leftOut.isEmpty() ? List.of() : List.of(file + ": a benchmark founds its"
                         + " own cluster, so it leaves out " + String.join(", ", leftOut)));
+    }
+
+    /** Returns the ids of the voters or of the observers, in ascending order. */
+    private static List<String> members(final Map<String, String> settings,
+            final boolean areObservers) {
+        return settings.keySet().stream().filter(key -> key.matches("member\\.\\d+")
+                && settings.get(key).endsWith(Settings.OBSERVER) == areObservers)
+                .map(key -> key.substring(Settings.MEMBER.length()))
+                .sorted(Comparator.comparing(Long::valueOf)).toList();
+    }
+
+    /** The members of a benchmark are numbered from 1. */
+    private static void renumberPriorities(final Map<String, String> settings,
+            final List<String> voters) {
+        final Map<String, String> renumbered = new TreeMap<>();
+        for (final String id : voters) {
+            Optional.ofNullable(settings.remove(PRIORITY + id)).ifPresent(
+                    priority -> renumbered.put(PRIORITY + (voters.indexOf(id) + 1), priority));
+        }
+        settings.putAll(renumbered);
     }
 
     private static Map<String, String> lines(final Path file) {

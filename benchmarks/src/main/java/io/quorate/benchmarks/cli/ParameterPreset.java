@@ -8,6 +8,7 @@ import io.quorate.benchmarks.input.TomlFiles;
 import io.quorate.benchmarks.input.TypoSuggestion;
 import io.quorate.node.ConfigException;
 import io.quorate.results.network.Network;
+import io.quorate.results.run.Spellings;
 import io.quorate.server.BadInputException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,7 +96,7 @@ public record ParameterPreset(String name, SortedMap<String, List<String>> param
             return parse(TomlFiles.label(file), text(file), word).withNetworksBeside(file);
         }
         if (word.contains("=")) {
-            return typed(word);
+            return typed(Spellings.withoutInnerCommas(word));
         }
         throw new BadInputException(word + " is not a preset, a .toml or .properties file, or a"
                 + " list such as heartbeat=10ms,nodes=5; did you mean "

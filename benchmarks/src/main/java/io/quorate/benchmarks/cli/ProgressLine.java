@@ -145,6 +145,7 @@ public final class ProgressLine implements OutputFormat {
         final String text = line.toString();
         line.setLength(0);
         isFailing |= text.contains("<failure>") || text.contains("<forked VM failed");
+        isFailing &= !text.startsWith("# Run complete");
         if (isFailing) {
             out.println((kept.isEmpty() ? "\n" : "") + text);
         } else {

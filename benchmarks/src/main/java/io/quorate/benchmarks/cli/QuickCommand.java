@@ -71,13 +71,14 @@ final class QuickCommand extends Verb {
         return isSmoke ? List.of() : List.of(checked, plain, checked, plain);
     }
 
-    private static void print(final Path folder, final PrintWriter out) {
+    private void print(final Path folder, final PrintWriter out) {
         final RecordedRun run = RecordedRun.open(folder);
         final IntervalAnswer answer = IntervalAnswer.of(run).orElseThrow();
         final HtmlReport report = HtmlReport.of(List.of(folder));
         report.write(report.place());
         out.println(answer.table());
-        answer.sentences().forEach(sentence -> NarrowText.print(out, "", sentence));
+        (isSmoke ? List.of("Everything works. This run was too short for reliable figures.")
+                : answer.sentences()).forEach(sentence -> NarrowText.print(out, "", sentence));
         out.println();
         NarrowText.print(out, "", "The election-timeout is 5 to 10 heartbeats. The checks use"
                 + " detector = leader-check, a check.timeout of one interval, and a heartbeat of "

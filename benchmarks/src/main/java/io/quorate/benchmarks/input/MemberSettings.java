@@ -160,7 +160,7 @@ public final class MemberSettings {
     /** Throws an {@link IllegalArgumentException} if the value is out of the setting's range. */
     public static void check(final String key, final String value) {
         try {
-            if (!key.equals(CHECK_INTERVAL) || !value.matches("0(ms)?")) {
+            if (!key.equals(CHECK_INTERVAL) || !value.matches("0([num]?s|min)?")) {
                 Settings.check(key, value);
             }
         } catch (final ConfigException e) {

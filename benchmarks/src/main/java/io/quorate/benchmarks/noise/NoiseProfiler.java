@@ -31,6 +31,7 @@ public final class NoiseProfiler implements InternalProfiler {
     public NoiseProfiler() {
         if (part.isRecording()) {
             OrphanGuard.exitWithParent();
+            System.setErr(System.out);                   // so that warnings go to the run's log
         }
     }
 

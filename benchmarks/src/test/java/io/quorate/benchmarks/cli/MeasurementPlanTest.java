@@ -62,7 +62,7 @@ class MeasurementPlanTest {
     void theEstimateForRestartsIncludesTheLoadBeforeEachOne() {
         final List<BenchmarkCase> cases = Planned.asTyped("RestartBenchmark");
 
-        assertEquals(170, MeasurementPlan
+        assertEquals(188, MeasurementPlan
                 .of(List.of(), new MeasurementPlan.Side("run", cases, new JmhFork())).seconds());
     }
 }

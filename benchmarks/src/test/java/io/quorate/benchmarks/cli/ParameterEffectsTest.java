@@ -49,6 +49,8 @@ class ParameterEffectsTest {
                 + " election=random",
         "DeployedFailover -p detector=phi -p fault=pause; ''",
         "DeployedCommits -p detector=phi; ''",
+        "DeployedFailover -p heartbeat=5ms; heartbeat has no effect in DeployedFailover.failover"
+                + " with detector.link=tcp, which reports a crash at once",
         "CommitThroughput -p nodes=1 -p roundTripMs=5; roundTripMs has no effect in"
                 + " CommitThroughput.commit with nodes=1",
         "DeployedCommits -p nodes=1 -p links=loopback; ''",

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -91,6 +92,8 @@ class PlanResolverTest {
         "run FailoverTime -p heartbeat=10; heartbeat = 10 ",
         "run FailoverTime -p hartbeat=10ms; did you mean heartbeat?",
         "run FailoverTime -p window=8; did you mean member.window?",
+        "run FailoverTime -p settings=heartbeat=5ms -p heartbeat=6ms; are the same setting",
+        "run DeployedCommits -p driver=auto -p transport.aeron.threading=shared; the same setting",
         "run FailoverTime -p heartbeat=5ms -p heartbeatMs=6; are the same setting",
         "run FailoverTime -p heartbeat=50ms -p election-timeout=40ms..80ms; must be shorter",
         "run FailoverTime -p detector=no.such.Detector; is not on the class path",
@@ -127,6 +130,41 @@ class PlanResolverTest {
         assertEquals(List.of("", "", "64", "64"), plan.setting("window"));
         assertTrue(plan.notes().toString().contains("leaves out bootstrap, cluster.id"),
                 plan.notes()::toString);
+    }
+
+    @Test
+    void aMembersFileKeepsItsMeaningWhateverItsIdsAndItsStorage() throws IOException {
+        final Path file = Files.writeString(folder.resolve("a.properties"), """
+                member.9 = a:1
+                member.10 = b:1
+                member.30 = c:1
+                member.40 = d:1 observer
+                priority.10 = 5
+                storage = memory
+                """);
+
+        final Planned plan = Planned.by("run CommitThroughput -p window=1 --config " + file);
+
+        assertEquals(List.of("5"), plan.setting("priority.2"));
+        assertEquals(List.of("memory"), plan.setting("durability"));
+        assertEquals(List.of("1"), plan.parameter("observers"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"run Election -p detector=phi,any(phi,rtt)",
+        "compare detector=phi detector=any(phi,rtt),nodes=5 --benchmark Election"})
+    void theCommaInsideACombinedDetectorSeparatesNothing(final String typed) {
+        assertEquals(List.of("phi", "any(phi+rtt)"), Planned.by(typed).setting("detector"));
+    }
+
+    @Test
+    void aRunRecordsTheThreadingAndTheDatagramsThatItsSettingsChoose() {
+        final Map<String, String> recorded = BenchmarkCatalogue.common(BenchmarkCase.params(
+                Planned.by("run DeployedCommits -p links=loopback --config driver-thread"
+                        + " -p transport.aeron.mtu=8KiB").cases()));
+
+        assertEquals(List.of("shared", "8192"),
+                List.of(recorded.get("driver_threading"), recorded.get("datagram_bytes")));
     }
 
     @Test

@@ -14,6 +14,8 @@ import java.util.Set;
  * faster log on disk.
  */
 final class ComparabilityCheck {
+    private static final String NOT_STATED = "not stated";
+
     private final RecordedRun a;
     private final RecordedRun b;
 
@@ -98,8 +100,13 @@ final class ComparabilityCheck {
         }
     }
 
+    /**
+     * The members that our own benchmarks start use the page cache, unless a run says otherwise.
+     */
     private static String durability(final RecordedRun run, final Series series) {
-        return setting("durability", run, series);
+        final String stated = setting("durability", run, series);
+        return stated.equals(NOT_STATED) && !series.params().containsKey("peer")
+                && !series.params().containsKey("cluster") ? "page-cache" : stated;
     }
 
     /** Returns where the log was stored: {@code memory}, or a file system such as tmpfs or ext4. */
@@ -111,7 +118,7 @@ final class ComparabilityCheck {
     }
 
     private static String setting(final String name, final RecordedRun run, final Series series) {
-        final String general = run.info().settings().getOrDefault(name, "not stated");
+        final String general = run.info().settings().getOrDefault(name, NOT_STATED);
         return series.params().getOrDefault(name, general);
     }
 }

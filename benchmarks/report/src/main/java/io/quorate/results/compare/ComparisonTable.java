@@ -91,7 +91,8 @@ public final class ComparisonTable {
                         + run.environment().fact("jvm", "gc"),
                 run.info().startedUtc(),
                 steal == null ? "-" : steal,
-                settings.isEmpty() ? "none" : Series.text(settings));
+                settings.isEmpty() ? "none"
+                        : Series.text(settings).replaceAll("=(?= |$)", "=(default)"));
     }
 
     private static TextTable table(final Comparison comparison) {

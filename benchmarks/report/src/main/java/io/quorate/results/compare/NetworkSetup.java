@@ -1,6 +1,7 @@
 package io.quorate.results.compare;
 
 import io.quorate.results.Links;
+import io.quorate.results.run.Quantity;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.Series;
 import java.util.Collection;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  * @param driverThreading {@code invoker} if a member's own thread ran Aeron's media driver, or
  *                        {@code shared} if the driver had a thread, or {@code none} over TCP
  */
-public record NetworkSetup(Links links, String driverThreading) {
+public record NetworkSetup(Links links, String driverThreading, int datagramBytes) {
     /** The setting of a run that lists the lengths of its datagrams. */
     public static final String DATAGRAM_BYTES = "datagram_bytes";
     /** The setting of a run that lists how its media drivers were run. */
@@ -29,10 +30,21 @@ public record NetworkSetup(Links links, String driverThreading) {
     private static final String SHARED = "shared";
     private static final String NONE = "none";
 
+    /** A set-up whose datagrams are as long as its links allow. */
+    public NetworkSetup(final Links links, final String driverThreading) {
+        this(links, driverThreading, links.datagramBytes());
+    }
+
+    private NetworkSetup withDatagramsOf(final Map<String, String> params) {
+        return Quantity.of(params.getOrDefault("transport.aeron.mtu", "")).map(bytes ->
+                new NetworkSetup(links, driverThreading, bytes.amount().intValue())).orElse(this);
+    }
+
     /** Returns the set-up that a benchmark's parameters choose; empty if they have no links. */
     public static Optional<NetworkSetup> of(final Map<String, String> params) {
         return Optional.ofNullable(params.get(Links.KEY)).filter(links -> hasSockets(params))
-                .map(links -> new NetworkSetup(Links.ofLabel(links), driverThreading(params)));
+                .map(links -> new NetworkSetup(Links.ofLabel(links), driverThreading(params))
+                        .withDatagramsOf(params));
     }
 
     /** Returns the set-up of a recorded series that was measured over a network. */
@@ -67,7 +79,11 @@ public record NetworkSetup(Links links, String driverThreading) {
         if ("tcp".equals(params.get("transport"))) {
             return NONE;
         }
-        return params.getOrDefault("driver", "auto").equals("auto")
+        if (params.containsKey("transport.aeron.threading")) {
+            return params.get("transport.aeron.threading");
+        }
+        return !params.containsKey("transport.aeron.idle")
+                && params.getOrDefault("driver", "auto").equals("auto")
                 && params.getOrDefault("threading", "inline").equals("inline") ? INVOKER : SHARED;
     }
 
@@ -76,7 +92,7 @@ public record NetworkSetup(Links links, String driverThreading) {
         return all.isEmpty() ? Map.of() : Map.of(
                 Links.KEY, joined(all, setup -> setup.links.label()),
                 DATAGRAM_BYTES, joined(all, setup -> setup.driverThreading.equals(NONE) ? NONE
-                        : Integer.toString(setup.links.datagramBytes())),
+                        : Integer.toString(setup.datagramBytes)),
                 DRIVER_THREADING, joined(all, NetworkSetup::driverThreading));
     }
 

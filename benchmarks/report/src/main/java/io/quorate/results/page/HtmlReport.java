@@ -209,7 +209,9 @@ public final class HtmlReport {
             }
             NetworkSetup.statedLinks(run).forEach(links ->
                     caveats.add(name + " used the links " + links.label() + ": "
-                    + links.description() + "."));
+                    + links.description() + (run.series().stream().anyMatch(series -> series
+                            .params().containsKey("transport.aeron.mtu"))
+                                    ? ", but transport.aeron.mtu set their length." : ".")));
             if (!run.info().settings().containsKey(Links.KEY)) {
                 caveats.add(name + " did not record its links; any UDP traffic used "
                         + Links.LOOPBACK_64K.description() + ".");

@@ -123,13 +123,15 @@ public final class IntervalAnswer {
                     + " so this machine needs a longer one.";
         }
         final Cell best = all.get(calm);
-        final Cell baseline = cells.stream().filter(cell -> cell.setting.equals(HEARTBEAT))
-                .reduce((shorter, longer) -> longer).orElse(best);
+        final Cell baseline = setting.equals(HEARTBEAT) ? all.get(all.size() - 1)
+                : new Cell(HEARTBEAT, Spellings.ofMember(series(best, "FailoverTime", "failover")
+                        .orElseThrow().params()).get(HEARTBEAT));
+        final String usually = setting.equals(HEARTBEAT) ? " with " + baseline : " without checks";
         final String cost = commits(best).filter(rate -> !best.equals(baseline))
                 .flatMap(rate -> commits(baseline).map(usual -> rate.high() >= usual.low()
-                        ? ", and commits are not clearly slower than with " + baseline
+                        ? ", and commits are not clearly slower than" + usually
                         : ", and commits run at " + Math.round(100 * rate.estimate()
-                                / usual.estimate()) + " % of their rate with " + baseline))
+                                / usual.estimate()) + " % of their rate" + usually))
                 .orElse("");
         return best + " is the shortest here without a needless election: a failover takes "
                 + FigureFormat.estimate(failover(best).orElseThrow()) + " ms" + cost + ".";

@@ -23,6 +23,10 @@ public final class Spellings {
     public static final String TIMEOUT_MIN = "electionTimeoutMinMs";
     public static final String TIMEOUT_MAX = "electionTimeoutMaxMs";
 
+    /** Parameters with values of their own, and the setting that replaces each if it is given. */
+    public static final Map<String, String> OVERRIDDEN_BY = Map.of(
+            "driver", "transport.aeron.threading", "clientTransport", "transport.client");
+
     private static final String EVIDENCE = "evidence";
     private static final Map<String, String> SETTING_OF_FIELD = Map.of(
             "heartbeatMs", "heartbeat", TIMEOUT_MIN, TIMEOUT, TIMEOUT_MAX, TIMEOUT,
@@ -44,7 +48,8 @@ public final class Spellings {
 
     /** Returns whether one parameter replaces the other, which two ends of a range do not. */
     public static boolean isSame(final String one, final String other) {
-        return one.equals(other)
+        return one.equals(other) || other.equals(OVERRIDDEN_BY.get(one))
+                || one.equals(OVERRIDDEN_BY.get(other))
                 || name(one).equals(name(other)) && !(isField(one) && isField(other));
     }
 
@@ -106,6 +111,11 @@ public final class Spellings {
         return Quantity.of(duration).map(Quantity::digits).orElse(duration);
     }
 
+    /** Spells {@code any(a,b)} as {@code any(a+b)}, for a text whose commas separate values. */
+    public static String withoutInnerCommas(final String text) {
+        return text.replaceAll("(?<=any\\([^()]{1,500}),\\s*", "+");
+    }
+
     /** Returns the value of {@value #SETTINGS} for these settings, whose values have no blanks. */
     public static String pack(final Map<String, String> settings) {
         return Series.text(new TreeMap<>(settings));
@@ -124,11 +134,15 @@ public final class Spellings {
         return settings;
     }
 
-    /** Returns JMH's parameters, with each part of {@value #SETTINGS} as one of its own. */
+    /** Returns JMH's parameters, with each setting in its field, or else as one of its own. */
     public static SortedMap<String, String> unpacked(final Map<String, String> ofJmh) {
         final SortedMap<String, String> params = new TreeMap<>(ofJmh);
         params.remove(SETTINGS);
-        params.putAll(unpack(ofJmh.getOrDefault(SETTINGS, "")));
+        unpack(ofJmh.getOrDefault(SETTINGS, "")).forEach((name, value) -> {
+            final Map<String, String> fields = asFields(name, value);
+            params.putAll(!fields.isEmpty() && params.keySet().containsAll(fields.keySet()) ? fields
+                    : Map.of(name, value));
+        });
         return params;
     }
 }
