@@ -337,6 +337,11 @@ final class CompareCommand extends Verb {
         final List<BenchmarkListEntry> benchmarks =
                 cases.get(0).stream().map(BenchmarkCase::benchmark).toList();
         values.keySet().retainAll(differing);
+        if (cases.get(0).stream().anyMatch(each -> each.declaration().members().takeSettings())) {
+            values.entrySet().stream().filter(param -> param.getKey().matches("durability|storage"))
+                    .forEach(param ->
+                            GivenParameters.requireTaken(benchmarks, Map.ofEntries(param)));
+        }
         if (values.entrySet().stream().allMatch(param -> benchmarks.stream().allMatch(each ->
                 GivenParameters.whyLeftOut(each, param.getKey(), param.getValue()).isPresent()))) {
             GivenParameters.requireTaken(benchmarks, values);    // no difference reaches any

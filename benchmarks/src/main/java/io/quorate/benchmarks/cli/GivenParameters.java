@@ -143,7 +143,8 @@ record GivenParameters(List<Map<String, List<String>>> layers) {
             }
             for (final String other : others(typed, name)) {
                 if (Spellings.isSame(name, other)) {
-                    throw new BadInputException(name + " and " + other
+                    throw new BadInputException(name + " and "
+                            + (other.equals(name) ? "a part of " + Spellings.SETTINGS : other)
                             + " are the same setting; leave one out");
                 }
             }

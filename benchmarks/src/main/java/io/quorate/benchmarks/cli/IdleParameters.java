@@ -49,7 +49,8 @@ final class IdleParameters {
             return with(Spellings.OVERRIDDEN_BY.get(name), any -> true);
         }
         if (READERS.containsKey(name)) {
-            return name.equals(MemberSettings.CHECK_INTERVAL) && values.contains("0")
+            return name.equals(MemberSettings.CHECK_INTERVAL)
+                    && values.stream().anyMatch(MemberSettings::isNoInterval)
                     && !hasInterval() ? Optional.empty() : unread(name);
         }
         if (name.startsWith("transport.aeron.")) {
@@ -64,7 +65,8 @@ final class IdleParameters {
             case Links.KEY -> benchmark.members() == Members.PROCESSES ? Optional.empty()
                     : with("transport", kind -> !kind.equals("aeron-udp"))
                             .or(() -> alone().filter(why -> !hasNetworkClient()));
-            case "driver" -> with("transport", kind -> !kind.startsWith("aeron-"));
+            case "driver" -> with("transport", kind -> !kind.startsWith("aeron-"))
+                    .or(() -> with("transport.aeron.idle", any -> true));
             case "clientTransport" -> with("transport", "tcp"::equals);
             case "payload" ->
                 with("warm", "none"::equals).filter(why -> !params.containsKey("rate"));
@@ -99,7 +101,7 @@ final class IdleParameters {
     private Optional<String> withReportedCrash() {
         return with(MemberSettings.LINK, "tcp"::equals)
                 .filter(why -> benchmark.has(Trait.STOPS_LEADER) && withoutCrash().isEmpty())
-                .map(why -> why + ", which reports a crash at once");
+                .map(why -> " after a crash, which detector.link=tcp reports at once");
     }
 
     private Optional<String> withoutCrash() {

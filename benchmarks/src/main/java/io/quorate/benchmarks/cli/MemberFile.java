@@ -44,6 +44,7 @@ final class MemberFile {
         final List<String> leftOut = settings.keySet().stream()
                 .filter(key -> MemberSettings.whyNever(key).isPresent()).toList();
         settings.keySet().removeAll(leftOut);
+        settings.putIfAbsent(MemberSettings.LINK, "tcp");
         if ("memory".equals(settings.get("storage"))) {
             settings.putIfAbsent("durability", "memory");
         }

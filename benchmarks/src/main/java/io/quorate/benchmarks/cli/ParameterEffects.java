@@ -40,7 +40,7 @@ final class ParameterEffects {
         }
         final Stream<String> unchecked = given.keySet().stream()
                 .filter(name -> Spellings.name(name).equals(MemberSettings.CHECK_INTERVAL)
-                        && given.get(name).contains("0"))
+                        && given.get(name).stream().anyMatch(MemberSettings::isNoInterval))
                 .map(name -> "with " + name + "=0 no detector sends checks");
         final Stream<String> unplaced = !given.containsKey(Network.KEY) ? Stream.empty()
                 : cases.stream().flatMap(each -> unusedPlaces(each).stream()).distinct();

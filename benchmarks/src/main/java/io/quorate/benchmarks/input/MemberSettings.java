@@ -157,10 +157,15 @@ public final class MemberSettings {
         return others.isEmpty() ? DetectorKind.ELECTION_TIMEOUT.label() : "any(" + others + ")";
     }
 
+    /** Returns whether a check interval turns the checks off. */
+    public static boolean isNoInterval(final String value) {
+        return value.matches("0([num]?s|min)?");
+    }
+
     /** Throws an {@link IllegalArgumentException} if the value is out of the setting's range. */
     public static void check(final String key, final String value) {
         try {
-            if (!key.equals(CHECK_INTERVAL) || !value.matches("0([num]?s|min)?")) {
+            if (!key.equals(CHECK_INTERVAL) || !isNoInterval(value)) {
                 Settings.check(key, value);
             }
         } catch (final ConfigException e) {

@@ -6,6 +6,10 @@ import io.quorate.results.host.Disturbance;
 import io.quorate.results.host.NoiseMeter;
 import io.quorate.results.run.IterationNoise;
 import io.quorate.results.run.RunPart;
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Collection;
 import java.util.List;
 import org.openjdk.jmh.infra.BenchmarkParams;
@@ -31,8 +35,18 @@ public final class NoiseProfiler implements InternalProfiler {
     public NoiseProfiler() {
         if (part.isRecording()) {
             OrphanGuard.exitWithParent();
-            System.setErr(System.out);                   // so that warnings go to the run's log
+            printIntoOutputOfJmh();
         }
+    }
+
+    /**
+     * JMH copies a fork's {@code System.out} and {@code System.err} to its own, past the run's log
+     * and into the progress line. What a fork writes to its real output becomes part of JMH's.
+     */
+    private static void printIntoOutputOfJmh() {
+        System.setOut(new PrintStream(new FileOutputStream(FileDescriptor.out), true,
+                StandardCharsets.UTF_8));
+        System.setErr(System.out);
     }
 
     /** Sets the name of the histogram log of the current iteration. */

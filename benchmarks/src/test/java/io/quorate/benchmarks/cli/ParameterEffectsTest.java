@@ -37,7 +37,7 @@ class ParameterEffectsTest {
         "Election -p cause=cold-start -p detector=phi -p evidence=connection; detector, evidence"
                 + " have no effect in ElectionLatency.elect with cause=cold-start",
         "FailoverTime -p evidence=connection -p detector=phi; detector has no effect in"
-                + " FailoverTime.failover with detector.link=tcp, which reports a crash at once",
+                + " FailoverTime.failover after a crash, which detector.link=tcp reports at once",
         "FailoverTime -p evidence=connection -p detector=phi -p fault=pause; evidence has no effect"
                 + " in FailoverTime.failover with fault=pause",
         "LeaderCheckCost -p detector=leader-check; ''",
@@ -50,7 +50,7 @@ class ParameterEffectsTest {
         "DeployedFailover -p detector=phi -p fault=pause; ''",
         "DeployedCommits -p detector=phi; ''",
         "DeployedFailover -p heartbeat=5ms; heartbeat has no effect in DeployedFailover.failover"
-                + " with detector.link=tcp, which reports a crash at once",
+                + " after a crash, which detector.link=tcp reports at once",
         "CommitThroughput -p nodes=1 -p roundTripMs=5; roundTripMs has no effect in"
                 + " CommitThroughput.commit with nodes=1",
         "DeployedCommits -p nodes=1 -p links=loopback; ''",

@@ -104,6 +104,8 @@ class PlanResolverTest {
         "compare heartbeat=5ms heartbeat=9ms --benchmark Crc; has a parameter heartbeat",
         "compare security=off security=required; only members that are processes",
         "compare heartbeat=5ms heartbeat=9ms -p heartbeatMs=7; would replace",
+        "compare storage=memory,durability=memory nodes=5 --benchmark DeployedCommits"
+                + " -p links=loopback; a process needs a directory",
         "compare jvm= jvm=UseZGC; is not a JVM flag"})
     void whatCannotWorkOrWouldMisleadIsRefused(final String typed, final String reason) {
         final String said =
@@ -128,6 +130,8 @@ class PlanResolverTest {
         assertEquals(List.of("50ms", "50ms", "10ms", "10ms"), plan.setting("heartbeat"));
         assertEquals(List.of("30ms", "", "10s", "10s"), plan.setting("check.timeout"));
         assertEquals(List.of("", "", "64", "64"), plan.setting("window"));
+        assertEquals(List.of("tcp"),
+                Planned.by("run FailoverTime --config " + tuned).setting("detector.link"));
         assertTrue(plan.notes().toString().contains("leaves out bootstrap, cluster.id"),
                 plan.notes()::toString);
     }

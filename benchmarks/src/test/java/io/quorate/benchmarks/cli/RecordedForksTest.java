@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.benchmarks.ForkRemark;
 import io.quorate.benchmarks.OneJmhAtATime;
 import io.quorate.benchmarks.rig.SafetyViolation;
+import io.quorate.detector.CustomDetector;
 import io.quorate.results.TextTable;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RunJournal;
@@ -119,6 +121,43 @@ class RecordedForksTest {
         assertTrue(Files.readString(runs().get(0).resolve("report.html"))
                 .contains("Effect of bytes"));
         assertTrue(Files.readString(runs().get(0).resolve("jmh.log")).contains("# JMH version"));
+    }
+
+    /** A detector that prints when it starts. */
+    public static final class Talkative implements CustomDetector {
+        private long heardNs;
+
+        @Override
+        public void start(final long heartbeatNs, final long electionTimeoutNs, final long nowNs) {
+            System.err.println("a warning of a fork");
+            ForkRemark.print("a finding of a fork");
+            heardNs = nowNs;
+        }
+
+        @Override
+        public void onHeard(final long nowNs) {
+            heardNs = nowNs;
+        }
+
+        @Override
+        public long deadlineNs() {
+            return heardNs + TimeUnit.SECONDS.toNanos(1);
+        }
+    }
+
+    @Test
+    void whatAForkPrintsGoesToTheLogAndOnlyItsRemarksAreShown() throws IOException {
+        final String typed = "run CommitThroughput -p window=1 -p transport=loopback -p nodes=1"
+                + " -p storage=mapped -f 1 -wi 0 -i 1 -r 20ms -p detector="
+                + Talkative.class.getName();
+
+        assertEquals(ExitCode.OK,
+                new Quorate(new PrintWriter(out, true), new PrintWriter(err, true))
+                        .run(typed.split(" ", -1)), err.toString());
+
+        assertTrue(Files.readString(runs().get(0).resolve("jmh.log")).contains("a warning of a"));
+        assertEquals(List.of("also: a finding of a fork"),
+                out.toString().lines().filter(line -> line.contains("of a fork")).toList());
     }
 
     @Test
