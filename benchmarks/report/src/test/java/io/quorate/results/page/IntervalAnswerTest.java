@@ -32,9 +32,9 @@ class IntervalAnswerTest {
         try (RunPart part = RunPart.in(run.path(), 0, 100)) {
             for (final int ms : new int[] {2, 10, 50}) {
                 for (int trial = 0; trial < 8; trial++) {
-                    part.record(trial(Map.of("heartbeatMs", "" + ms), trial, 7 * ms, 0));
+                    part.record(trial(Map.of("heartbeatMs", "" + ms), trial, 7L * ms, 0));
                     part.record(trial(Map.of("heartbeatMs", "10", "detector", "leader-check",
-                            "checkIntervalMs", "" + ms), trial, 6 * ms, ms == restlessMs ? 1 : 0));
+                            "checkIntervalMs", "" + ms), trial, 6L * ms, ms == restlessMs ? 1 : 0));
                 }
             }
         }
