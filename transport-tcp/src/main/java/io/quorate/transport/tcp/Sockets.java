@@ -25,9 +25,9 @@ import org.agrona.concurrent.NanoClock;
  * any thread may call {@link #wake}.
  */
 final class Sockets implements Wakeable {
-    private static final int READS_MAX = 64;             // of one lane in one poll
+    private static final int READS_MAX = 256;            // of one lane in one poll
     private static final int BYTES_MAX = 2 << 20;        // read or delivered, likewise
-    private static final int WRITES_MAX = 128;           // in one flush
+    private static final int WRITES_MAX = 256;           // in one flush
     /** For so long after a wait, another look at the selector would be a wasted system call. */
     private static final long AFTER_WAIT_NS = TimeUnit.MICROSECONDS.toNanos(60);
     /** How long a first connection may go unnoticed by a thread that is too busy to wait. */

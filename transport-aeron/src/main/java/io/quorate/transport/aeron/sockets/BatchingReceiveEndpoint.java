@@ -14,7 +14,6 @@ import io.aeron.protocol.SetupFlyweight;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.concurrent.TimeUnit;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -26,9 +25,8 @@ import org.agrona.concurrent.status.AtomicCounter;
  * cycles, and the heartbeats of a thousand clients fill the socket, so that the other members'
  * messages wait in it for seconds.
  *
- * <p>A read that finds nothing costs a system call, so reading ends after a single short message,
- * which is all that a lightly loaded member gets. It goes on after anything else, and always if
- * there are many streams or new clients wait.
+ * <p>It reads until the socket is empty. If it stopped after one short message, acknowledgements
+ * could form a standing queue, and each cycle would then answer one client and send one entry.
  *
  * <p>With receive offload, one read returns several datagrams of a sender without their
  * boundaries. They may be of any stream and type, so each frame is handled by itself.
@@ -38,10 +36,6 @@ import org.agrona.concurrent.status.AtomicCounter;
 abstract class BatchingReceiveEndpoint extends ReceiveChannelEndpoint {
     /** About as many short datagrams as a socket holds, so that none waits for a second cycle. */
     static final int BATCH_MAX = 4096;
-    /** With so many streams, one message in a cycle may be too few. */
-    static final int MANY_STREAMS = 32;
-    /** For so long after a client was turned away, more of them count as waiting. */
-    private static final long CROWDED_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final IncomingStreams streams;
     private final NanoClock clock;
@@ -52,7 +46,6 @@ abstract class BatchingReceiveEndpoint extends ReceiveChannelEndpoint {
     private final DataHeaderFlyweight data = new DataHeaderFlyweight();
     private final SetupFlyweight setup = new SetupFlyweight();
     private final RttMeasurementFlyweight roundTrip = new RttMeasurementFlyweight();
-    private long crowdedUntilNs = System.nanoTime();
 
     BatchingReceiveEndpoint(final UdpChannel channel, final DataPacketDispatcher dispatcher,
             final AtomicCounter status, final MediaDriver.Context context,
@@ -78,32 +71,24 @@ abstract class BatchingReceiveEndpoint extends ReceiveChannelEndpoint {
                 break;
             }
             bytesReceived.getAndAddOrdered(buffer.position());
-            if (handleFrames(buffer, from) && !isCrowded()) {
-                break;
-            }
+            handleFrames(buffer, from);
         }
         return null;
     }
 
-    private boolean isCrowded() {
-        return streams.count() >= MANY_STREAMS || clock.nanoTime() - crowdedUntilNs < 0;
-    }
-
-    /** Handles all frames of one read; returns whether that was a single, whole message. */
-    private boolean handleFrames(final ByteBuffer buffer, final InetSocketAddress from) {
+    /** Handles all frames of one read. */
+    private void handleFrames(final ByteBuffer buffer, final InetSocketAddress from) {
         final int end = buffer.position();
         int at = 0;
-        boolean isSingleMessage = false;
         while (at < end) {
             frame.wrap(buffer, at, end - at);
             final int length = isValidFrame(frame, end - at) ? lengthOnWire(end - at) : 0;
             if (length == 0) {
-                return false;
+                return;
             }
-            isSingleMessage = handleFrame(length, from) && at == 0;
+            handleFrame(length, from);
             at += length;
         }
-        return isSingleMessage;
     }
 
     /**
@@ -129,25 +114,21 @@ abstract class BatchingReceiveEndpoint extends ReceiveChannelEndpoint {
         return length;
     }
 
-    /** Passes the frame to Aeron; returns whether it is a whole message. */
-    private boolean handleFrame(final int length, final InetSocketAddress from) {
+    /** Passes the frame to Aeron. */
+    private void handleFrame(final int length, final InetSocketAddress from) {
         final int type = FrameDescriptor.frameType(frame, 0);
         if (type == HeaderFlyweight.HDR_TYPE_DATA || type == HeaderFlyweight.HDR_TYPE_PAD) {
             data.wrap(frame);
             if (streams.takes(data.sessionId(), data.streamId(), length, from, clock.nanoTime())) {
                 onDataPacket(data, frame, length, from, 0);
             }
-            return length > DataHeaderFlyweight.HEADER_LENGTH
-                    && (byte) data.flags() == FrameDescriptor.UNFRAGMENTED;
-        }
-        if (type == HeaderFlyweight.HDR_TYPE_SETUP) {
+        } else if (type == HeaderFlyweight.HDR_TYPE_SETUP) {
             setup.wrap(frame);
             onSetupMessage(setup, frame, length, from, 0);
         } else if (type == HeaderFlyweight.HDR_TYPE_RTTM) {
             roundTrip.wrap(frame);
             onRttMeasurement(roundTrip, frame, length, from, 0);
         }
-        return false;
     }
 
     @Override
@@ -174,8 +155,6 @@ abstract class BatchingReceiveEndpoint extends ReceiveChannelEndpoint {
             final int length, final InetSocketAddress from, final int transportIndex) {
         if (streams.accepts(request.streamId(), clock.nanoTime())) {
             super.onSetupMessage(request, buffer, length, from, transportIndex);
-        } else {
-            crowdedUntilNs = clock.nanoTime() + CROWDED_NS;
         }
     }
 }

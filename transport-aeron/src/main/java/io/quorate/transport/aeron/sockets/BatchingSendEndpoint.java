@@ -15,13 +15,14 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
 import java.nio.ByteBuffer;
+import java.util.stream.Stream;
 import org.agrona.collections.Hashing;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
 /**
- * A media driver's socket for sending. It sends the fragments of a message together
+ * A media driver's socket for sending. It sends long datagrams of a stream together
  * ({@link SegmentingSender}), reports the streams that have data to {@link OutgoingStreams}, and
  * reads all status messages that wait, where Aeron would read one in a cycle.
  */
@@ -31,6 +32,8 @@ abstract class BatchingSendEndpoint extends SendChannelEndpoint {
      * on a slow link, where the window is short, long runs would hold up heartbeats.
      */
     static final int RUNS_PER_WINDOW = 8;
+    /** Others of its length may follow such a datagram, as forwarded requests do. */
+    static final int LONG_DATAGRAM = 512;
 
     private final OutgoingStreams streams;
     private final boolean usesOffload;
@@ -119,9 +122,9 @@ abstract class BatchingSendEndpoint extends SendChannelEndpoint {
     private boolean sendData(final ByteBuffer term, final OutgoingStreams.Stream stream)
             throws IOException {
         final int end = term.limit();
-        final boolean isContinued =
-                usesOffload && (data.flags() & FrameDescriptor.END_FRAG_FLAG) == 0;
-        if (!sender.send(term, stream, isContinued ? stream.receiverWindow / RUNS_PER_WINDOW : 0)) {
+        final boolean mayJoinRun = usesOffload && (term.remaining() >= LONG_DATAGRAM
+                || (data.flags() & FrameDescriptor.END_FRAG_FLAG) == 0);
+        if (!sender.send(term, stream, mayJoinRun ? stream.receiverWindow / RUNS_PER_WINDOW : 0)) {
             return false;
         }
         if (data.frameLength() != 0) {

@@ -347,6 +347,7 @@ public final class DriverSocketWaiter implements AutoCloseable {
             if (receiver != null) {
                 receiver.onSent(clock.nanoTime());
             }
+            socket.onWritten(buffer.remaining());
             return super.write(buffer);
         }
 
@@ -386,6 +387,9 @@ public final class DriverSocketWaiter implements AutoCloseable {
         static final long AFTER_WAIT_NS = TimeUnit.MICROSECONDS.toNanos(60);
         /** How long any other socket does. Status messages may come so late: windows are large. */
         static final long QUIET_NS = TimeUnit.MICROSECONDS.toNanos(200);
+        /** How long a socket does that has sent few bytes, as they cause no status message. */
+        static final long CALM_NS = TimeUnit.MILLISECONDS.toNanos(2);
+        static final int FEW_BYTES = 4 << 10;
         /** How long another driver counts as sending; it sends a heartbeat every 100 ms. */
         static final long SENDER_NS = TimeUnit.SECONDS.toNanos(1);
         private static final long NEVER = -1;
@@ -396,6 +400,7 @@ public final class DriverSocketWaiter implements AutoCloseable {
         private long sentNs;                         // when the last of them was sent
         private long emptyNs;                        // when it was last found empty
         private long otherSenderNs;                  // when another driver's datagram was received
+        private long writtenBytes;                   // since then
         private boolean hasOtherSender;
 
         /** For a socket that receives data, which is urgent, or one for status messages. */
@@ -431,6 +436,12 @@ public final class DriverSocketWaiter implements AutoCloseable {
                 expected = 0;                        // what was sent is lost
             }
             emptyNs = nowNs;
+            writtenBytes = 0;
+        }
+
+        /** Records that data has left through this socket, which its receiver may answer. */
+        void onWritten(final int bytes) {
+            writtenBytes += bytes;
         }
 
         /**
@@ -449,8 +460,11 @@ public final class DriverSocketWaiter implements AutoCloseable {
          *                    to do
          */
         boolean isEmpty(final long nowNs, final boolean isWaitedFor) {
-            return hasOtherSender(nowNs) ? isWaitedFor && nowNs - emptyNs < EMPTY_NS
-                    : nowNs - emptyNs < QUIET_NS;
+            if (hasOtherSender(nowNs)) {
+                return isWaitedFor && nowNs - emptyNs < EMPTY_NS;
+            }
+            final boolean isCalm = isWaitedFor && !isForData && writtenBytes < FEW_BYTES;
+            return nowNs - emptyNs < (isCalm ? CALM_NS : QUIET_NS);
         }
 
         private boolean hasOtherSender(final long nowNs) {

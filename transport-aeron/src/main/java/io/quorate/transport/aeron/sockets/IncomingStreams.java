@@ -125,10 +125,6 @@ public final class IncomingStreams {
         return pacer.hasRoom(nowNs) || !clients.isOfClients(streamId);
     }
 
-    int count() {
-        return streams.length;
-    }
-
     /** Whether the driver should send a NAK for this gap now. */
     boolean isRepairDue(final int sessionId, final int streamId, final int termId, final int offset,
             final int length, final long nowNs) {

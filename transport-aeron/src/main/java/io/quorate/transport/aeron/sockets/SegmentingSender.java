@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.NanoClock;
 
 /**
- * Writes datagrams to one socket, and joins the fragments of a long message into a <i>run</i>,
- * which one system call sends ({@link UdpOffload}). Nothing is copied, because the fragments follow
+ * Writes datagrams to one socket, and joins those of a stream into a <i>run</i>,
+ * which one system call sends ({@link UdpOffload}). Nothing is copied, because the datagrams follow
  * each other in Aeron's term buffer. All datagrams of a run but the last have the same length.
  *
  * <p>Datagrams of other streams pass a run that is being collected, so a heartbeat never waits for
@@ -54,8 +54,8 @@ final class SegmentingSender {
      * ready, and before a term buffer is freed.
      *
      * @param of       identifies the stream, whose datagrams leave in order
-     * @param runBytes the longest run that the datagram may be part of; 0 unless it is a fragment
-     *                 that the next datagram continues
+     * @param runBytes the longest run that the datagram may be part of; 0 if it must end
+     *                 the run or leave alone
      * @return false if the socket is full, and the datagram must be offered again
      */
     @SuppressWarnings("ReferenceEquality")       // the same buffer, whatever it holds

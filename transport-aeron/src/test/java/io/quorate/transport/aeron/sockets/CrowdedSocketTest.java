@@ -126,18 +126,6 @@ class CrowdedSocketTest {
         assertEquals(2, openedByOneRun());
     }
 
-    @Test
-    void whileNewClientsWaitOneCycleTakesTheRequestsOfTheOthers() throws IOException {
-        for (int client = 0; client <= NewClientPacer.PER_CYCLE; client++) {
-            sendSetup(CLIENTS, client);
-        }
-        for (int request = 0; request < CROWD; request++) {
-            sendData(0, 32);
-        }
-        sendSetup(PEER, 0);
-        assertEquals(NewClientPacer.PER_CYCLE + 1, openedByOneRun());
-    }
-
     /** Else the member would sleep, though a datagram of the batch may have brought work. */
     @Test
     void aBatchThatEmptiesTheSocketCountsAsWork() throws IOException {
@@ -147,15 +135,12 @@ class CrowdedSocketTest {
         Await.until("a run to report the batch", () -> handle(driver).runner().run() >= CROWD);
     }
 
+    /** Else they would form a standing queue, and batches would never grow. */
     @Test
-    void withManyStreamsOneCycleTakesTheRequestsOfAllClients() throws IOException {
-        for (int client = 0; client < BatchingReceiveEndpoint.MANY_STREAMS; client++) {
-            sendSetup(CLIENTS, client);
-            assertEquals(1, openedByOneRun());
-        }
+    void oneCycleTakesAllShortMessagesOfASingleSender() throws IOException {
         sendSetup(PEER, 0);
-        for (int request = 0; request < CROWD; request++) {
-            sendData(request % BatchingReceiveEndpoint.MANY_STREAMS, 32);
+        for (int message = 0; message < CROWD; message++) {
+            sendData(0, 32);
         }
         sendSetup(PEER, 1);
         assertEquals(2, openedByOneRun());

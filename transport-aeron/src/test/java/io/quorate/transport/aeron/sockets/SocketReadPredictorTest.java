@@ -31,6 +31,17 @@ class SocketReadPredictorTest {
     }
 
     @Test
+    void aStatusSocketIsReadSeldomUntilMuchDataHasLeftThroughIt() {
+        status.onEmpty(START_NS);
+        status.onWritten(SocketReadPredictor.FEW_BYTES - 1);
+        assertTrue(status.isEmpty(QUIET_NS, true));
+        assertFalse(status.isEmpty(QUIET_NS, false), "no wait would tell of a datagram");
+        assertFalse(status.isEmpty(START_NS + SocketReadPredictor.CALM_NS, true));
+        status.onWritten(1);
+        assertFalse(status.isEmpty(QUIET_NS, true));
+    }
+
+    @Test
     void everyDatagramThatThisDriverHasSentIsRead() {
         data.onEmpty(START_NS);
         data.onSent(START_NS);
