@@ -18,6 +18,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * snapshot after a restart or when the leader has sent one. All of it is done in slices, one in
  * each duty cycle.
  *
+ * <p>While commands arrive, a snapshot that nobody waits for is written slowly, so that they find
+ * the processors free. It still gains on any load, as each applied byte lets it write several.
+ *
  * <p>A snapshot is a sequence of blocks with a checksum each, written to a temporary file, synced
  * and renamed. Chronicle storage uses the same file format, because a snapshot needs none of a
  * queue's features.
@@ -41,6 +44,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class SnapshotManager {
     private static final int RETAINED = 4;    // newer snapshots that may be taken during a transfer
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final long clusterId;
     private final Storage storage;
@@ -58,8 +62,10 @@ final class SnapshotManager {
     private boolean isOwed;                    // a requested snapshot was begun and is not finished
     private long owedIndex;                    // it must cover this entry
     private long purgedTo;
+    private boolean isPausing;                 // the snapshot is ahead of its pace
 
-    SnapshotManager(final SnapshotPolicy policy, final long clusterId, final Storage storage,
+    SnapshotManager(final SnapshotPolicy policy, final long clusterId, final int memberId,
+            final Storage storage,
             final Raft raft, final Applier applier, final SnapshotContents contents,
             final NanoClock clock, final NodeLoggerFacade notices) {
         this.clusterId = clusterId;
@@ -68,7 +74,7 @@ final class SnapshotManager {
         this.applier = applier;
         taker = new SnapshotTaker(clusterId, storage.snapshots(), contents, notices);
         restorer = new SnapshotRestorer(contents, clock);
-        schedule = new SnapshotSchedule(policy, applier, clock.nanoTime());
+        schedule = new SnapshotSchedule(policy, memberId, applier, clock.nanoTime());
         progress = new SnapshotLoadProgress(notices);
         raft.compaction().watchRestore(() -> isRestoring() || isLogAhead());
     }
@@ -111,7 +117,13 @@ final class SnapshotManager {
 
     /** Whether the next cycle has work to do at once. */
     boolean isBusy() {
-        return isRestoring() || taker.isUnderWay() && taker.isBusy();
+        return isRestoring() || taker.isUnderWay() && taker.isBusy() && !isPausing;
+    }
+
+    /** Returns when a pause in writing ends, or {@code otherwiseNs} if that is earlier. */
+    long nextDeadlineNs(final long nowNs, final long otherwiseNs) {
+        return isPausing && taker.isUnderWay() && nowNs + PAUSE_NS - otherwiseNs < 0
+                ? nowNs + PAUSE_NS : otherwiseNs;
     }
 
     /** The last entry that the newest snapshot covers; 0 while there is none. */
@@ -160,12 +172,19 @@ final class SnapshotManager {
             return restore();
         }
         if (taker.isUnderWay()) {
-            final int work = taker.write(nowNs) + noteNewest();
+            isPausing = schedule.isAhead(taker.offeredBytes(), nowNs) && taker.isBusy()
+                    && !isAwaited();
+            final int work = (isPausing ? 0 : taker.write(nowNs)) + noteNewest();
             isOwed &= taker.isUnderWay() || newestIndex() < owedIndex;
             return work;
         }
         final int purged = purge();      // first, as under load one snapshot may follow another
         return isDue(nowNs) && applier.hasWholeFrames() && begin(nowNs) ? 1 : purged;
+    }
+
+    private boolean isAwaited() {
+        return isAsked || isOwed
+                || raft.storedDamage().isRepairedBySnapshotOf(applier.appliedIndex());
     }
 
     private void noteProgress(final long nowNs) {
@@ -293,19 +312,29 @@ final class SnapshotManager {
     /** Measures what was applied since the newest snapshot, and asks the policy what follows. */
     private static final class SnapshotSchedule {
         private static final int RUN_BYTES = 1 << 20;
+        private static final long NS_PER_BYTE = 32;          // 31 MB/s
+        private static final int BYTES_PER_APPLIED = 4;
+        private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+        private static final int PHASES = 5;
+        private static final int STEPS = 16;
 
         private final SnapshotPolicy policy;
         private final Applier applier;
+        private final int haste;
         private long newestIndex;
         private long newestBytes;
         private long indexBefore;                // applied when the last one was begun or restored
         private long bytesBefore;                // likewise
         private long beganNs;
+        private long seenIndex;                  // applied at the last look
+        private long appliedNs;                  // when that had last risen
         private long entryBytes;                 // the mean, of the entries before the last one
         private long keep;
 
-        SnapshotSchedule(final SnapshotPolicy policy, final Applier applier, final long nowNs) {
+        SnapshotSchedule(final SnapshotPolicy policy, final int memberId, final Applier applier,
+                final long nowNs) {
             this.policy = policy;
+            haste = memberId % PHASES;
             this.applier = applier;
             beganNs = nowNs;
         }
@@ -321,8 +350,23 @@ final class SnapshotManager {
         }
 
         boolean isDue(final long nowNs) {
-            return policy.isDue(applier.appliedIndex() - newestIndex,
-                    applier.appliedBytes() - bytesBefore, nowNs - beganNs, newestBytes);
+            return policy.isDue(
+                    hastened(applier.appliedIndex() - newestIndex, policy.scaling().entries()),
+                    hastened(applier.appliedBytes() - bytesBefore, policy.scaling().bytes()),
+                    nowNs - beganNs, newestBytes);
+        }
+
+        /** Members reach automatic limits at different entries, so a majority is never slowed. */
+        private long hastened(final long count, final boolean isAutomatic) {
+            return isAutomatic ? count + count * haste / STEPS : count;
+        }
+
+        /** Whether a snapshot with so many bytes written should give way to the commands. */
+        boolean isAhead(final long bytes, final long nowNs) {
+            appliedNs = applier.appliedIndex() == seenIndex ? appliedNs : nowNs;
+            seenIndex = applier.appliedIndex();
+            return nowNs - appliedNs < IDLE_NS && bytes > (nowNs - beganNs) / NS_PER_BYTE
+                    + BYTES_PER_APPLIED * (applier.appliedBytes() - bytesBefore);
         }
 
         /** Records that a snapshot of the applied state has begun. */
@@ -332,6 +376,7 @@ final class SnapshotManager {
                         / (applier.appliedIndex() - indexBefore);
             }
             beganNs = nowNs;
+            appliedNs = nowNs;
             onRestored();
         }
 
