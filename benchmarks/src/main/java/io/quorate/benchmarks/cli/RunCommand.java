@@ -236,6 +236,7 @@ final class RunCommand extends Verb {
             final ResultTable table = new ResultTable(summary);
             out().print(table);
             NarrowText.print(out(), "", table.legend());
+            summary.links().lines().forEach(links -> NarrowText.print(out(), "", links));
             if (ParameterPreset.BARS.equals(config)) {
                 summary.printBars(out());
             }

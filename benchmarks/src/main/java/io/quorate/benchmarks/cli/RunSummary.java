@@ -107,7 +107,7 @@ final class RunSummary {
     }
 
     /** Describes the links that the run states, a line for each; empty if it states none. */
-    private String links() {
+    String links() {
         return NetworkSetup.statedLinks(run).stream().map(Links::legend)
                 .collect(Collectors.joining());
     }

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(900)
 class SshHostLauncherTest {
     private static final String COMMITS = "run DeployedCommits -p window=1 -wi 0 -r 1 ";
-    private static final String ENDLESS = COMMITS + "-f 1 -i 9999 --hosts ";
+    private static final String ENDLESS = COMMITS + "-f 1 -i 9999 --verbose --hosts ";
 
     @TempDir
     private Path home;
@@ -92,14 +92,15 @@ class SshHostLauncherTest {
         assertEquals(List.of("alpha", "beta", "gamma"), latest().environment().hosts().stream()
                 .map(host -> host.fact("host", "name")).toList());
         final var times = latest().trials().get(0).measures();
-        assertEquals(Set.of(Measure.FAILOVER_NS, Measure.VOTE_NS, Measure.ESTABLISH_NS),
+        assertEquals(Set.of(Measure.FAILOVER_NS, Measure.VOTE_NS, Measure.ESTABLISH_NS,
+                Measure.NEEDLESS_ELECTIONS, Measure.WATCHED_NS),
                 times.keySet());
         assertTrue(times.values().stream().allMatch(ns -> ns >= 0 && ns < 600e9), times::toString);
     }
 
     @Test
     void aKilledCommandLeavesNothingAndIsResumedOnlyOnTheSameHosts() throws IOException {
-        final String typed = COMMITS + "-f 2 -i 3 --hosts gamma";
+        final String typed = COMMITS + "-f 2 -i 3 --verbose --hosts gamma";
         start(typed);
         awaitOutput("# Fork 2 of 2");
         SshTestHosts.await(() -> hosts.leftovers().toString().contains("quorate-aeron"),

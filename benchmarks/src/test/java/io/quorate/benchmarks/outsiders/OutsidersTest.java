@@ -83,6 +83,7 @@ class OutsidersTest extends ProcessesWithKeys {
         put(client, "after");
         awaitBack(leader);
         term = leader.counter(NodeCounter.TERM);
+        outsider = closedLater(new PlainAeronClient(cluster));   // the first may keep that session
         playAgain(recorded);
         assertUndisturbed();
     }

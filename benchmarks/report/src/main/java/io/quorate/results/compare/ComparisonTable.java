@@ -3,6 +3,7 @@ package io.quorate.results.compare;
 import io.quorate.results.TextTable;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.Series;
+import io.quorate.results.run.Spellings;
 import io.quorate.results.stats.FigureFormat;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,8 +15,8 @@ import java.util.function.Function;
  * <pre>
  *    run           commit   jdk         started               steal %  settings that differ
  * -  ------------  -------  ----------  --------------------  -------  --------------------
- * A  raft-default  3f2c1ab  17.0.15 G1  2026-11-22T22:15:30Z  0.12     heartbeatMs=50
- * B  raft-fast     3f2c1ab  17.0.15 G1  2026-11-22T22:31:02Z  0.09     heartbeatMs=10
+ * A  raft-default  3f2c1ab  17.0.15 G1  2026-11-22T22:15:30Z  0.12     heartbeat=50ms
+ * B  raft-fast     3f2c1ab  17.0.15 G1  2026-11-22T22:31:02Z  0.09     heartbeat=10ms
  * in both: nodes=3 transport=aeron-udp
  *
  * benchmark  metric        unit                 A                    B    B/A   95 % interval  ...
@@ -92,7 +93,8 @@ public final class ComparisonTable {
                 run.info().startedUtc(),
                 steal == null ? "-" : steal,
                 settings.isEmpty() ? "none"
-                        : Series.text(settings).replaceAll("=(?= |$)", "=(default)"));
+                        : Series.text(Spellings.ofMember(settings))
+                                .replaceAll("=(?= |$)", "=(default)"));
     }
 
     private static TextTable table(final Comparison comparison) {

@@ -4,6 +4,7 @@ import io.quorate.results.compare.DisplayUnit;
 import io.quorate.results.run.BenchmarkMetric;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.Series;
+import io.quorate.results.run.Spellings;
 import io.quorate.results.stats.FigureFormat;
 import io.quorate.results.stats.Interval;
 import java.util.ArrayList;
@@ -104,7 +105,7 @@ record OverviewPanel(String title, List<Side> sides) {
     }
 
     private static String text(final Map<String, String> params) {
-        return Series.text(params).replaceFirst(LAYOUT + "=(?=\\d)", "groups=");
+        return Series.text(Spellings.ofMember(params)).replaceFirst(LAYOUT + "=(?=\\d)", "groups=");
     }
 
     private static Set<String> varying(final List<Entry> entries) {

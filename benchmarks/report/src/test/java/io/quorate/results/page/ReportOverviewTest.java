@@ -82,9 +82,9 @@ class ReportOverviewTest {
 
     @Test
     void anExperimentOpensWithTheEffectOfTheHeartbeatUnderOneDetector() {
-        assertEquals("ElectionLatency.elect election: detector=election-timeout heartbeatMs=5 takes"
-                + " 0.130 (0.105 to 0.160) times as long as"
-                + " detector=election-timeout heartbeatMs=40.",
+        assertEquals("ElectionLatency.elect election: detector=election-timeout heartbeat=5ms"
+                + " takes 0.130 (0.105 to 0.160) times as long as"
+                + " detector=election-timeout heartbeat=40ms.",
                 overview(RECORDED.resolve("20261228T132118Z_experiment_8ee5112_vm")).answer()
                         .get(0));
     }
@@ -98,7 +98,7 @@ class ReportOverviewTest {
         run.finish();
 
         assertTrue(overview(run.path()).answer().get(0)
-                .endsWith("times as long as heartbeatMs=50; an interval needs more forks."));
+                .endsWith("times as long as heartbeat=50ms; an interval needs more forks."));
     }
 
     @Test
