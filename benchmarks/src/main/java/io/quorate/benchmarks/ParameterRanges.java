@@ -142,6 +142,19 @@ public final class ParameterRanges {
             checkRelay(NetworkFiles.of(params));
         }
         checkMembers(MemberSettings.parse(settings(), voters()));
+        if (params.containsKey("window") && !params.getOrDefault("clients", "0").equals("0")) {
+            checkIndependentClients();
+        }
+    }
+
+    private void checkIndependentClients() {
+        require(is("window", "1"), "window", "1 with clients, which have one request each");
+        require(settings().getOrDefault("security", "off").equals("off")
+                || "accepted".equals(settings().get("security.clients")), "clients",
+                "0 with security, because these clients have no keys; to let only the members use"
+                        + " keys, add security.clients=accepted");
+        require(NetworkFiles.of(params).client().isEmpty(), "clients",
+                "0 on a network that gives the client a site, because these connect directly");
     }
 
     private void checkRelay(final Network network) {

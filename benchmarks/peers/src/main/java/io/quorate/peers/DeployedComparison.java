@@ -23,7 +23,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 
 /** What the subcommands of {@code peers} share that compare systems of three processes. */
-abstract class DeployedComparison extends Verb {
+abstract class DeployedComparison<S extends DeployedComparison.Contender> extends Verb {
     @Option(names = "--only", paramLabel = "NAME", split = ",",
             description = "Measures only these systems, separated by commas.")
     private List<String> only = new ArrayList<>();
@@ -49,12 +49,30 @@ abstract class DeployedComparison extends Verb {
             + " command. Forks that have finished are not run again.")
     private boolean isResumed;
 
-    List<DeployedSystem> systems;
+    List<S> systems;
     Links links;
     private Durability durability;
 
-    /** Returns the systems that the command can measure. */
-    abstract List<DeployedSystem> possible();
+    /** A system that such a command can measure. */
+    interface Contender {
+        /** Returns the short name. */
+        String label();
+
+        PeerKind kind();
+    }
+
+    /** Returns the systems that the command can measure, in the order of its tables. */
+    abstract List<S> possible();
+
+    /** Says what runs, for the line that announces the run. */
+    String describeProcesses() {
+        return "each as three processes";
+    }
+
+    /** Says when a write counts as done. */
+    String describe(final Durability level) {
+        return ComparedSystems.describe(level.label());
+    }
 
     /** Refuses the command's own options if they are wrong, before anything is started. */
     abstract void requireValid();
@@ -68,7 +86,7 @@ abstract class DeployedComparison extends Verb {
         systems = only.isEmpty() ? possible() : named();
         requireValid();
         final OptionalInt onHosts = PeerHosts.runIfNeeded(hosts, linksLabel,
-                systems.stream().map(DeployedSystem::kind).toList(), spec);
+                systems.stream().map(Contender::kind).toList(), spec);
         if (onHosts.isPresent()) {
             return onHosts.getAsInt();
         }
@@ -92,15 +110,17 @@ abstract class DeployedComparison extends Verb {
         durability = Durability.ofLabel(durabilityLabel);
     }
 
-    private List<DeployedSystem> named() {
-        return only.stream().map(name -> DeployedSystem.named(name).filter(possible()::contains)
-                .orElseThrow(() -> new BadInputException("--only: \"" + spec.name() + "\" cannot"
-                        + " measure '" + name + "'; choose from "
-                        + joined(possible(), DeployedSystem::label)))).distinct().sorted().toList();
+    private List<S> named() {
+        final List<S> named = only.stream().map(name -> possible().stream()
+                .filter(each -> List.of(each.label(), each.kind().label()).contains(name))
+                .findFirst().orElseThrow(() -> new BadInputException("--only: \"" + spec.name()
+                        + "\" cannot measure '" + name + "'; choose from "
+                        + joined(possible(), Contender::label)))).toList();
+        return possible().stream().filter(named::contains).toList();
     }
 
     /** A system that is missing is left out with a note, unless the user has named it. */
-    private boolean isInstalled(final DeployedSystem system) {
+    private boolean isInstalled(final S system) {
         final String hindrance = system.kind().hindrance(durability);
         if (!hindrance.isEmpty() && !only.isEmpty()) {
             throw new BadInputException("--only " + system.label() + ": " + hindrance);
@@ -123,7 +143,7 @@ abstract class DeployedComparison extends Verb {
     }
 
     /** Returns JMH's parameters for one system: those that all forks have, and {@code own}. */
-    final Map<String, List<String>> params(final DeployedSystem system,
+    final Map<String, List<String>> params(final S system,
             final Map<String, Object> own) {
         return PeerComparisonPlan.params(system.kind(), durability, links, own);
     }
@@ -137,12 +157,12 @@ abstract class DeployedComparison extends Verb {
     final int measure(final List<BenchmarkCase> cases, final Map<String, String> settings,
             final List<String> flags, final Function<ComparedSystems, String> tables)
             throws IOException {
-        out().println("Systems: " + joined(systems, DeployedSystem::label) + ", each as three"
-                + " processes. Total forks: " + forks * cases.size() + ". That takes about "
+        out().println("Systems: " + joined(systems, Contender::label) + ", " + describeProcesses()
+                + ". Total forks: " + forks * cases.size() + ". That takes about "
                 + PeerRun.minutes(cases, forks) + " min.");
         out().flush();
         final Map<String, String> all = new TreeMap<>(settings);
-        all.putAll(PeerForkStarter.settings(systems.stream().map(DeployedSystem::kind).toList(),
+        all.putAll(PeerForkStarter.settings(systems.stream().map(Contender::kind).toList(),
                 kind -> links, durability, forks));
         return new PeerRun(spec.name(), commandLine(), cases,
                 new PeerForkStarter(all, flags, UserSuppliedPeers.of(List.of(), List.of())), out())
@@ -153,7 +173,7 @@ abstract class DeployedComparison extends Verb {
                                 PeerResults.error(each.getKey(), each.getValue()) + "\n")
                                 .collect(Collectors.joining())
                         + (forks == 1 ? "intervals: none, because there is only one fork\n" : "")
-                        + links.legend() + ComparedSystems.describe(durability.label()) + "\n");
+                        + links.legend() + describe(durability) + "\n");
     }
 
     /** Returns the command as it was typed, without {@code --resume}. */

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  * The systems that run as processes under the suite's control, and so can be paused and cut off.
  * Each one's timeouts follow from one {@link ElectionTiming}, and a user can replace any of them.
  */
-public enum DeployedSystem {
+public enum DeployedSystem implements DeployedComparison.Contender {
     /** Quorate, with the settings of {@code examples/}. */
     QUORATE("quorate", "linearizable"),
     /** Aeron Cluster, which is no key-value store. */
@@ -42,12 +42,13 @@ public enum DeployedSystem {
                 .findFirst();
     }
 
-    /** Returns the short name. */
-    String label() {
+    @Override
+    public String label() {
         return label;
     }
 
-    PeerKind kind() {
+    @Override
+    public PeerKind kind() {
         return switch (this) {
             case QUORATE -> PeerKind.QUORATE_DEPLOYED;
             case AERON_CLUSTER -> PeerKind.AERON_CLUSTER_DEPLOYED;

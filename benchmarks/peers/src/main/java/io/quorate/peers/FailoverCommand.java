@@ -55,7 +55,7 @@ import picocli.CommandLine.Option;
           quorate peers failover --set zookeeper:syncLimit=2 --timeouts
 
         See docs/PEERS.md for the method and the reason for each timeout.""")
-final class FailoverCommand extends DeployedComparison {
+final class FailoverCommand extends DeployedComparison<DeployedSystem> {
     private static final int HEARTBEATS_PER_TIMEOUT = 10;
     private static final int TIMEOUT_MAX_MS = 8_000;     // a trial's limit is 20 timeouts
     private static final int LOAD_SECONDS_MAX = 600;

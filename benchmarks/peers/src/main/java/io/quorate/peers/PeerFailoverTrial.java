@@ -1,7 +1,7 @@
 package io.quorate.peers;
 
 import io.quorate.benchmarks.cluster.Fault;
-import io.quorate.benchmarks.rig.SafetyViolation;
+import io.quorate.benchmarks.load.SafetyViolation;
 import io.quorate.benchmarks.trial.FailoverTimer;
 import io.quorate.benchmarks.trial.FaultSchedule;
 import io.quorate.benchmarks.trial.RepeatableTrial;

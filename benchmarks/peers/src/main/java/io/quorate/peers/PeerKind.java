@@ -158,6 +158,14 @@ public final class PeerKind implements Comparable<PeerKind> {
         return new PeerKind(Integer.MAX_VALUE, label, way, hindrance, lowest, starter);
     }
 
+    /** Describes a system of processes that is no {@link Peer}, and that has no elections. */
+    static PeerKind startedByBenchmark(final String label,
+            final Function<Durability, String> hindrance) {
+        return external(label, Way.DEPLOYED, hindrance, QUORATE.lowest, config -> {
+            throw new UnsupportedOperationException(label + " is started by its benchmark");
+        });
+    }
+
     private static String noHindrance(final Durability durability) {
         return "";
     }

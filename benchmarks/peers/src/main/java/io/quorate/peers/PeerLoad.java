@@ -2,8 +2,8 @@ package io.quorate.peers;
 
 import io.quorate.benchmarks.deployed.RunningMembers;
 import io.quorate.benchmarks.load.ClosedLoop;
+import io.quorate.benchmarks.load.SafetyViolation;
 import io.quorate.benchmarks.load.TimedLoadLoop;
-import io.quorate.benchmarks.rig.SafetyViolation;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 

@@ -28,49 +28,57 @@ import picocli.CommandLine.Option;
 
 /** {@code quorate peers}: other systems and Quorate, side by side in one run. */
 @Command(name = "peers",
-        subcommands = {FailoverCommand.class, YcsbCommand.class, LocksCommand.class},
+        subcommands = {FailoverCommand.class, ClientsCommand.class, YcsbCommand.class,
+    LocksCommand.class},
         header = "Compares Quorate with other systems in one run, and records it.",
         synopsisHeading = "%nUsage: ",
         description = """
 
-        Each system runs three nodes, on this machine or on your --hosts, and one client. All
-        systems get the same commands, durability and window. Each JMH fork measures one load on a
-        new cluster, and the forks are interleaved.
+            Each system runs three nodes, on this machine or on your --hosts, and one client. All
+            systems get the same commands,
+                    durability and window. Each JMH fork measures one load on a
+            new cluster, and the forks are interleaved.
 
-        The tables show geometric means over the forks, with 95 %% intervals. Each system is
-        compared with Quorate used in the same way: through a client on the network, called in the
-        leader's process, or deployed with a process for each node. Deployed nodes and their client
-        each run on a separate test host; nodes that share a JVM use loopback.
+            The tables show geometric means over the forks, with 95 %% intervals. Each system is
+            compared with Quorate used in the same way: through a client on the network,
+                    called in the
+            leader's process,
+                    or deployed with a process for each node. Deployed nodes and their client
+            each run on a separate test host; nodes that share a JVM use loopback.
 
-        A figure that cannot be measured is shown as a dash, with the reason below the table. A peer
-        shows ERROR if it applied fewer commands than it answered, or if it applied more although
-        there was no failover.
-        """,
+            A figure that cannot be measured is shown as a dash,
+                    with the reason below the table. A peer
+            shows ERROR if it applied fewer commands than it answered,
+                    or if it applied more although
+            there was no failover.
+            """,
         footer = """
 
-        Columns:
-          x quorate   commits per second, relative to Quorate used in the same way
-          bytes/op    heap allocation per command, by nodes and client together; a dash if the
-                      nodes are separate processes, whose heaps the suite cannot see
-          CPU s/M     CPU seconds per million commands, for nodes and client together
-          failover    time from killing the leader until a command sent after that is answered;
-                      measured with common timeouts, and with each peer's lowest usable ones
+            Columns:
+              x quorate   commits per second, relative to Quorate used in the same way
+              bytes/op    heap allocation per command, by nodes and client together; a dash if the
+                          nodes are separate processes, whose heaps the suite cannot see
+              CPU s/M     CPU seconds per million commands, for nodes and client together
+              failover    time from killing the leader until a command sent after that is answered;
+                          measured with common timeouts, and with each peer's lowest usable ones
 
-        Examples:
-          quorate peers                                       all systems, about 90 minutes
-          quorate peers --only quorate,aeron-cluster          two of them
-          quorate peers --only quorate-deployed,aeron-cluster-deployed
-                                                              with a process for each node
-          quorate peers failover                              one table of four faults
-          quorate peers ycsb                                  mixes of reads and updates
-          quorate peers --hosts alpha,beta,gamma              on three servers of your own
-          quorate peers --durability fsync --forks 5          sync to disk before answering
-          quorate peers --rates 1000,10000,100000             latency against offered load, too
-          quorate peers --groups --forks 1                    shards against SOFAJRaft's groups
-          quorate peers --full --only quorate-deployed,aeron-cluster-deployed
-                                                              32 bytes to 16 KiB, also with fsync
+            Examples:
+              quorate peers                                       all systems, about 90 minutes
+              quorate peers --only quorate,aeron-cluster          two of them
+              quorate peers --only quorate-deployed,aeron-cluster-deployed
+                                                                  with a process for each node
+              quorate peers failover                              one table of four faults
+              quorate peers clients                               many clients, against Redis
+              quorate peers ycsb                                  mixes of reads and updates
+              quorate peers --hosts alpha,beta,gamma              on three servers of your own
+              quorate peers --durability fsync --forks 5          sync to disk before answering
+              quorate peers --rates 1000,10000,100000             latency against offered load, too
+              quorate peers --groups --forks 1                    shards against SOFAJRaft's groups
+              quorate peers --full --only quorate-deployed,aeron-cluster-deployed
+                                                                  32 bytes to 16 KiB,
+                                                                          also with fsync
 
-        See docs/PEERS.md for how each system is tuned, and for the limits of these figures.""")
+            See docs/PEERS.md for how each system is tuned, and for the limits of these figures.""")
 public final class PeersCommand extends Verb {
     private static final String NAME = "peers";
     private static final List<Integer> WINDOWS = List.of(1, 64, 1024);

@@ -1,6 +1,6 @@
 package io.quorate.peers;
 
-import io.quorate.benchmarks.rig.SafetyViolation;
+import io.quorate.benchmarks.load.SafetyViolation;
 import io.quorate.results.peers.WorkloadTables.Operation;
 import io.quorate.results.peers.WorkloadTables.Workload;
 import io.quorate.results.peers.WorkloadTables;

@@ -40,7 +40,7 @@ import picocli.CommandLine.Option;
           quorate peers ycsb --only quorate,etcd --workloads A --rates 2000,8000
 
         See docs/PEERS.md for the method and each system's read guarantees.""")
-final class YcsbCommand extends DeployedComparison {
+final class YcsbCommand extends DeployedComparison<DeployedSystem> {
     private static final int RATE_MIN = 100;
     private static final int RATE_MAX = 10_000_000;
     private static final int CLIENTS_MAX = 256;

@@ -27,7 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** {@code peers failover} and {@code peers ycsb}. */
+/** {@code peers failover}, {@code peers clients} and {@code peers ycsb}. */
 class DeployedComparisonTest extends PeersCommandLine {
     @Test
     void eachSystemsTimeoutsFollowFromTheHeartbeatUnlessTheyAreSet() {
@@ -81,6 +81,9 @@ class DeployedComparisonTest extends PeersCommandLine {
         "peers failover --links loopback --faults partition | --faults: links cannot be cut",
         "peers failover --links ssh               | --links ssh needs --hosts",
         "peers ycsb --only aeron-cluster          | --only: \"ycsb\" cannot measure 'aeron-cluster",
+        "peers clients --only redis               | --only must name quorate",
+        "peers clients --only etcd                | --only: \"clients\" cannot measure 'etcd'",
+        "peers clients --seconds 0                | --seconds must be 1 to 60",
         "peers ycsb --workloads D                 | --workloads: there is no workload 'D'",
         "peers ycsb --rates 5                     | --rates must be 100 to 10000000",
         "peers ycsb --durability memory           | --durability must be page-cache or fsync",
@@ -143,6 +146,19 @@ class DeployedComparisonTest extends PeersCommandLine {
         assertTrue(rows.get(rows.size() - 1).contains("overloaded"), rows.toString());
         assertEquals(system != DeployedSystem.QUORATE,
                 latest().version(system.kind().label()).isPresent());
+    }
+
+    @Test
+    @Tag("long")
+    void independentClientsGetARatioToRedisAndToTheBareDisk() {
+        assumeTrue(RedisServer.hindrance().isEmpty(), "no Redis");
+        assertEquals(0, run("peers clients --only quorate,redis --forks 1 --seconds 1"
+                + " --durability fsync"), out + "\n" + err);
+
+        final List<String> compared = out.toString().lines()
+                .filter(line -> line.matches(".*\\d(/s| us) .*\\d(/s| us) +[\\d.]+")).toList();
+        assertEquals(9, compared.size(), out::toString);
+        assertTrue(out.toString().contains("is the floor without replication"), out::toString);
     }
 
     private static void assumeInstalled(final DeployedSystem system) {

@@ -39,6 +39,7 @@ import picocli.CommandLine.Parameters;
         and of 1 KiB, with 1 and with 1,024 outstanding, it counts their system calls (with
         strace), UDP sends and received datagrams. It also counts how often their threads wait in
         the kernel, and the bytes that they write with fsync. Each count has a limit in a file.
+        With 500 independent clients, the leader must get 16 entries into a message on average.
 
         --baseline A B compares two recorded runs, like "quorate compare A B --fail-on slower".
         If B is not slower but a headline has no clear verdict, the result is inconclusive.
@@ -198,6 +199,7 @@ final class GateCommand extends Verb {
     static final class SyscallAndDiskGate {
         private static final int REGRESSED = 1;
         private static final int TIMER_ALLOWANCE = 20;
+        private static final int ENTRIES_PER_MESSAGE_MIN = 16;
         /** The waits on a busy host. On a quiet one, members poll and hardly wait at all. */
         private static final int BUSY_LEADER_WAITS = 1_600;
         private static final int BUSY_FOLLOWER_WAITS = 900;
@@ -253,6 +255,9 @@ final class GateCommand extends Verb {
          * and some are so small that the datagrams of timers matter.
          */
         static long limit(final String name, final long count) {
+            if (name.startsWith(DeployedCostMeter.MANY_CLIENTS)) {
+                return 1_000 * (DeployedCostMeter.MEMBERS - 1) / ENTRIES_PER_MESSAGE_MIN;
+            }
             if (isWritten(name)) {
                 return count + count / 5;
             }

@@ -65,10 +65,19 @@ record GivenParameters(List<Map<String, List<String>>> layers) {
         all.entrySet().removeIf(
                 each -> whyLeftOut(benchmark, each.getKey(), each.getValue()).isPresent());
         own.forEach(all::putIfAbsent);
-        return BenchmarkCatalogue.combinations(all).stream()
+        return BenchmarkCatalogue.combinations(all).stream().map(GivenParameters::oneAtATime)
                 .map(one -> declared.members().takeSettings()
                         ? recorded(inOneSpelling(one), own.keySet(), declared) : new TreeMap<>(one))
                 .distinct().toList();
+    }
+
+    /** Independent clients have one request each, so they need no case for each window. */
+    private static Map<String, String> oneAtATime(final Map<String, String> combination) {
+        final Map<String, String> params = new TreeMap<>(combination);
+        if (params.containsKey("idleClients") && !"0".equals(params.get("clients"))) {
+            params.replace("window", "1");
+        }
+        return params;
     }
 
     /** Spells each setting as the field that stands for it, because one has two fields. */
@@ -141,6 +150,13 @@ record GivenParameters(List<Map<String, List<String>>> layers) {
             if (benchmarks.stream().allMatch(each -> whyLeftOut(each, name, values).isPresent())) {
                 throw refusal(benchmarks, name, values);
             }
+        });
+        requireDistinct(typed);
+    }
+
+    /** Throws if two of the typed parameters are the same setting. */
+    static void requireDistinct(final Map<String, List<String>> typed) {
+        typed.keySet().forEach(name -> {
             for (final String other : others(typed, name)) {
                 if (Spellings.isSame(name, other)) {
                     throw new BadInputException(name + " and "

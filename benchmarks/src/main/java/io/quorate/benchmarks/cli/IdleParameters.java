@@ -67,7 +67,9 @@ final class IdleParameters {
                             .or(() -> alone().filter(why -> !hasNetworkClient()));
             case "driver" -> with("transport", kind -> !kind.startsWith("aeron-"))
                     .or(() -> with("transport.aeron.idle", any -> true));
-            case "clientTransport" -> with("transport", "tcp"::equals);
+            case "clientTransport", "transport.client" -> with("transport", "tcp"::equals)
+                    .filter(why -> name.equals("clientTransport")).or(this::withOwnClients);
+            case "window" -> withOwnClients().filter(why -> !values.equals(List.of("1")));
             case "payload" ->
                 with("warm", "none"::equals).filter(why -> !params.containsKey("rate"));
             case "idle" -> with("threading", "inline"::equals);
@@ -77,6 +79,11 @@ final class IdleParameters {
                             : Optional.of(" without a promise");
             default -> Optional.empty();
         };
+    }
+
+    private Optional<String> withOwnClients() {
+        return with("clients", count -> !count.equals("0") && params.containsKey("window"))
+                .map(why -> why + ", which connect by TCP and have one request each");
     }
 
     private Optional<String> unread(final String name) {

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.benchmarks.rig.SafetyViolation;
+import io.quorate.benchmarks.load.SafetyViolation;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.regex.Pattern;
@@ -16,7 +16,7 @@ final class JmhFailureLog {
 
     /** Keeps the lines from JMH's first report of a failure on, or else the last ones. */
     synchronized void add(final String line) {
-        isViolation |= line.contains(SafetyViolation.class.getName() + ": ");
+        isViolation |= line.contains("." + SafetyViolation.class.getSimpleName() + ": ");
         if (line.isBlank() || hasFailed && lines.size() == LINES_MAX) {
             return;
         }

@@ -124,6 +124,7 @@ public record ParameterPreset(String name, SortedMap<String, List<String>> param
             requireKnown(pair.substring(0, at), word);
             params.put(pair.substring(0, at), List.of(pair.substring(at + 1)));
         }
+        GivenParameters.requireDistinct(params);
         return new ParameterPreset(label(word), params, List.of(),
                 ParameterEffects.replaced(List.of(word.split(",", -1))));
     }

@@ -118,7 +118,8 @@ public final class SshHostLauncher {
     static Traffic traffic(final List<BenchmarkCase> cases) {
         return cases.stream().map(each -> "tcp".equals(each.params().get("transport")) ? Traffic.TCP
                 : "tcp".equals(each.params().get("clientTransport"))
-                        || each.declaration().has(Trait.TCP_CLIENTS) ? Traffic.UDP_BETWEEN_HOSTS
+                        || !each.params().getOrDefault("clients", "0").equals("0")
+                        ? Traffic.UDP_BETWEEN_HOSTS
                 : Traffic.UDP_WITH_CLIENT)
                 .max(Comparator.naturalOrder()).orElseThrow();
     }

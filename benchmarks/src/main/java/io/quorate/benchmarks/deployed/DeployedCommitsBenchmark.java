@@ -5,10 +5,13 @@ import io.quorate.benchmarks.DeployedMembers;
 import io.quorate.benchmarks.input.Measures.Trait;
 import io.quorate.benchmarks.input.Measures;
 import io.quorate.benchmarks.input.Members;
+import io.quorate.benchmarks.load.IndependentClients;
+import io.quorate.benchmarks.load.TimedLoadLoop;
 import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.remote.CommitBenchmarkBase;
 import io.quorate.benchmarks.remote.PutLoadTarget;
+import io.quorate.node.NodeCounter;
 import io.quorate.results.Links;
 import org.agrona.CloseHelper;
 import org.openjdk.jmh.annotations.Level;
@@ -31,7 +34,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 @BenchmarkQuestion("How many commands a second does a cluster of separate processes commit?")
 @Warmup(iterations = 15, time = 2)
 @Measures(members = Members.PROCESSES, traits = Trait.COUNTS_PER_CALL,
-        histogram = "deployed-commit")
+        histogram = "deployed-commit", ranges = "clients=0..25000")
 public class DeployedCommitsBenchmark extends CommitBenchmarkBase {
     @Param({"3"})
     public int nodes;
@@ -64,6 +67,10 @@ public class DeployedCommitsBenchmark extends CommitBenchmarkBase {
     @Param({"auto"})
     public String driver;
 
+    /** Independent TCP clients with one put each; 0 for one client with a window. */
+    @Param({"0"})
+    public int clients;
+
     /** Further TCP clients of the leader, which only keep their sessions open. */
     @Param({"0"})
     public int idleClients;
@@ -74,15 +81,37 @@ public class DeployedCommitsBenchmark extends CommitBenchmarkBase {
 
     private ProcessCluster cluster;
     private IdleCrowd idle;
+    private IndependentClients independent;              // null without clients
+    private long term;
     private RunningMembers running;
 
     @Override
-    protected PutLoadTarget open(final BenchmarkParams params) {
+    protected TimedLoadLoop open(final BenchmarkParams params) {
         cluster = new ProcessCluster(new DeployedMembers(params).plan());
         cluster.awaitLeader();                           // a start can outlast a call's timeout
         idle = new IdleCrowd(cluster, idleClients);
         idle.connect();
-        return new PutLoadTarget(cluster.client(), cluster.remote().members(), window, payload);
+        if (clients == 0) {
+            return withWindow(new PutLoadTarget(cluster.client(), cluster.remote().members(),
+                    window, payload));
+        }
+        independent =
+                new IndependentClients(MemberProtocol.of(cluster, clients, false), payload, 0);
+        term = cluster.awaitLeader().counter(NodeCounter.TERM);
+        return independent;
+    }
+
+    @Override
+    protected void verify() {
+        if (independent == null) {
+            super.verify();
+            return;
+        }
+        independent.verify();
+        if (cluster.awaitLeader().counter(NodeCounter.TERM) != term) {
+            throw new IllegalStateException("the cluster has lost its leader during an iteration,"
+                    + " so the result would include a failover; run it again");
+        }
     }
 
     @Setup(Level.Iteration)
@@ -106,7 +135,7 @@ public class DeployedCommitsBenchmark extends CommitBenchmarkBase {
     @Override
     protected void end() {
         try (ProcessCluster ending = cluster) {
-            idle.close();
+            CloseHelper.closeAll(independent, idle);
             ending.awaitCaughtUp();
         }
     }

@@ -1,6 +1,8 @@
 package io.quorate.benchmarks.deployed;
 
 import io.quorate.benchmarks.load.ClosedLoop;
+import io.quorate.benchmarks.load.IndependentClients;
+import io.quorate.benchmarks.load.TimedLoadLoop;
 import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcFiles;
 import io.quorate.benchmarks.process.ProcessCluster;
@@ -26,6 +28,10 @@ public final class DeployedCostMeter {
     /** The size of the cluster. */
     public static final int MEMBERS = 3;
 
+    /** Begins the names of the counts under many independent clients. */
+    public static final String MANY_CLIENTS = "commits_1000.bytes_32.clients_500.";
+
+    private static final int CLIENTS = 500;
     private static final List<Integer> PAYLOADS = List.of(32, 1 << 10);
     /**
      * For each length, as a new client and length make the JIT compilers start over. While they
@@ -70,6 +76,7 @@ public final class DeployedCostMeter {
             final DeployedCostMeter meter = new DeployedCostMeter(cluster, links, progress);
             meter.run(1, "", meter::countOneAtATime);
             meter.run(WIDE_WINDOW, "window_" + WIDE_WINDOW + ".", meter::countWideWindow);
+            meter.countManyClients();
             return meter.counts;
         }
     }
@@ -120,6 +127,27 @@ public final class DeployedCostMeter {
         trace(loop, WIDE_ROUND);
     }
 
+    /** The leader sends little else than entries by UDP, so its sends tell their batches. */
+    private void countManyClients() {
+        if (links != Links.HOSTS) {
+            return;
+        }
+        progress.accept(CLIENTS + " independent clients");
+        prefix = MANY_CLIENTS;
+        try (IndependentClients loop = new IndependentClients(
+                MemberProtocol.of(cluster, CLIENTS, false), PAYLOADS.get(0), 0)) {
+            loop.complete(2 * WARM_UP);
+            for (int round = 0; round < ROUNDS; round++) {
+                keepLeast(loop, () -> {
+                    final long before = ProcFiles.udpSends(leader.pid());
+                    commit(loop, WARM_UP);
+                    return Map.of("leader.udp_sends", ProcFiles.udpSends(leader.pid()) - before);
+                });
+            }
+            loop.verify();
+        }
+    }
+
     /** The counters of a host, by the id of a process on it; on loopback all hosts are one. */
     private Map<String, LongUnaryOperator> networkCounters() {
         return new TreeMap<>(links != Links.HOSTS ? Map.of() : Map.of(
@@ -141,13 +169,13 @@ public final class DeployedCostMeter {
         }
     }
 
-    private void commit(final ClosedLoop loop, final int commands) {
+    private void commit(final TimedLoadLoop loop, final int commands) {
         loop.complete(commands);
         settle(loop);
     }
 
     /** Brings all members up to date, as a follower that lags would count too little. */
-    private void settle(final ClosedLoop loop) {
+    private void settle(final TimedLoadLoop loop) {
         loop.drain();
         final long lastIndex = cluster.awaitLeader().counter(NodeCounter.LAST_INDEX);
         cluster.await("all members have the leader's log", () -> cluster.members().stream()
@@ -203,7 +231,8 @@ public final class DeployedCostMeter {
      * Runs a round, and keeps each of its costs that is the lowest so far. A round with an election
      * is repeated, as its costs are neither those of a leader nor those of a follower.
      */
-    private void keepLeast(final ClosedLoop loop, final Supplier<Map<String, Long>> round) {
+    private void keepLeast(final TimedLoadLoop loop,
+            final Supplier<Map<String, Long>> round) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             settle(loop);
             leader = cluster.awaitLeader();

@@ -3,7 +3,6 @@ package io.quorate.benchmarks.deployed;
 import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.DeployedMembers;
 import io.quorate.benchmarks.ForkRemark;
-import io.quorate.benchmarks.input.Measures.Trait;
 import io.quorate.benchmarks.input.Measures;
 import io.quorate.benchmarks.input.Members;
 import io.quorate.benchmarks.process.MemberProcess;
@@ -42,7 +41,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 @Fork(5)
 @Warmup(iterations = 0)
 @Measurement(iterations = 1)
-@Measures(members = Members.PROCESSES, traits = Trait.TCP_CLIENTS, trialSeconds = 35)
+@Measures(members = Members.PROCESSES, trialSeconds = 35)
 public class DeployedCrowdBenchmark {
     private static final int MEMBERS = 3;
 

@@ -23,6 +23,7 @@ public final class JmhParamsConverter {
             Map.entry("evidence", "timeout"), Map.entry("batch", "64"),
             Map.entry("driver", "auto"), Map.entry("layout", PeerSeries.ONLY_LAYOUT),
             Map.entry("clientTransport", "same"), Map.entry("idleClients", "0"),
+            Map.entry("clients", "0"),
             Map.entry("calmMs", "0"),
             Map.entry(Network.KEY, Network.NONE.name()));
 

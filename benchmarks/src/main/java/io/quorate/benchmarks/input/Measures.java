@@ -23,9 +23,7 @@ public @interface Measures {
         /** It starts a further member, which then joins. */
         ADDS_MEMBER,
         /** A call completes as many operations as JMH counts for it, so a plan may lower that. */
-        COUNTS_PER_CALL,
-        /** Its clients connect by TCP, whatever the members use. */
-        TCP_CLIENTS
+        COUNTS_PER_CALL
     }
 
     Members members() default Members.UNKNOWN;

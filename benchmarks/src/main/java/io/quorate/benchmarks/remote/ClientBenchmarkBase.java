@@ -7,6 +7,7 @@ import io.quorate.server.BadInputException;
 import io.quorate.server.RemoteCluster;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
+import org.agrona.CloseHelper;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
 import org.openjdk.jmh.annotations.Level;
@@ -35,7 +36,7 @@ import org.openjdk.jmh.runner.IterationType;
 public abstract class ClientBenchmarkBase {
     static final int REQUESTS = 1024;                    // of one invocation of a closed loop
 
-    ClientTarget target;
+    ClientTarget target;                                 // null if a subclass has its own clients
     RecordedClosedLoop loop;
     /**
      * The cluster that the parameter {@code cluster} names.
@@ -61,6 +62,11 @@ public abstract class ClientBenchmarkBase {
     @TearDown(Level.Iteration)
     public void endIteration(final IterationParams iteration) {
         loop.end(iteration);
+        verify();
+    }
+
+    /** Throws if the iteration that has just ended does not count. */
+    protected void verify() {
         if (target instanceof PutLoadTarget puts) {
             puts.verify();
         }
@@ -70,7 +76,7 @@ public abstract class ClientBenchmarkBase {
     @TearDown(Level.Trial)
     public void stop() {
         loop.close();
-        target.close();
+        CloseHelper.close(target);
         end();
     }
 

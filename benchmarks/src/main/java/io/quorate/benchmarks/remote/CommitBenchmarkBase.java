@@ -1,7 +1,9 @@
 package io.quorate.benchmarks.remote;
 
 import io.quorate.benchmarks.ClusterParams;
+import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.load.RecordedClosedLoop;
+import io.quorate.benchmarks.load.TimedLoadLoop;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.Level;
 import org.openjdk.jmh.annotations.OperationsPerInvocation;
@@ -23,13 +25,18 @@ public abstract class CommitBenchmarkBase extends ClientBenchmarkBase {
     private int perCall;
 
     /** Connects to the cluster to measure, which it may have to start. */
-    protected abstract PutLoadTarget open(BenchmarkParams params);
+    protected abstract TimedLoadLoop open(BenchmarkParams params);
+
+    /** Returns the loop of one client, which is verified and closed by this class. */
+    protected final TimedLoadLoop withWindow(final PutLoadTarget client) {
+        target = client;
+        return new ClosedLoop(client, window, payload);
+    }
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
         perCall = ClusterParams.perCall(params, REQUESTS);
-        target = open(params);
-        loop = new RecordedClosedLoop(params, target, window, payload);
+        loop = new RecordedClosedLoop(params, open(params));
     }
 
     @Benchmark

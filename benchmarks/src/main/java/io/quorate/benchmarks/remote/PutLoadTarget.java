@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.remote;
 
 import io.quorate.benchmarks.load.ClientTarget;
-import io.quorate.benchmarks.rig.SafetyViolation;
+import io.quorate.benchmarks.load.SafetyViolation;
 import io.quorate.client.ClientBuilder;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.ReadLevel;

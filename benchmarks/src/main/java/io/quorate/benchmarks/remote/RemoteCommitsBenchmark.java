@@ -3,6 +3,7 @@ package io.quorate.benchmarks.remote;
 import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.input.Measures;
 import io.quorate.benchmarks.input.Members;
+import io.quorate.benchmarks.load.TimedLoadLoop;
 import org.openjdk.jmh.annotations.Param;
 import org.openjdk.jmh.infra.BenchmarkParams;
 
@@ -22,7 +23,7 @@ public class RemoteCommitsBenchmark extends CommitBenchmarkBase {
     public String cluster;
 
     @Override
-    protected PutLoadTarget open(final BenchmarkParams params) {
-        return new PutLoadTarget(cluster(cluster), window, payload);
+    protected TimedLoadLoop open(final BenchmarkParams params) {
+        return withWindow(new PutLoadTarget(cluster(cluster), window, payload));
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.rig;
 
+import io.quorate.benchmarks.load.SafetyViolation;
 import org.agrona.collections.LongArrayQueue;
 
 /**

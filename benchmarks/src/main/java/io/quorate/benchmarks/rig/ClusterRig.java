@@ -4,6 +4,7 @@ import io.quorate.Idle;
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.cluster.FaultStrength;
+import io.quorate.benchmarks.load.SafetyViolation;
 import io.quorate.client.Channel;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.LocalLeaderNotices;

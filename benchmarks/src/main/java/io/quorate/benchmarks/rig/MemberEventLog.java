@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.rig;
 
+import io.quorate.benchmarks.load.SafetyViolation;
 import io.quorate.benchmarks.rig.ElectionEvent.Kind;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Role;

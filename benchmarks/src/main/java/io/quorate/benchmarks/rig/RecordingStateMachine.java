@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.rig;
 
+import io.quorate.benchmarks.load.SafetyViolation;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
 import org.agrona.DirectBuffer;

@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.rig;
 
 import io.quorate.benchmarks.cluster.RaftGroupView;
+import io.quorate.benchmarks.load.SafetyViolation;
 import io.quorate.node.NodeCounter;
 import io.quorate.raft.Role;
 import java.util.ArrayList;

@@ -98,7 +98,7 @@ public final class ElectionTrial implements RepeatableTrial {
      * Waits for the new leader's first commit, restarts the crashed member, and waits until it has
      * caught up. Then checks that all members applied the same commands.
      *
-     * @throws io.quorate.benchmarks.rig.SafetyViolation if their states differ
+     * @throws io.quorate.benchmarks.load.SafetyViolation if their states differ
      */
     @Override
     public Result recover() {

@@ -145,7 +145,7 @@ public final class FailoverTrial implements RepeatableTrial {
      * Waits under load until latency is normal, ends the fault, and lets the member catch up. Then
      * checks that no acknowledged write is lost and that all members agree.
      *
-     * @throws io.quorate.benchmarks.rig.SafetyViolation if either check fails
+     * @throws io.quorate.benchmarks.load.SafetyViolation if either check fails
      */
     @Override
     public Result recover() {

@@ -25,7 +25,7 @@ public interface RepeatableTrial {
     /**
      * Repairs the cluster, checks Raft's safety properties, and returns what was measured.
      *
-     * @throws io.quorate.benchmarks.rig.SafetyViolation if a property is violated
+     * @throws io.quorate.benchmarks.load.SafetyViolation if a property is violated
      */
     Result recover();
 

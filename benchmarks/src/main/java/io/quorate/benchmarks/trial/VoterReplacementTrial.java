@@ -95,7 +95,7 @@ public final class VoterReplacementTrial implements RepeatableTrial {
     /**
      * Checks that the new members hold all acknowledged commands and applied the same ones.
      *
-     * @throws io.quorate.benchmarks.rig.SafetyViolation if either check fails
+     * @throws io.quorate.benchmarks.load.SafetyViolation if either check fails
      */
     @Override
     public Result recover() {

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.trial;
 
-import io.quorate.benchmarks.rig.SafetyViolation;
+import io.quorate.benchmarks.load.SafetyViolation;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.ReadLevel;

@@ -157,7 +157,8 @@ class EveryParameterTest {
     private static Map<String, String> usual(final SetUp setUp) {
         final Map<String, String> params = new TreeMap<>();
         BenchmarkCatalogue.defaults(setUp.entry())
-                .forEach((key, values) -> params.put(key, CHEAP.getOrDefault(key, values.get(0))));
+                .forEach((key, values) -> params.put(key, values.get(0).equals("0") ? "0"
+                        : CHEAP.getOrDefault(key, values.get(0))));
         return params;
     }
 

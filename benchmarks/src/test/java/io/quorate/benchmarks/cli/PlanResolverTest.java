@@ -57,6 +57,27 @@ class PlanResolverTest {
     }
 
     @Test
+    void independentClientsNeedNoCaseForEachWindow() {
+        final String run = "run DeployedCommits -p links=loopback -p clients=50,500";
+        assertEquals(List.of("1", "1"), Planned.by(run).parameter("window"));
+        assertEquals(List.of("window has no effect in DeployedCommits.commit with clients=50, which"
+                + " connect by TCP and have one request each"),
+                Planned.by(run.replace(",500", " -p window=64")).notes().stream()
+                        .filter(note -> note.startsWith("window")).toList());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = ';', value = {
+        "run DeployedCommits -p links=loopback -p clients=5 -p security=required; have no keys",
+        "compare heartbeatMs=5,heartbeat=7ms heartbeat=9ms; are the same setting",
+        "compare heartbeat=5ms,settings=heartbeat=7ms heartbeat=9ms; are the same setting"})
+    void whatWouldNotBeMeasuredAsTypedIsRefused(final String typed, final String reason) {
+        final String said = assertThrows(RuntimeException.class, () -> Planned.by(typed))
+                .getMessage();
+        assertTrue(said.contains(reason), said);
+    }
+
+    @Test
     void windowStaysTheClientsAndTheMembersHasAPrefix() {
         final Planned plan = Planned.by("run CommitThroughput -p window=8 -p member.window=32");
 

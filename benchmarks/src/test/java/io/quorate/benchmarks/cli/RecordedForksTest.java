@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.ForkRemark;
 import io.quorate.benchmarks.OneJmhAtATime;
-import io.quorate.benchmarks.rig.SafetyViolation;
+import io.quorate.benchmarks.load.SafetyViolation;
 import io.quorate.detector.CustomDetector;
 import io.quorate.results.TextTable;
 import io.quorate.results.run.RecordedRun;

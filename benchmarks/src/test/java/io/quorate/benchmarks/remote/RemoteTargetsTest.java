@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.benchmarks.load.ClosedLoop;
-import io.quorate.benchmarks.rig.SafetyViolation;
+import io.quorate.benchmarks.load.SafetyViolation;
 import io.quorate.benchmarks.scenario.Scenario;
 import io.quorate.benchmarks.scenario.ScenarioClusterFactory;
 import io.quorate.benchmarks.scenario.ScenarioFinder;

@@ -3,6 +3,7 @@ package io.quorate.benchmarks.rig;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.quorate.benchmarks.load.SafetyViolation;
 import io.quorate.benchmarks.rig.MemberEventLog.LeadersByTerm;
 import org.junit.jupiter.api.Test;
 

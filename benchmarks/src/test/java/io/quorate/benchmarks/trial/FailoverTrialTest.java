@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.cluster.Fault;
+import io.quorate.benchmarks.load.SafetyViolation;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.Member;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.benchmarks.rig.RigCustomizer;
 import io.quorate.benchmarks.rig.Rigs;
-import io.quorate.benchmarks.rig.SafetyViolation;
 import io.quorate.node.NodeCounter;
 import io.quorate.results.run.Measure;
 import io.quorate.results.run.Trial;

@@ -2,7 +2,7 @@ package io.quorate.benchmarks.trial;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.quorate.benchmarks.rig.SafetyViolation;
+import io.quorate.benchmarks.load.SafetyViolation;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.kv.KeyValueStore;

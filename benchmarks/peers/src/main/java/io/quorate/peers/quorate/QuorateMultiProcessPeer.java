@@ -1,10 +1,10 @@
 package io.quorate.peers.quorate;
 
+import io.quorate.benchmarks.load.SafetyViolation;
 import io.quorate.benchmarks.process.Host;
 import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
-import io.quorate.benchmarks.rig.SafetyViolation;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;

@@ -155,18 +155,18 @@ public record ComparedSystems(RecordedRun run, List<Map<String, String>> failed,
     }
 
     /** Returns whether a fork with these parameters has failed. */
-    boolean hasFailed(final Map<String, String> params) {
+    public boolean hasFailed(final Map<String, String> params) {
         return failed.stream().anyMatch(each -> each.entrySet().containsAll(params.entrySet()));
     }
 
     /** Finds the series of a benchmark that has these parameters, among others. */
-    Optional<Series> series(final String benchmark, final Map<String, String> params) {
+    public Optional<Series> series(final String benchmark, final Map<String, String> params) {
         return run.series().stream().filter(series -> series.benchmark().equals(benchmark)
                 && series.params().entrySet().containsAll(params.entrySet())).findFirst();
     }
 
     /** Returns a secondary metric of JMH, from each fork that has these parameters. */
-    DoubleStream scores(final String metric, final Map<String, String> params) {
+    public DoubleStream scores(final String metric, final Map<String, String> params) {
         return secondaries.stream().filter(each -> each.name().equals(metric)
                 && each.params().entrySet().containsAll(params.entrySet()))
                 .mapToDouble(JmhJson.Secondary::score);

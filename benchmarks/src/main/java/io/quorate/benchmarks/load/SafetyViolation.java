@@ -1,4 +1,4 @@
-package io.quorate.benchmarks.rig;
+package io.quorate.benchmarks.load;
 
 /** Thrown when a measurement finds that the cluster broke one of Raft's safety properties. */
 public final class SafetyViolation extends IllegalStateException {
