@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotView;
 import io.quorate.storage.memory.MemoryLog;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -98,13 +99,25 @@ class BackgroundSnapshotTest {
     }
 
     @Test
-    void membersReachAnAutomaticLimitAtDifferentEntries() {
-        begin(3, new SnapshotPolicy(0, 20_000, 0, 0, SnapshotPolicy.AUTO.scaling()));
-        while (newest(1) == 0) {
-            commitFor(1);
+    void membersKeepTakingTurnsAlsoAfterAllWereAskedAtOnce() {
+        begin(3, new SnapshotPolicy(100, 0, 0, 0, SnapshotPolicy.AUTO.scaling()));
+        assertApartFor(2_000);
+
+        cluster.nodes.forEach(NodeAgent::takeSnapshot);
+        commitFor(110);
+        assertApartFor(500);
+    }
+
+    private void assertApartFor(final int commands) {
+        for (int done = 0; done < commands; done += 50) {
+            commitFor(50);
+            final long[] at = IntStream.rangeClosed(1, 3).mapToLong(this::newest)
+                    .filter(index -> index > 0).sorted().toArray();
+            for (int i = 1; i < at.length; i++) {
+                assertTrue(at[i] - at[i - 1] >= 15, Arrays.toString(at));
+            }
         }
-        assertTrue(newest(3) > 0 && newest(3) < newest(2) && newest(2) < newest(1),
-                newest(1) + ", " + newest(2) + ", " + newest(3));
+        assertTrue(newest(1) > commands - 200 && newest(2) > 0 && newest(3) > 0);
     }
 
     @Test

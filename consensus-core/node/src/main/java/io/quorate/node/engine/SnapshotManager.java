@@ -74,7 +74,8 @@ final class SnapshotManager {
         this.applier = applier;
         taker = new SnapshotTaker(clusterId, storage.snapshots(), contents, notices);
         restorer = new SnapshotRestorer(contents, clock);
-        schedule = new SnapshotSchedule(policy, memberId, applier, clock.nanoTime());
+        schedule = new SnapshotSchedule(policy, memberId + (int) (clusterId % 1024), applier,
+                clock.nanoTime());
         progress = new SnapshotLoadProgress(notices);
         raft.compaction().watchRestore(() -> isRestoring() || isLogAhead());
     }
@@ -273,7 +274,7 @@ final class SnapshotManager {
             isOwed = true;                               // it is retried if the disk fails
             owedIndex = applier.appliedIndex();
         }
-        schedule.onBegun(nowNs);
+        schedule.onBegun(nowNs, isOwed);
         takesNone = !taker.begin(applier.appliedIndex(), raft, nowNs);
         return !takesNone;
     }
@@ -315,12 +316,13 @@ final class SnapshotManager {
         private static final long NS_PER_BYTE = 32;          // 31 MB/s
         private static final int BYTES_PER_APPLIED = 4;
         private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(100);
-        private static final int PHASES = 5;
-        private static final int STEPS = 16;
+        private static final double GOLDEN_RATIO = 1.618033988749895;
+        private static final double HEAD_START_MAX = 0.75;
 
         private final SnapshotPolicy policy;
         private final Applier applier;
-        private final int haste;
+        private final double ownShare;
+        private double share;                    // of the automatic limits, for the next snapshot
         private long newestIndex;
         private long newestBytes;
         private long indexBefore;                // applied when the last one was begun or restored
@@ -331,10 +333,12 @@ final class SnapshotManager {
         private long entryBytes;                 // the mean, of the entries before the last one
         private long keep;
 
-        SnapshotSchedule(final SnapshotPolicy policy, final int memberId, final Applier applier,
+        SnapshotSchedule(final SnapshotPolicy policy, final int place, final Applier applier,
                 final long nowNs) {
             this.policy = policy;
-            haste = memberId % PHASES;
+            // These multiples keep nearby places far apart, however many there are.
+            ownShare = 1 - HEAD_START_MAX * (Math.abs(place) * GOLDEN_RATIO % 1);
+            share = ownShare;
             this.applier = applier;
             beganNs = nowNs;
         }
@@ -356,9 +360,12 @@ final class SnapshotManager {
                     nowNs - beganNs, newestBytes);
         }
 
-        /** Members reach automatic limits at different entries, so a majority is never slowed. */
+        /**
+         * Where members may have their newest snapshots at one entry, each takes its next one
+         * earlier by its own share. Their periods are equal, so they then stay apart.
+         */
         private long hastened(final long count, final boolean isAutomatic) {
-            return isAutomatic ? count + count * haste / STEPS : count;
+            return isAutomatic ? (long) (count / share) : count;
         }
 
         /** Whether a snapshot with so many bytes written should give way to the commands. */
@@ -370,7 +377,7 @@ final class SnapshotManager {
         }
 
         /** Records that a snapshot of the applied state has begun. */
-        void onBegun(final long nowNs) {
+        void onBegun(final long nowNs, final boolean wasAskedFor) {
             if (applier.appliedIndex() > indexBefore) {
                 entryBytes = (applier.appliedBytes() - bytesBefore)
                         / (applier.appliedIndex() - indexBefore);
@@ -378,10 +385,12 @@ final class SnapshotManager {
             beganNs = nowNs;
             appliedNs = nowNs;
             onRestored();
+            share = wasAskedFor ? ownShare : 1;
         }
 
         /** Records that the applied state was just restored from a snapshot. */
         void onRestored() {
+            share = ownShare;
             indexBefore = applier.appliedIndex();
             bytesBefore = applier.appliedBytes();
         }
