@@ -73,6 +73,12 @@ public final class ParameterRanges {
         new ParameterRanges(Declaration.of(benchmark), params).check();
     }
 
+    /** Returns whether these parameters replace the one client that has a window. */
+    public static boolean hasIndependentClients(final Map<String, String> params) {
+        return params.containsKey("window")
+                && params.getOrDefault("clients", "").matches(".*[1-9].*");
+    }
+
     private void check() {
         switch (benchmark.members()) {
             case UNKNOWN -> {
@@ -142,7 +148,7 @@ public final class ParameterRanges {
             checkRelay(NetworkFiles.of(params));
         }
         checkMembers(MemberSettings.parse(settings(), voters()));
-        if (params.containsKey("window") && !params.getOrDefault("clients", "0").equals("0")) {
+        if (hasIndependentClients(params)) {
             checkIndependentClients();
         }
     }

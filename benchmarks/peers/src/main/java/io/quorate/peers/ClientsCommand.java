@@ -12,9 +12,12 @@ import io.quorate.server.BadInputException;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -119,7 +122,14 @@ final class ClientsCommand extends DeployedComparison<ClientsCommand.Store> {
             table.row("", ours, "us", "one of its syncs",
                     table.figures(PeerClientsBenchmark.DISK_SYNC_P99, Store.QUORATE));
         }
-        return "\n" + table.text + "\nRates are better if higher, times if lower. Brackets hold"
+        final String overloaded = systems.stream().flatMap(store -> Stream
+                .of(Load.FAST, Load.STEADY)
+                .filter(load -> Arrays.stream(table.figures(load.missed(), store)).sum() > 0)
+                .map(load -> "WARNING: " + store.label() + " fell behind " + load.rate()
+                        + " requests/s in a fork, so that latency measures a growing queue.\n"))
+                .collect(Collectors.joining());
+        return "\n" + table.text + overloaded
+                + "\nRates are better if higher, times if lower. Brackets hold"
                 + " 95 % intervals.\n";
     }
 

@@ -14,6 +14,7 @@ import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.node.NodeCounter;
 import io.quorate.port.Durability;
 import io.quorate.results.Links;
+import io.quorate.results.run.PeerSeries;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -53,6 +54,8 @@ public class PeerClientsBenchmark {
     static final String DISK_SYNC_P99 = "clients.disk.sync.p99";
 
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
+    /** A load that ends later than this, and more than 1 % late, has built up a queue. */
+    private static final long STALL_NS = TimeUnit.MILLISECONDS.toNanos(75);
     private static final int CHUNK = 512;
 
     @Param({"quorate-deployed"})
@@ -86,6 +89,15 @@ public class PeerClientsBenchmark {
             this.payload = payload;
             this.readPercent = readPercent;
             this.rate = rate;
+        }
+
+        int rate() {
+            return rate;
+        }
+
+        /** Returns the name of the secondary metric that is 1 if its rate was missed. */
+        String missed() {
+            return PeerSeries.MISSED + rate;
         }
 
         /** Returns the name of its secondary metric. */
@@ -216,7 +228,11 @@ public class PeerClientsBenchmark {
     private List<Histogram> offer(final Load load, final int seconds) {
         try (IndependentClients clients = connect(load, false)) {
             clients.offerAt(load.rate, 2);
+            final long endNs = System.nanoTime() + seconds * SECOND_NS;
             final List<Histogram> bySecond = clients.offerAt(load.rate, seconds);
+            final boolean isBehind =
+                    System.nanoTime() - endNs > Math.max(STALL_NS, seconds * SECOND_NS / 100);
+            CostProfiler.show(load.missed(), isBehind ? 1 : 0, "forks");
             clients.verify();
             return bySecond;
         }

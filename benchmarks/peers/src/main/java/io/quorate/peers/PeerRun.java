@@ -56,7 +56,7 @@ record PeerRun(String name, List<String> commandLine, List<BenchmarkCase> cases,
                     + run.warnings().stream().map(note -> "WARNING: " + note + "\n")
                             .collect(Collectors.joining());
             out.print(text);
-            AtomicFileWriter.replace(folder.resolve("peers.txt"), text);
+            AtomicFileWriter.replace(folder.resolve(RecordedRun.PEER_TABLES), text);
             if (!failures.isEmpty()) {
                 final boolean isFinal = RunJournal.read(folder).failures().stream()
                         .filter(RunJournal.FailedFork::violation).count() == failures.size();

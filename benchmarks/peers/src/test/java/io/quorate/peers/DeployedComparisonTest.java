@@ -9,6 +9,7 @@ import io.quorate.benchmarks.process.Host;
 import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.peers.etcd.EtcdPeer;
 import io.quorate.results.Links;
+import io.quorate.results.page.HtmlReport;
 import io.quorate.results.peers.ComparedSystems;
 import io.quorate.results.peers.FailoverTable;
 import io.quorate.results.peers.WorkloadTables.Workload;
@@ -150,7 +151,7 @@ class DeployedComparisonTest extends PeersCommandLine {
 
     @Test
     @Tag("long")
-    void independentClientsGetARatioToRedisAndToTheBareDisk() {
+    void independentClientsGetARatioToRedisAndToTheBareDisk() throws IOException {
         assumeTrue(RedisServer.hindrance().isEmpty(), "no Redis");
         assertEquals(0, run("peers clients --only quorate,redis --forks 1 --seconds 1"
                 + " --durability fsync"), out + "\n" + err);
@@ -158,7 +159,9 @@ class DeployedComparisonTest extends PeersCommandLine {
         final List<String> compared = out.toString().lines()
                 .filter(line -> line.matches(".*\\d(/s| us) .*\\d(/s| us) +[\\d.]+")).toList();
         assertEquals(9, compared.size(), out::toString);
-        assertTrue(out.toString().contains("is the floor without replication"), out::toString);
+        final HtmlReport report = HtmlReport.of(List.of(latest().run().path()));
+        report.write(report.place());
+        assertTrue(Files.readString(report.place()).contains("is the floor without replication"));
     }
 
     private static void assumeInstalled(final DeployedSystem system) {

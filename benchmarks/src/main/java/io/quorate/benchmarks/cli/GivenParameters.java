@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.benchmarks.ParameterRanges;
 import io.quorate.benchmarks.input.Declaration;
 import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.benchmarks.input.Members;
@@ -74,7 +75,7 @@ record GivenParameters(List<Map<String, List<String>>> layers) {
     /** Independent clients have one request each, so they need no case for each window. */
     private static Map<String, String> oneAtATime(final Map<String, String> combination) {
         final Map<String, String> params = new TreeMap<>(combination);
-        if (params.containsKey("idleClients") && !"0".equals(params.get("clients"))) {
+        if (ParameterRanges.hasIndependentClients(params)) {
             params.replace("window", "1");
         }
         return params;

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.benchmarks.ParameterRanges;
 import io.quorate.benchmarks.input.Declaration;
 import io.quorate.benchmarks.input.Measures.Trait;
 import io.quorate.benchmarks.input.MemberSettings;
@@ -82,7 +83,7 @@ final class IdleParameters {
     }
 
     private Optional<String> withOwnClients() {
-        return with("clients", count -> !count.equals("0") && params.containsKey("window"))
+        return with("clients", count -> ParameterRanges.hasIndependentClients(params))
                 .map(why -> why + ", which connect by TCP and have one request each");
     }
 

@@ -23,10 +23,7 @@ import io.quorate.results.stats.ForkEstimate;
 import io.quorate.results.stats.Interval;
 import io.quorate.results.stats.PerformanceTarget;
 import io.quorate.results.stats.Quantiles.Quantile;
-import java.io.IOException;
 import java.io.PrintWriter;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -50,7 +47,7 @@ final class RunSummary {
     private static final String BRACKETS = "Brackets hold the 95 % interval of a figure, which is"
             + " the geometric mean of the forks.\n";
     private static final String SCENARIO = "scenario.";
-    private static final String PEERS = "peers.txt";      // tables that are made already
+
     private final RecordedRun run;
 
     /** Of a run that has finished, in that folder. */
@@ -121,16 +118,8 @@ final class RunSummary {
                 + RunInfo.shellCommand(run.info().commandLine()) + "`";
     }
 
-    /**
-     * Returns the printed tables that compare Quorate with other systems; empty if there are none.
-     */
     String peers() {
-        final Path file = run.path().resolve(PEERS);
-        try {
-            return Files.exists(file) ? Files.readString(file) : "";
-        } catch (final IOException e) {
-            throw new UncheckedIOException("cannot read " + file + ": " + e.getMessage(), e);
-        }
+        return run.peerTables();
     }
 
     /** Prints all of the run's figures, and how they compare with the performance goals. */

@@ -6,16 +6,15 @@ import io.quorate.benchmarks.load.StoreProtocol;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.NodeConfig;
-import io.quorate.node.NodeCounter;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
-import io.quorate.shard.ShardMap;
 import io.quorate.sockets.AddressResolver;
 import io.quorate.sockets.TcpSettings;
 import io.quorate.wire.ClientReplies;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
 import java.io.DataInputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
@@ -48,17 +47,16 @@ public final class MemberProtocol implements StoreProtocol {
     private long session;
     private long seq;
 
-    private MemberProtocol(final InetSocketAddress address, final long clusterId,
-            final long groupId) {
+    private MemberProtocol(final InetSocketAddress address, final long clusterId) {
         this.address = address;
         this.clusterId = clusterId;
-        request.speaker(groupId, 0, 0);
+        request.speaker(clusterId, 0, 0);
     }
 
     /**
-     * Returns so many clients of a cluster, which take its shards in turn.
+     * Returns so many clients of a cluster without shards.
      *
-     * @param areSpread whether they take all members in turn too; else each uses its shard's leader
+     * @param areSpread whether they take all members in turn; else all use the leader
      */
     public static List<MemberProtocol> of(final ProcessCluster cluster, final int count,
             final boolean areSpread) {
@@ -66,16 +64,9 @@ public final class MemberProtocol implements StoreProtocol {
         final TcpSettings tcp = TcpSettings.of(config.wire().options());
         final List<InetSocketAddress> ports = cluster.remote().members().stream()
                 .map(member -> AddressResolver.resolve(tcp.addressOf(member.address()))).toList();
-        final int shards = config.shards();
-        final int[] leaders = new int[shards];
-        IntStream.range(0, shards).forEach(shard -> cluster.await("a leader is known", () -> {
-            leaders[shard] = (int) cluster.member(1).counter(shard, NodeCounter.LEADER);
-            return leaders[shard] != 0;
-        }));
+        final int leader = cluster.members().indexOf(cluster.awaitLeader());
         return IntStream.range(0, count).mapToObj(i -> new MemberProtocol(
-                ports.get(areSpread ? i / shards % ports.size() : leaders[i % shards] - 1),
-                config.clusterId(), ShardMap.groupId(config.clusterId(), i % shards, shards)))
-                .toList();
+                ports.get(areSpread ? i % ports.size() : leader), config.clusterId())).toList();
     }
 
     @Override
@@ -86,6 +77,9 @@ public final class MemberProtocol implements StoreProtocol {
             greet(channel);
             openSession(channel);
             return channel;
+        } catch (final EOFException e) {
+            channel.close();
+            throw new IOException(address + " has closed the connection", e);
         } catch (final IOException | RuntimeException e) {
             channel.close();
             throw e;

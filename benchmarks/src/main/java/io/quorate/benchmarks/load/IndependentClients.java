@@ -20,7 +20,7 @@ import org.HdrHistogram.Histogram;
 public final class IndependentClients extends TimedLoadLoop implements AutoCloseable {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
 
-    private final ClientConnections connections;
+    private final StoreConnections connections;
     private final LongConsumer onAnswer = this::record;
     private long offered;
     private long goal;
@@ -29,10 +29,10 @@ public final class IndependentClients extends TimedLoadLoop implements AutoClose
     /** Connects a client for each protocol; so many of 100 requests are reads. */
     public IndependentClients(final List<? extends StoreProtocol> clients, final int payload,
             final int readPercent) {
-        this(new ClientConnections(clients, payload, readPercent), payload);
+        this(new StoreConnections(clients, payload, readPercent), payload);
     }
 
-    private IndependentClients(final ClientConnections connections, final int payload) {
+    private IndependentClients(final StoreConnections connections, final int payload) {
         super(connections, payload);
         this.connections = connections;
     }

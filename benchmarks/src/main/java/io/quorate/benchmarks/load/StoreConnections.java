@@ -23,8 +23,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * longest, as a put or a get of a random key. Each key belongs to one client, so a get must find
  * the number of the last put. One thread may offer while another one turns.
  */
-final class ClientConnections implements LoadTarget {
-    private static final int KEYS_MIN = 10_000;
+final class StoreConnections implements LoadTarget {
+    private static final int KEYS = 10_000;
+    private static final int STATE_BYTES = 16 << 20;     // long values get fewer keys
     private static final long FIRST_KEY = 10_000_000;    // so that all have eight digits
     private static final long WAIT_MS = 100;
 
@@ -40,10 +41,10 @@ final class ClientConnections implements LoadTarget {
     private LongConsumer listener;
     private long completed;
 
-    ClientConnections(final List<? extends StoreProtocol> protocols, final int payload,
+    StoreConnections(final List<? extends StoreProtocol> protocols, final int payload,
             final int readPercent) {
         this.readPercent = readPercent;
-        keysEach = (KEYS_MIN - 1) / protocols.size() + 1;
+        keysEach = (Math.min(KEYS, STATE_BYTES / payload + 1) - 1) / protocols.size() + 1;
         idle = new OneToOneConcurrentArrayQueue<>(protocols.size());
         try {
             selector = Selector.open();

@@ -60,6 +60,8 @@ class PlanResolverTest {
     void independentClientsNeedNoCaseForEachWindow() {
         final String run = "run DeployedCommits -p links=loopback -p clients=50,500";
         assertEquals(List.of("1", "1"), Planned.by(run).parameter("window"));
+        assertEquals(List.of("4"),
+                Planned.by(run.replace("50,500", "00 -p window=4")).parameter("window"));
         assertEquals(List.of("window has no effect in DeployedCommits.commit with clients=50, which"
                 + " connect by TCP and have one request each"),
                 Planned.by(run.replace(",500", " -p window=64")).notes().stream()

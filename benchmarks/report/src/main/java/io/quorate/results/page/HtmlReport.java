@@ -145,6 +145,10 @@ public final class HtmlReport {
     private static List<Map<String, String>> tables(final List<RecordedRun> runs) {
         final List<Map<String, String>> tables = new ArrayList<>();
         for (final RecordedRun run : runs) {
+            if (!run.peerTables().isEmpty()) {
+                tables.add(table("The systems of " + run.info().name() + " side by side",
+                        run.peerTables().strip(), ReportLabels.commands(List.of(run))));
+            }
             tables.add(table("All figures of " + run.info().name(),
                     SummaryTable.render(run.series()), ReportLabels.commands(List.of(run))));
             final String noise = NoiseTable.render(run);

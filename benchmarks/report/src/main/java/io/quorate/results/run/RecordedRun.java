@@ -26,6 +26,9 @@ import java.util.stream.Stream;
  * @param series      everything it observed, in a fixed order.
  */
 public record RecordedRun(Path path, RunInfo info, Environment environment, List<Series> series) {
+    /** The file with the tables that {@code quorate peers} has printed. */
+    public static final String PEER_TABLES = "peers.txt";
+
     private static final int NAME_MAX = 1000;
 
     /**
@@ -73,6 +76,16 @@ public record RecordedRun(Path path, RunInfo info, Environment environment, List
     /** Returns whether this is a single file of JMH, and not a folder that the suite recorded. */
     public boolean isOfPlainJmh() {
         return Files.isRegularFile(path);
+    }
+
+    /** Returns the tables that compare Quorate with other systems; empty if there are none. */
+    public String peerTables() {
+        final Path file = path().resolve(PEER_TABLES);
+        try {
+            return Files.exists(file) ? Files.readString(file) : "";
+        } catch (final IOException e) {
+            throw Json.unreadable(file, e);
+        }
     }
 
     /** Returns this run without its disturbed samples; empty if no sample was disturbed. */
