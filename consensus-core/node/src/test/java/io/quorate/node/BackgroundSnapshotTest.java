@@ -9,6 +9,7 @@ import io.quorate.port.SnapshotView;
 import io.quorate.storage.memory.MemoryLog;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
@@ -99,25 +100,29 @@ class BackgroundSnapshotTest {
     }
 
     @Test
-    void membersKeepTakingTurnsAlsoAfterAllWereAskedAtOnce() {
-        begin(3, new SnapshotPolicy(100, 0, 0, 0, SnapshotPolicy.AUTO.scaling()));
-        assertApartFor(2_000);
-
-        cluster.nodes.forEach(NodeAgent::takeSnapshot);
-        commitFor(110);
-        assertApartFor(500);
+    void membersTakeTurnsWhereverTheirLastSnapshotsWere() {
+        begin(3, new SnapshotPolicy(0, 8_000, 0, 0, SnapshotPolicy.AUTO.scaling()));
+        final Random random = new Random(106);
+        for (int round = 0; round < 20; round++) {
+            final NodeAgent follower = cluster.aFollower();
+            if (round % 2 == 0) {
+                follower.onClose();
+                cluster.start(cluster.id(follower));
+            } else {
+                for (final NodeAgent member : cluster.nodes) {
+                    member.takeSnapshot();
+                    commitFor(1 + random.nextInt(20));
+                }
+            }
+            commitFor(600 + random.nextInt(100));
+            assertApart();
+        }
     }
 
-    private void assertApartFor(final int commands) {
-        for (int done = 0; done < commands; done += 50) {
-            commitFor(50);
-            final long[] at = IntStream.rangeClosed(1, 3).mapToLong(this::newest)
-                    .filter(index -> index > 0).sorted().toArray();
-            for (int i = 1; i < at.length; i++) {
-                assertTrue(at[i] - at[i - 1] >= 15, Arrays.toString(at));
-            }
-        }
-        assertTrue(newest(1) > commands - 200 && newest(2) > 0 && newest(3) > 0);
+    private void assertApart() {
+        final long[] at = IntStream.rangeClosed(1, 3).mapToLong(this::newest).sorted().toArray();
+        assertTrue(at[0] > cluster.leader().appliedIndex() - 600, Arrays.toString(at));
+        assertTrue(at[1] - at[0] >= 10 && at[2] - at[1] >= 10, Arrays.toString(at));
     }
 
     @Test

@@ -274,7 +274,7 @@ final class SnapshotManager {
             isOwed = true;                               // it is retried if the disk fails
             owedIndex = applier.appliedIndex();
         }
-        schedule.onBegun(nowNs, isOwed);
+        schedule.onBegun(nowNs);
         takesNone = !taker.begin(applier.appliedIndex(), raft, nowNs);
         return !takesNone;
     }
@@ -317,12 +317,11 @@ final class SnapshotManager {
         private static final int BYTES_PER_APPLIED = 4;
         private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(100);
         private static final double GOLDEN_RATIO = 1.618033988749895;
-        private static final double HEAD_START_MAX = 0.75;
 
         private final SnapshotPolicy policy;
         private final Applier applier;
-        private final double ownShare;
-        private double share;                    // of the automatic limits, for the next snapshot
+        private final double phase;              // of this member, from 0 to 1
+        private long turnIndex;                  // its next turn; 0 while a snapshot is far off
         private long newestIndex;
         private long newestBytes;
         private long indexBefore;                // applied when the last one was begun or restored
@@ -337,8 +336,7 @@ final class SnapshotManager {
                 final long nowNs) {
             this.policy = policy;
             // These multiples keep nearby places far apart, however many there are.
-            ownShare = 1 - HEAD_START_MAX * (Math.abs(place) * GOLDEN_RATIO % 1);
-            share = ownShare;
+            phase = Math.abs(place) * GOLDEN_RATIO % 1;
             this.applier = applier;
             beganNs = nowNs;
         }
@@ -353,19 +351,25 @@ final class SnapshotManager {
             return newestIndex - keep;
         }
 
+        /**
+         * In the last quarter before an automatic limit, a member takes its snapshot at its own
+         * place in a grid of indexes. All members share that grid, whenever they have started.
+         */
         boolean isDue(final long nowNs) {
-            return policy.isDue(
-                    hastened(applier.appliedIndex() - newestIndex, policy.scaling().entries()),
-                    hastened(applier.appliedBytes() - bytesBefore, policy.scaling().bytes()),
-                    nowNs - beganNs, newestBytes);
+            final long entries = applier.appliedIndex() - newestIndex;
+            final long bytes = applier.appliedBytes() - bytesBefore;
+            if (turnIndex == 0 && policy.isDue(ahead(entries, policy.scaling().entries()),
+                    ahead(bytes, policy.scaling().bytes()), 0, newestBytes)) {
+                final long grid = Long.highestOneBit(Math.max(1, entries / 3));
+                turnIndex = applier.appliedIndex()
+                        + Math.floorMod((long) (phase * grid) - applier.appliedIndex(), grid);
+            }
+            return turnIndex > 0 && applier.appliedIndex() >= turnIndex
+                    || policy.isDue(entries, bytes, nowNs - beganNs, newestBytes);
         }
 
-        /**
-         * Where members may have their newest snapshots at one entry, each takes its next one
-         * earlier by its own share. Their periods are equal, so they then stay apart.
-         */
-        private long hastened(final long count, final boolean isAutomatic) {
-            return isAutomatic ? (long) (count / share) : count;
+        private static long ahead(final long count, final boolean isAutomatic) {
+            return isAutomatic ? count + count / 3 : count;
         }
 
         /** Whether a snapshot with so many bytes written should give way to the commands. */
@@ -377,7 +381,7 @@ final class SnapshotManager {
         }
 
         /** Records that a snapshot of the applied state has begun. */
-        void onBegun(final long nowNs, final boolean wasAskedFor) {
+        void onBegun(final long nowNs) {
             if (applier.appliedIndex() > indexBefore) {
                 entryBytes = (applier.appliedBytes() - bytesBefore)
                         / (applier.appliedIndex() - indexBefore);
@@ -385,12 +389,11 @@ final class SnapshotManager {
             beganNs = nowNs;
             appliedNs = nowNs;
             onRestored();
-            share = wasAskedFor ? ownShare : 1;
         }
 
         /** Records that the applied state was just restored from a snapshot. */
         void onRestored() {
-            share = ownShare;
+            turnIndex = 0;
             indexBefore = applier.appliedIndex();
             bytesBefore = applier.appliedBytes();
         }
