@@ -32,7 +32,7 @@ final class StoreConnections implements LoadTarget {
     private final List<Client> clients = new ArrayList<>();
     private final Queue<Client> idle;
     private final Selector selector;
-    private final Consumer<SelectionKey> onReadable = key -> ((Client) key.attachment()).receive();
+    private final Consumer<SelectionKey> onReadable = this::receive;
     private final SplittableRandom random = new SplittableRandom(1);
     private final UnsafeBuffer name = new UnsafeBuffer(new byte[Long.BYTES]);
     private final UnsafeBuffer found = new UnsafeBuffer(0, 0);
@@ -101,6 +101,10 @@ final class StoreConnections implements LoadTarget {
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    private void receive(final SelectionKey key) {
+        ((Client) key.attachment()).receive();
     }
 
     @Override

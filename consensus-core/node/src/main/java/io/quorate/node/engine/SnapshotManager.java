@@ -8,6 +8,7 @@ import io.quorate.port.Snapshot;
 import io.quorate.port.Storage;
 import io.quorate.raft.Compaction;
 import io.quorate.raft.Raft;
+import io.quorate.raft.RaftConfig;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
@@ -64,17 +65,16 @@ final class SnapshotManager {
     private long purgedTo;
     private boolean isPausing;                 // the snapshot is ahead of its pace
 
-    SnapshotManager(final SnapshotPolicy policy, final long clusterId, final int memberId,
-            final Storage storage,
+    SnapshotManager(final SnapshotPolicy policy, final RaftConfig config, final Storage storage,
             final Raft raft, final Applier applier, final SnapshotContents contents,
             final NanoClock clock, final NodeLoggerFacade notices) {
-        this.clusterId = clusterId;
+        clusterId = config.clusterId();
         this.storage = storage;
         this.raft = raft;
         this.applier = applier;
         taker = new SnapshotTaker(clusterId, storage.snapshots(), contents, notices);
         restorer = new SnapshotRestorer(contents, clock);
-        schedule = new SnapshotSchedule(policy, memberId + (int) (clusterId % 1024), applier,
+        schedule = new SnapshotSchedule(policy, config.self() + (int) (clusterId % 1024), applier,
                 clock.nanoTime());
         progress = new SnapshotLoadProgress(notices);
         raft.compaction().watchRestore(() -> isRestoring() || isLogAhead());
