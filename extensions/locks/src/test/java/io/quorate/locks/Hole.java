@@ -61,8 +61,11 @@ enum Hole {
         }
     },
 
-    /** It counts no time, and waits for the cluster to say that the session has ended. */
-    LEADER_IS_NEVER_TOLD(43, "a leader is told that it is none") {
+    /**
+     * A leader counts no time, and waits for the cluster to say that the session has ended. Claims
+     * still look at the clocks, or another rule would break first.
+     */
+    LEADER_IS_NEVER_TOLD(11, "a leader is told that it is none") {
         @Override
         SessionKeepAlive lease(final CoordinatorConnection connection,
                 final CoordinatorRequest opening) {
@@ -74,7 +77,8 @@ enum Hole {
 
                 @Override
                 long remainingNs() {
-                    return isCalledByClaim() ? super.remainingNs() : Long.MAX_VALUE;
+                    return isCalledByClaim() && !isCalledBy("LeadershipCampaign.checkDoubt")
+                            ? super.remainingNs() : Long.MAX_VALUE;
                 }
             };
         }
@@ -165,8 +169,12 @@ enum Hole {
     }
 
     private static boolean isCalledByClaim() {
-        return StackWalker.getInstance().walk(frames -> frames.limit(5)
-                .anyMatch(frame -> frame.getClassName().equals(LockRequest.class.getName())));
+        return isCalledBy("LockRequest.");
+    }
+
+    private static boolean isCalledBy(final String method) {
+        return StackWalker.getInstance().walk(frames -> frames.limit(6).anyMatch(
+                frame -> (frame.getClassName() + "." + frame.getMethodName()).contains(method)));
     }
 
     /** Whether it shows only when the members lose entries. */
