@@ -43,7 +43,9 @@ class SnapshotPolicyTest {
             final long state = Math.min(all, 8 * GIB);
             since += MIB;
             if (AUTO.isDue(since / entryBytes, since, 0, snapshot)) {
-                assertTrue(snapshot + state + kept + since <= 3.5 * state + 100 * MIB);
+                final long whileWritten = state / 4;
+                assertTrue(snapshot + state + kept + since + whileWritten
+                        <= 3.75 * state + 100 * MIB);
                 written += state;
                 assertTrue(written <= 6 * all, written + " bytes of snapshots for " + all);
                 snapshot = state;

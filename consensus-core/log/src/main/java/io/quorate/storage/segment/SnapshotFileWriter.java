@@ -27,7 +27,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class SnapshotFileWriter implements SnapshotWriter {
     private static final int RING_BYTES = 1 << 20;
     private static final int SLICE_BYTES = 128 << 10;
-    private static final long FORCED_BYTES = 4 << 20;  // more at once would delay the log's syncs
+    private static final long FORCED_BYTES = 1 << 20;  // more at once would delay the log's syncs
 
     private final FileSnapshotStore store;
     private final SnapshotDirectory directory;

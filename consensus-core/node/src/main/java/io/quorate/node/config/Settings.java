@@ -211,7 +211,8 @@ public final class Settings {
     public static final Setting<Optional<Long>> SNAPSHOT_BYTES = Setting.size("snapshot.bytes",
             "0B", "1024GiB", null, "Takes a snapshot when entries of this total size have been"
                     + " applied since the last one. `auto` means the size of the last snapshot, and"
-                    + " at least 64MiB.").orAuto();
+                    + " at least 64MiB. Members take turns: each begins at its own entry in the"
+                    + " last quarter before an automatic limit.").orAuto();
     public static final Setting<Long> SNAPSHOT_INTERVAL = Setting.duration("snapshot.interval", "0",
             "1440min", "0",
             "Takes a snapshot this long after the last one, if any entry has been applied since.");

@@ -74,8 +74,7 @@ final class ApplyPipeline {
         }
         committed = new StoredNodeState(config.clusterId(), storage.log(), requests.sessions,
                 requests.time.records(), applier, stateMachine);
-        snapshots = new SnapshotManager(node.snapshots(), config.clusterId(), storage, raft,
-                applier,
+        snapshots = new SnapshotManager(node.snapshots(), config, storage, raft, applier,
                 new SnapshotContents(requests.sessions, requests.time.records(), stateMachine),
                 clocks.monotonic(), requests.notices);
         snapshots.start(committed);

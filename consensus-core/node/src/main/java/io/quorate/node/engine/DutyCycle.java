@@ -183,7 +183,8 @@ public final class DutyCycle {
         if (apply.isBusy()) {
             return nowNs;
         }
-        final long ofMemberNs = peerAddresses.nextDeadlineNs(health.nextDeadlineNs(nowNs));
+        final long ofMemberNs = apply.snapshots.nextDeadlineNs(nowNs,
+                peerAddresses.nextDeadlineNs(health.nextDeadlineNs(nowNs)));
         return pipeline.timeEntries.nextDeadlineNs(apply.applier.appliedIndex(),
                 pipeline.forwarded.nextDeadlineNs(pipeline.reads.nextDeadlineNs(ofMemberNs)));
     }

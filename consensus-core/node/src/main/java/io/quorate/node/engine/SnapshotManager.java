@@ -8,6 +8,7 @@ import io.quorate.port.Snapshot;
 import io.quorate.port.Storage;
 import io.quorate.raft.Compaction;
 import io.quorate.raft.Raft;
+import io.quorate.raft.RaftConfig;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
@@ -17,6 +18,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Takes snapshots of the applied state, drops the entries that a snapshot replaces, and restores a
  * snapshot after a restart or when the leader has sent one. All of it is done in slices, one in
  * each duty cycle.
+ *
+ * <p>While commands arrive, a snapshot that nobody waits for is written slowly, so that they find
+ * the processors free. It still gains on any load, as each applied byte lets it write several.
  *
  * <p>A snapshot is a sequence of blocks with a checksum each, written to a temporary file, synced
  * and renamed. Chronicle storage uses the same file format, because a snapshot needs none of a
@@ -41,6 +45,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class SnapshotManager {
     private static final int RETAINED = 4;    // newer snapshots that may be taken during a transfer
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(2);
 
     private final long clusterId;
     private final Storage storage;
@@ -58,17 +63,19 @@ final class SnapshotManager {
     private boolean isOwed;                    // a requested snapshot was begun and is not finished
     private long owedIndex;                    // it must cover this entry
     private long purgedTo;
+    private boolean isPausing;                 // the snapshot is ahead of its pace
 
-    SnapshotManager(final SnapshotPolicy policy, final long clusterId, final Storage storage,
+    SnapshotManager(final SnapshotPolicy policy, final RaftConfig config, final Storage storage,
             final Raft raft, final Applier applier, final SnapshotContents contents,
             final NanoClock clock, final NodeLoggerFacade notices) {
-        this.clusterId = clusterId;
+        clusterId = config.clusterId();
         this.storage = storage;
         this.raft = raft;
         this.applier = applier;
         taker = new SnapshotTaker(clusterId, storage.snapshots(), contents, notices);
         restorer = new SnapshotRestorer(contents, clock);
-        schedule = new SnapshotSchedule(policy, applier, clock.nanoTime());
+        schedule = new SnapshotSchedule(policy, config.self() + (int) (clusterId % 1024), applier,
+                clock.nanoTime());
         progress = new SnapshotLoadProgress(notices);
         raft.compaction().watchRestore(() -> isRestoring() || isLogAhead());
     }
@@ -111,7 +118,13 @@ final class SnapshotManager {
 
     /** Whether the next cycle has work to do at once. */
     boolean isBusy() {
-        return isRestoring() || taker.isUnderWay() && taker.isBusy();
+        return isRestoring() || taker.isUnderWay() && taker.isBusy() && !isPausing;
+    }
+
+    /** Returns when a pause in writing ends, or {@code otherwiseNs} if that is earlier. */
+    long nextDeadlineNs(final long nowNs, final long otherwiseNs) {
+        return isPausing && taker.isUnderWay() && nowNs + PAUSE_NS - otherwiseNs < 0
+                ? nowNs + PAUSE_NS : otherwiseNs;
     }
 
     /** The last entry that the newest snapshot covers; 0 while there is none. */
@@ -160,12 +173,19 @@ final class SnapshotManager {
             return restore();
         }
         if (taker.isUnderWay()) {
-            final int work = taker.write(nowNs) + noteNewest();
+            isPausing = schedule.isAhead(taker.offeredBytes(), nowNs) && taker.isBusy()
+                    && !isAwaited();
+            final int work = (isPausing ? 0 : taker.write(nowNs)) + noteNewest();
             isOwed &= taker.isUnderWay() || newestIndex() < owedIndex;
             return work;
         }
         final int purged = purge();      // first, as under load one snapshot may follow another
         return isDue(nowNs) && applier.hasWholeFrames() && begin(nowNs) ? 1 : purged;
+    }
+
+    private boolean isAwaited() {
+        return isAsked || isOwed
+                || raft.storedDamage().isRepairedBySnapshotOf(applier.appliedIndex());
     }
 
     private void noteProgress(final long nowNs) {
@@ -293,19 +313,30 @@ final class SnapshotManager {
     /** Measures what was applied since the newest snapshot, and asks the policy what follows. */
     private static final class SnapshotSchedule {
         private static final int RUN_BYTES = 1 << 20;
+        private static final long NS_PER_BYTE = 32;          // 31 MB/s
+        private static final int BYTES_PER_APPLIED = 4;
+        private static final long IDLE_NS = TimeUnit.MILLISECONDS.toNanos(100);
+        private static final double GOLDEN_RATIO = 1.618033988749895;
 
         private final SnapshotPolicy policy;
         private final Applier applier;
+        private final double phase;              // of this member, from 0 to 1
+        private long turnIndex;                  // its next turn; 0 while a snapshot is far off
         private long newestIndex;
         private long newestBytes;
         private long indexBefore;                // applied when the last one was begun or restored
         private long bytesBefore;                // likewise
         private long beganNs;
+        private long seenIndex;                  // applied at the last look
+        private long appliedNs;                  // when that had last risen
         private long entryBytes;                 // the mean, of the entries before the last one
         private long keep;
 
-        SnapshotSchedule(final SnapshotPolicy policy, final Applier applier, final long nowNs) {
+        SnapshotSchedule(final SnapshotPolicy policy, final int place, final Applier applier,
+                final long nowNs) {
             this.policy = policy;
+            // These multiples keep nearby places far apart, however many there are.
+            phase = Math.abs(place) * GOLDEN_RATIO % 1;
             this.applier = applier;
             beganNs = nowNs;
         }
@@ -320,9 +351,33 @@ final class SnapshotManager {
             return newestIndex - keep;
         }
 
+        /**
+         * In the last quarter before an automatic limit, a member takes its snapshot at its own
+         * place in a grid of indexes. All members share that grid, whenever they have started.
+         */
         boolean isDue(final long nowNs) {
-            return policy.isDue(applier.appliedIndex() - newestIndex,
-                    applier.appliedBytes() - bytesBefore, nowNs - beganNs, newestBytes);
+            final long entries = applier.appliedIndex() - newestIndex;
+            final long bytes = applier.appliedBytes() - bytesBefore;
+            if (turnIndex == 0 && policy.isDue(ahead(entries, policy.scaling().entries()),
+                    ahead(bytes, policy.scaling().bytes()), 0, newestBytes)) {
+                final long grid = Long.highestOneBit(Math.max(1, entries / 3));
+                turnIndex = applier.appliedIndex()
+                        + Math.floorMod((long) (phase * grid) - applier.appliedIndex(), grid);
+            }
+            return turnIndex > 0 && applier.appliedIndex() >= turnIndex
+                    || policy.isDue(entries, bytes, nowNs - beganNs, newestBytes);
+        }
+
+        private static long ahead(final long count, final boolean isAutomatic) {
+            return isAutomatic ? count + count / 3 : count;
+        }
+
+        /** Whether a snapshot with so many bytes written should give way to the commands. */
+        boolean isAhead(final long bytes, final long nowNs) {
+            appliedNs = applier.appliedIndex() == seenIndex ? appliedNs : nowNs;
+            seenIndex = applier.appliedIndex();
+            return nowNs - appliedNs < IDLE_NS && bytes > (nowNs - beganNs) / NS_PER_BYTE
+                    + BYTES_PER_APPLIED * (applier.appliedBytes() - bytesBefore);
         }
 
         /** Records that a snapshot of the applied state has begun. */
@@ -332,11 +387,13 @@ final class SnapshotManager {
                         / (applier.appliedIndex() - indexBefore);
             }
             beganNs = nowNs;
+            appliedNs = nowNs;
             onRestored();
         }
 
         /** Records that the applied state was just restored from a snapshot. */
         void onRestored() {
+            turnIndex = 0;
             indexBefore = applier.appliedIndex();
             bytesBefore = applier.appliedBytes();
         }

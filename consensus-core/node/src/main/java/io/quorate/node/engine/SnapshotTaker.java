@@ -33,6 +33,7 @@ final class SnapshotTaker {
     private boolean isViewDone;             // it has put its last record
     private SnapshotWriter writer;          // null unless a snapshot is being taken
     private int offered;                    // bytes of the builder's slice that the store has taken
+    private long offeredBytes;
     private long pauseS;                    // after the last failure; 0 if there was none
     private long retryNs;
 
@@ -51,6 +52,11 @@ final class SnapshotTaker {
 
     long writtenBytes() {
         return writer == null ? 0 : writer.written();
+    }
+
+    /** How many bytes of this snapshot the store has taken. */
+    long offeredBytes() {
+        return offeredBytes;
     }
 
     /** Whether the next slice can be written at once. */
@@ -81,6 +87,7 @@ final class SnapshotTaker {
         builder.section(SnapshotBlock.SESSIONS);
         records.begin(raft.upgrade().isInEffectAt(index));
         isViewDone = false;
+        offeredBytes = 0;
         offered = 0;
         try {
             contents.putSessions(builder::put);
@@ -119,6 +126,7 @@ final class SnapshotTaker {
         }
         final int taken = writer.offer(builder.buffer(), offered, length);
         offered += taken;
+        offeredBytes += taken;
         if (view == null && offered == builder.length()) {
             writer.finish();
         }
