@@ -35,22 +35,17 @@ import picocli.CommandLine.Option;
         description = """
 
             Each system runs three nodes, on this machine or on your --hosts, and one client. All
-            systems get the same commands,
-                    durability and window. Each JMH fork measures one load on a
-            new cluster, and the forks are interleaved.
+            systems get the same commands, durability and window. Each JMH fork measures one load
+            on a new cluster, and the forks are interleaved.
 
             The tables show geometric means over the forks, with 95 %% intervals. Each system is
-            compared with Quorate used in the same way: through a client on the network,
-                    called in the
-            leader's process,
-                    or deployed with a process for each node. Deployed nodes and their client
-            each run on a separate test host; nodes that share a JVM use loopback.
+            compared with Quorate used in the same way: through a client on the network, called in
+            the leader's process, or deployed with a process for each node. Deployed nodes and
+            their client each run on a separate test host; nodes that share a JVM use loopback.
 
-            A figure that cannot be measured is shown as a dash,
-                    with the reason below the table. A peer
-            shows ERROR if it applied fewer commands than it answered,
-                    or if it applied more although
-            there was no failover.
+            A figure that cannot be measured is shown as a dash, with the reason below the table. A
+            peer shows ERROR if it applied fewer commands than it answered, or if it applied more
+            although there was no failover.
             """,
         footer = """
 
@@ -75,8 +70,7 @@ import picocli.CommandLine.Option;
               quorate peers --rates 1000,10000,100000             latency against offered load, too
               quorate peers --groups --forks 1                    shards against SOFAJRaft's groups
               quorate peers --full --only quorate-deployed,aeron-cluster-deployed
-                                                                  32 bytes to 16 KiB,
-                                                                          also with fsync
+                                                                  32 B to 16 KiB, also with fsync
 
             See docs/PEERS.md for how each system is tuned, and for the limits of these figures.""")
 public final class PeersCommand extends Verb {
