@@ -66,7 +66,7 @@ public abstract class LeaderLossBenchmarkBase extends ClusterParams {
     @Param({"3"})
     public int rttLosses;
 
-    @Param({"random"})
+    @Param({"ranked"})
     public String election;
 
     @Param({"timeout"})

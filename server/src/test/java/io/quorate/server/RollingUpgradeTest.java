@@ -75,22 +75,27 @@ class RollingUpgradeTest {
     }
 
     @Test
-    void membersOfTodayReplaceThoseOfTheReleaseAndKeepItsFormats() throws Exception {
+    void membersOfTodayReplaceThoseOfTheReleaseUntilTheUpgradeShutsItOut() throws Exception {
         useTransport("aeron-udp");
         startTheRelease();
         restart(1, Build.TODAY);
         lead(1);
         exchange(2, Build.TODAY);
+        assertContains("member 3 at " + builds.address(3) + " runs an old build",
+                builds.client("upgrade"));
         exchange(3, Build.TODAY);
+        assertEquals(new Formats(7, 6), status(3).formats());
         assertEquals("0 the cluster is upgraded", builds.client("upgrade"));
         awaitRounds();
         endLoads();
 
         requireValuesOnEachMember();
-        assertEquals(new Formats(6, 6), status(3).formats());
+        assertEquals(new Formats(7, 7), status(3).formats());
         final Path backup = directory.resolve("backup");
         assertContains("0 saved", builds.client("backup save " + backup));
-        assertContains("0 whole", builds.runReleased("backup", "check", backup.toString()));
+        assertContains("has format 3", builds.runReleased("backup", "check", backup.toString()));
+        stop(3);
+        assertContains("newer", builds.runReleased("node", file(3, "member3").toString()));
     }
 
     private static void assertContains(final String expected, final String actual) {

@@ -30,7 +30,7 @@ import java.util.stream.IntStream;
 record GridMeasurement(boolean isSimulated, ElectionCount count, long seed, HostPauseLog pauses,
         List<String> commandLine) {
     /** Raise it when cells are measured in another way, so that older ones are not reused. */
-    static final String METHOD = "method=2";
+    static final String METHOD = "method=3";
     private static final ElectionCount SIMULATED_BESIDE = new ElectionCount(500);
 
     /** Returns the cell of {@code point}, if the sweep has one with these conditions. */

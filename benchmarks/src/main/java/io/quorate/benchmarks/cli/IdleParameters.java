@@ -37,7 +37,7 @@ final class IdleParameters {
         if (benchmark.members().takeSettings()) {
             of.settings().forEach((key, value) -> params.putIfAbsent(key, value));
             Map.of(MemberSettings.DETECTOR, DetectorKind.ELECTION_TIMEOUT.label(),
-                    "election", "random", "security", "off").forEach(params::putIfAbsent);
+                    "election", "ranked", "security", "off").forEach(params::putIfAbsent);
         }
     }
 
@@ -57,7 +57,10 @@ final class IdleParameters {
         if (name.startsWith("transport.aeron.")) {
             return with("transport", "tcp"::equals);
         }
-        return name.startsWith("election.") ? with("election", "random"::equals) : switch (name) {
+        if (name.startsWith("election.")) {
+            return with("election", kind -> !kind.equals("back-off"));
+        }
+        return switch (name) {
             case MemberSettings.DETECTOR -> withoutDetection();
             case MemberSettings.HEARTBEAT, Spellings.TIMEOUT -> withReportedCrash();
             case MemberSettings.LINK -> withoutCrash();

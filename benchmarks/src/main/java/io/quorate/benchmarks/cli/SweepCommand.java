@@ -93,6 +93,9 @@ final class SweepCommand extends Verb {
     @Mixin
     private NetworkOptions networkOptions = new NetworkOptions();
 
+    @Mixin
+    private ElectionOption election = new ElectionOption();
+
     @Parameters(arity = "1..*", paramLabel = "KEY=V1,V2",
             description = "A key and the values to try. The keys are heartbeat (in ms), timeout"
             + " (the shortest election timeout in ms; the longest is twice that unless you set"
@@ -113,7 +116,7 @@ final class SweepCommand extends Verb {
         refuseOptionsOfTune();
         final Duration time = Durations.parse(budget);
         final Network network = networkOptions.network();
-        final SweepGrid grid = new SweepGrid(words, network);
+        final SweepGrid grid = new SweepGrid(words, network, election.kind());
         final List<SweepPoint> points = runnable(grid);
         final ElectionCount count = count();
         final Sweep sweep = Sweep.open(RunRecorder.results().resolve(

@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.input.TypoSuggestion;
+import io.quorate.detector.ElectionSettings.Kind;
 import io.quorate.results.election.LeaderChecks;
 import io.quorate.results.network.Network;
 import io.quorate.server.BadInputException;
@@ -25,15 +26,17 @@ final class SweepGrid {
     private final Map<String, List<String>> values = new TreeMap<>();
     private final List<String> notes = new ArrayList<>();
     private final Network network;
+    private final Kind election;
 
     /** A grid without a network. */
     SweepGrid(final List<String> words) {
-        this(words, Network.NONE);
+        this(words, Network.NONE, Kind.RANKED);
     }
 
     /** Of words such as {@code heartbeat=5,10}, all on one network. */
-    SweepGrid(final List<String> words, final Network network) {
+    SweepGrid(final List<String> words, final Network network, final Kind election) {
         this.network = network;
+        this.election = election;
         words.forEach(this::add);
         values.putIfAbsent("nodes", List.of("3"));
         values.putIfAbsent("rate", List.of("0", "1000"));
@@ -56,6 +59,10 @@ final class SweepGrid {
         if (parts[0].equals(Network.KEY) || parts[0].equals(Network.ROUND_TRIP)) {
             throw new BadInputException(parts[0] + " is not a key of a grid, because all cells"
                     + " share one network; use --network NAME or --round-trip MS");
+        }
+        if (parts[0].equals("election")) {
+            throw new BadInputException("election is not a key of a grid; run it once with"
+                    + " --election ranked and once with --election random");
         }
         if (key == null) {
             throw new BadInputException("there is no key " + parts[0] + " to sweep; did you mean "
@@ -114,7 +121,7 @@ final class SweepGrid {
                 of.getOrDefault("electionTimeoutMaxMs", 2 * min), of.get("rate"),
                 of.getOrDefault(INTERVAL, 0) == 0 ? LeaderChecks.NONE
                         : new LeaderChecks(of.get(INTERVAL), of.get(TIMEOUT), of.get(RETRIES)),
-                network);
+                network, election);
     }
 
     /** The name of the sweep's folder; the same grid on the same network gets the same name. */
@@ -123,7 +130,7 @@ final class SweepGrid {
                 : "network-" + Integer.toHexString(network.toString().hashCode()));
         values.forEach((key, of) -> name.append(name.isEmpty() ? "" : "_").append(key).append('-')
                 .append(String.join("-", of)));
-        final String whole = name.toString();
+        final String whole = name + (election == Kind.RANKED ? "" : "_" + election.label());
         final String hash = "_" + Integer.toHexString(whole.hashCode());
         return whole.length() <= NAME_MAX ? whole
                 : whole.substring(0, NAME_MAX - hash.length()) + hash;

@@ -3,6 +3,7 @@ package io.quorate.benchmarks.cli;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.benchmarks.trial.OpenLoopClient;
 import io.quorate.benchmarks.virtual.VirtualClusterSettings;
+import io.quorate.detector.ElectionSettings.Kind;
 import io.quorate.results.election.ElectionModel;
 import io.quorate.results.election.LeaderChecks;
 import io.quorate.results.election.LossTolerance;
@@ -18,15 +19,16 @@ import java.util.TreeMap;
  * @param rate commands a second; 0 for an idle cluster
  */
 record SweepPoint(int nodes, int heartbeatMs, int timeoutMinMs, int timeoutMaxMs, int rate,
-        LeaderChecks checks, Network network) {
+        LeaderChecks checks, Network network, Kind election) {
     private static final double DELAY_MS = 0.05;
     private static final int REAL_NODES_MAX = 7;
     static final int VIRTUAL_NODES_MAX = 15;
 
-    /** A point without a network. */
+    /** A point with ranked elections, and without a network. */
     SweepPoint(final int nodes, final int heartbeatMs, final int timeoutMinMs,
             final int timeoutMaxMs, final int rate, final LeaderChecks checks) {
-        this(nodes, heartbeatMs, timeoutMinMs, timeoutMaxMs, rate, checks, Network.NONE);
+        this(nodes, heartbeatMs, timeoutMinMs, timeoutMaxMs, rate, checks, Network.NONE,
+                Kind.RANKED);
     }
 
     /** Returns the benchmark that measures this point on this machine. */
@@ -48,10 +50,10 @@ record SweepPoint(int nodes, int heartbeatMs, int timeoutMinMs, int timeoutMaxMs
     }
 
     private Map<String, String> detectorParams() {
-        return !checks.isOn() ? Map.of("detector", "election-timeout")
+        return !checks.isOn() ? Map.of("detector", "election-timeout", "election", election.label())
                 : Map.of("detector", "leader-check", "checkIntervalMs", "" + checks.intervalMs(),
                         "checkTimeoutMs", "" + checks.timeoutMs(),
-                        "checkRetries", "" + checks.retries());
+                        "checkRetries", "" + checks.retries(), "election", election.label());
     }
 
     /**
@@ -70,7 +72,7 @@ record SweepPoint(int nodes, int heartbeatMs, int timeoutMinMs, int timeoutMaxMs
     /** Returns which pauses depose a leader with these settings. */
     PauseTolerance tolerance() {
         return new PauseTolerance(nodes, heartbeatMs, timeoutMinMs, checks,
-                network.longestRoundTripMs(nodes));
+                network.longestRoundTripMs(nodes), election == Kind.RANKED);
     }
 
     /** Returns how often in an hour the network's losses depose a leader, at most. */
@@ -81,7 +83,7 @@ record SweepPoint(int nodes, int heartbeatMs, int timeoutMinMs, int timeoutMaxMs
     /** Whether a cell has these settings. */
     boolean isOf(final SweepCell cell) {
         return equals(new SweepPoint(cell.nodes(), cell.heartbeatMs(), cell.timeoutMinMs(),
-                cell.timeoutMaxMs(), cell.rate(), cell.checks(), network));
+                cell.timeoutMaxMs(), cell.rate(), cell.checks(), network, election));
     }
 
     /** Returns why this point cannot be run; empty if it can. */

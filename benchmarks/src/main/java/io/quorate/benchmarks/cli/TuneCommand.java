@@ -3,6 +3,7 @@ package io.quorate.benchmarks.cli;
 import io.quorate.benchmarks.cli.SweepPlan.ElectionCount;
 import io.quorate.benchmarks.doctor.HostPauseSampler;
 import io.quorate.benchmarks.process.ChildProcess;
+import io.quorate.detector.ElectionSettings.Kind;
 import io.quorate.results.TextTable;
 import io.quorate.results.election.ElectionTimes;
 import io.quorate.results.election.HostPauseLog;
@@ -132,6 +133,9 @@ final class TuneCommand extends Verb {
     @Mixin
     private NetworkOptions networkOptions = new NetworkOptions();
 
+    @Mixin
+    private ElectionOption election = new ElectionOption();
+
     // The options of a grid are parsed only to be refused with the reason.
     @Option(names = {"--sim", "--budget", "--trials", "--seed"}, arity = "0..1", hidden = true)
     private List<String> ofAGrid;
@@ -236,7 +240,7 @@ final class TuneCommand extends Verb {
 
     private SweepPoint point(final int timeoutMs, final int rate) {
         return new SweepPoint(nodes, Math.max(1, timeoutMs / HEARTBEATS), timeoutMs,
-                2 * timeoutMs, rate, LeaderChecks.NONE, network);
+                2 * timeoutMs, rate, LeaderChecks.NONE, network, election.kind());
     }
 
     private SpuriousElectionEstimate needless(final int timeoutMs, final HostPauseLog pauses) {
@@ -327,6 +331,9 @@ final class TuneCommand extends Verb {
         out().println("  heartbeat = " + answer.heartbeatMs() + "ms");
         out().println("  election-timeout = " + answer.timeoutMinMs() + "ms.."
                 + answer.timeoutMaxMs() + "ms");
+        if (answer.election() != Kind.RANKED) {
+            out().println("  election = " + answer.election().label());
+        }
         final int aloneMs = TIMEOUTS_MS[choose(pauses)];
         final boolean isMissed = !meetsLimit(aloneMs, pauses);
         if (isMissed) {

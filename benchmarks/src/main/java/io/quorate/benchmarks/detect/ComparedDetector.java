@@ -22,7 +22,7 @@ public record ComparedDetector(String label, DetectorSettings settings, int time
 
     /** Every detector, tight and loose. */
     public static final List<ComparedDetector> ALL = List.of(
-            timeout(150, 300), timeout(500, 1000), timeout(1000, 2000),
+            timeout(150, 300), timeout(500, 1000), timeout(1000, 2000), timeout(500, 500),
             checks(50, 100, 2), checks(100, 200, 3), checks(1000, 10_000, 3),
             phi(8, 0), phi(16, 0), phi(8, 500),
             rtt(1), rtt(3), rtt(9),

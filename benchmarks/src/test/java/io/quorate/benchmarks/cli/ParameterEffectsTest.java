@@ -46,7 +46,7 @@ class ParameterEffectsTest {
         "CommitThroughput -p idle=spin; idle has no effect in CommitThroughput.commit with"
                 + " threading=inline",
         "Election -p election.max=1s; election.max has no effect in ElectionLatency.elect with"
-                + " election=random",
+                + " election=ranked",
         "DeployedFailover -p detector=phi -p fault=pause; ''",
         "DeployedCommits -p detector=phi; ''",
         "DeployedFailover -p heartbeat=5ms; heartbeat has no effect in DeployedFailover.failover"

@@ -70,17 +70,25 @@ class SweepCommandTest {
         return Double.parseDouble(figure.replaceFirst(" .*", ""));
     }
 
-    /** Three timeouts of 30 ms, two and a half intervals, and a third of a heartbeat. */
+    /** With checks: three timeouts of 30 ms, and two and a half intervals. */
     @Test
     void cellsWithAndWithoutChecksStandInOneTable() {
         final String said = tune(0, "checkIntervalMs=0,10,50 timeout=300 --sim --elections 50");
 
         assertTrue(said.contains("run with detector=leader-check"), said);
         assertEquals(List.of("none", "10", "50"), column(said, "check ms"));
-        assertEquals(383, median(said, 0), 40);
-        assertEquals(118, median(said, 1), 3);
-        assertEquals(218, median(said, 2), 10);
+        assertEquals(295, median(said, 0), 3);
+        assertEquals(115, median(said, 1), 3);
+        assertEquals(215, median(said, 2), 10);
         assertEquals(List.of("2.996", "4.744", "2.996"), column(said, "needless/h, at most"));
+    }
+
+    @Test
+    void randomElectionsAreSlowerAndHaveCellsOfTheirOwn() {
+        final String command = "timeout=300 rate=0 --sim --elections 50";
+
+        assertEquals(295, median(tune(0, command), 0), 3);
+        assertEquals(383, median(tune(0, command + " --election random"), 0), 40);
     }
 
     @Test
@@ -114,7 +122,7 @@ class SweepCommandTest {
         final String said = tune(0, "--sim --elections 30");
 
         assertTrue(said.contains("note: the cells of an earlier version"), said);
-        assertEquals(60, median(said, 0), 10);
+        assertEquals(45, median(said, 0), 3);
         assertEquals(2, Sweep.open(folder).cells().size());
     }
 

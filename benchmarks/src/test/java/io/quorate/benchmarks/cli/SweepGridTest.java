@@ -1,5 +1,7 @@
 package io.quorate.benchmarks.cli;
 
+import static io.quorate.detector.ElectionSettings.Kind.RANDOM;
+import static io.quorate.detector.ElectionSettings.Kind.RANKED;
 import static io.quorate.results.election.LeaderChecks.NONE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -57,9 +59,12 @@ class SweepGridTest {
     @Test
     void aNetworkHasItsOwnFolderAndRulesOutTimeoutsWithinItsRoundTrip() {
         final List<String> words = List.of("timeout=80,100", "rate=0");
-        final SweepGrid grid = new SweepGrid(words, Network.NONE.withRoundTripMs(70));
+        final SweepGrid grid = new SweepGrid(words, Network.NONE.withRoundTripMs(70), RANKED);
 
-        assertNotEquals(new SweepGrid(words, Network.NONE.withRoundTripMs(71)).name(), grid.name());
+        assertNotEquals(new SweepGrid(words, Network.NONE.withRoundTripMs(71), RANKED).name(),
+                grid.name());
+        assertNotEquals(new SweepGrid(words, Network.NONE.withRoundTripMs(70), RANDOM).name(),
+                grid.name());
         assertEquals(List.of("the timeout must be above the heartbeat plus roundTripMs=70", ""),
                 grid.points().stream().map(point -> point.obstacle(true)).toList());
     }

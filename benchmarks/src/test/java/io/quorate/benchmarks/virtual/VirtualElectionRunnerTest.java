@@ -96,7 +96,8 @@ class VirtualElectionRunnerTest {
     private static VirtualClusterSettings checking(final int intervalMs, final int timeoutMs,
             final int retries) {
         return VirtualClusterSettings.of(3, 1000, 2000, Wire.of(0.05)).detection(Rigs.config(
-                "detector", "leader-check", "checkIntervalMs", "" + intervalMs,
+                "election", "random", "detector", "leader-check",
+                "checkIntervalMs", "" + intervalMs,
                 "checkTimeoutMs", "" + timeoutMs, "checkRetries", "" + retries).timing()
                 .detection());
     }

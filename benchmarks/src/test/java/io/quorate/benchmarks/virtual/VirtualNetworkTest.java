@@ -85,7 +85,8 @@ class VirtualNetworkTest {
                 .falseElections(new long[] {TimeUnit.MILLISECONDS.toNanos(pauseMs)}, 0.05, seconds);
 
         final double expected = 0.05 * seconds
-                * new PauseTolerance(3, 40, 200, LeaderChecks.NONE, 70).deposed((double) pauseMs);
+                * new PauseTolerance(3, 40, 200, LeaderChecks.NONE, 70, false)
+                        .deposed((double) pauseMs);
         assertEquals(expected, counted, 0.2 * expected + 2);
     }
 }

@@ -76,7 +76,8 @@ public final class DetectorComparisonTables {
                   to 2 s.
                 - `steps-10x`: the delay is about 12 ms, but ten times longer in half of the 10 s
                   periods, chosen at random.
-                - `election-timeout-MIN..MAX` is Raft's detector.
+                - `election-timeout-MIN..MAX` is Raft's detector. With `election = ranked` it
+                  always waits for MIN, as in the row `500..500`.
                   `leader-check-INTERVAL-TIMEOUT-xRETRIES` is Elasticsearch's, and the last such row
                   has its defaults. The others are named `phi-THRESHOLD+PAUSE` and `rtt-LOSSES`.
                 - A suspicion is counted when it begins. It starts a pre-vote, but does not depose

@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParseResult;
 
 /** {@code quorate detectors}: how soon each detector is right, and how often wrong. */
 @Command(name = "detectors",
@@ -25,6 +26,7 @@ import picocli.CommandLine.Option;
 
         Examples:
           quorate detectors                                    24 hours and 300 crashes per cell
+          quorate detectors --elections                        ranked against random elections
           quorate detectors --hours 240 --markdown FILE.md     ten days, also as a Markdown page""")
 final class DetectorsCommand extends Verb {
     @Option(names = "--hours", paramLabel = "H", defaultValue = "24",
@@ -43,10 +45,19 @@ final class DetectorsCommand extends Verb {
             description = "Also writes the results to this file, as Markdown.")
     private Path markdown;
 
+    @Option(names = "--elections",
+            description = "Compares the modes ranked and random of the setting election instead,"
+            + " on whole clusters. The defaults are then 4 hours and 2000 deaths.")
+    private boolean comparesElections;
+
     @Override
     public Integer call() throws IOException {
         if (hours < 1 || deaths < 1) {
             throw new BadInputException("--hours and --deaths must be 1 or more");
+        }
+        if (comparesElections) {
+            compareElections();
+            return ExitCode.OK;
         }
         final DetectorComparisonTables tables = new DetectorComparisonTables();
         for (final ComparedDetector contender : ComparedDetector.ALL) {
@@ -66,5 +77,31 @@ final class DetectorsCommand extends Verb {
         }
         out().flush();
         return ExitCode.OK;
+    }
+
+    private void compareElections() {
+        if (markdown != null) {
+            throw new BadInputException("--markdown cannot be used with --elections; leave it out");
+        }
+        final ParseResult typed = spec.commandLine().getParseResult();
+        final ElectionModeComparison modes = new ElectionModeComparison(
+                typed.matchedOptionValue("--deaths", 2000), typed.matchedOptionValue("--hours", 4),
+                seed, line -> {
+                    out().println(line);
+                    out().flush();
+                });
+        out().println("""
+
+                Milliseconds from a leader's silent crash until the next leader is heard, with a
+                heartbeat of 50 ms and timeouts of 500..1000 ms. A lost message is not repeated.
+
+                """ + modes.speed() + """
+
+                Needless elections of three members in one rack, by the shortest timeout in ms. Each
+                member pauses about once in 20 s, for 50 ms to 2 s. A second row of ranked has the
+                timeout at which it needs no more elections than random.
+
+                """ + modes.price());
+        out().flush();
     }
 }

@@ -106,7 +106,8 @@ class NodeConfigTest {
                 new Peer(3, "[::1]:9001")), config.members());
         assertEquals(new NodeConfig.Timing(50_000_000, 500_000_000, 1_000_000_000, 0,
                 new NodeConfig.Leading(90, 1_000_000_000, 10_000_000_000L),
-                Detection.OF_THE_PAPER), config.timing());
+                new Detection(DetectorSettings.ELECTION_TIMEOUT, ElectionSettings.RANKED)),
+                config.timing());
         assertEquals(new NodeConfig.Disk("mapped", Path.of("data"), Durability.FSYNC, false,
                 64 << 20, 1_000_000_000), config.disk());
         assertEquals(new NodeConfig.Wire("aeron-udp", Map.of(), 256, 4 << 20,

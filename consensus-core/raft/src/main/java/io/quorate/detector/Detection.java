@@ -15,6 +15,14 @@ public record Detection(DetectorSettings detector, ElectionSettings election) {
     public static final Detection OF_THE_PAPER =
             new Detection(DetectorSettings.ELECTION_TIMEOUT, ElectionSettings.RANDOM);
 
+    /** Creates the failure detector. Members that take turns need no random timeout. */
+    @Internal
+    public FailureDetector detector(final long heartbeatNs, final long timeoutNsMin,
+            final long timeoutNsMax, final SplittableRandom random, final long nowNs) {
+        return detector.detector(heartbeatNs, timeoutNsMin, timeoutNsMax,
+                election.kind() != ElectionSettings.Kind.RANKED, random, nowNs);
+    }
+
     /**
      * Creates the schedule of elections. If the detector does not suspect at random times, members
      * also wait for a random part of the heartbeat interval, so that they do not split the vote.

@@ -114,9 +114,15 @@ public record DetectorSettings(List<DetectorKind> kinds, long checkIntervalNs, l
     @Internal
     public FailureDetector detector(final long heartbeatNs, final long timeoutNsMin,
             final long timeoutNsMax, final SplittableRandom random, final long nowNs) {
+        return detector(heartbeatNs, timeoutNsMin, timeoutNsMax, true, random, nowNs);
+    }
+
+    FailureDetector detector(final long heartbeatNs, final long timeoutNsMin,
+            final long timeoutNsMax, final boolean isSpread, final SplittableRandom random,
+            final long nowNs) {
         final Stream<FailureDetector> builtIn = kinds.stream().map(kind -> switch (kind) {
-            case ELECTION_TIMEOUT ->
-                new ElectionTimeout(timeoutNsMin, timeoutNsMax, random, nowNs);
+            case ELECTION_TIMEOUT -> new ElectionTimeout(timeoutNsMin,
+                    isSpread ? timeoutNsMax : timeoutNsMin, random, nowNs);
             case LEADER_CHECK ->
                 new LeaderCheck(checkIntervalNs, checkTimeoutNs, checkRetries, nowNs);
             case PHI -> new PhiAccrual(heartbeatNs, phiPauseNs, phiThreshold, nowNs);

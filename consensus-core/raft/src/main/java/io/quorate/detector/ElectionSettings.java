@@ -4,8 +4,8 @@ import io.quorate.Internal;
 import java.util.SplittableRandom;
 
 /**
- * The schedule of elections. Times are nanoseconds. {@link Kind#RANDOM} uses only the election
- * timeouts, the other values are for {@link Kind#BACK_OFF}.
+ * The schedule of elections. Times are nanoseconds, and only {@link Kind#BACK_OFF} uses them. The
+ * other kinds use the election timeouts.
  *
  * @param kind       the kind of schedule
  * @param initialNs  the limit of the first delay; more than 0
@@ -21,6 +21,10 @@ public record ElectionSettings(Kind kind, long initialNs, long backOffNs, long m
     public static final ElectionSettings RANDOM =
             new ElectionSettings(Kind.RANDOM, 100 * MS, 100 * MS, 10_000 * MS, 500 * MS);
 
+    /** The schedule that members use by default. */
+    public static final ElectionSettings RANKED = new ElectionSettings(Kind.RANKED,
+            RANDOM.initialNs, RANDOM.backOffNs, RANDOM.maxNs, RANDOM.durationNs);
+
     /** The kinds of schedules. */
     public enum Kind {
         /**
@@ -29,7 +33,12 @@ public record ElectionSettings(Kind kind, long initialNs, long backOffNs, long m
          */
         RANDOM("random"),
         /** As in Elasticsearch: a random delay whose limit grows with each election. */
-        BACK_OFF("back-off");
+        BACK_OFF("back-off"),
+        /**
+         * The followers suspect their leader after the shortest election timeout, and try in an
+         * order that they all know. If that round fails, they go on as with {@link #RANDOM}.
+         */
+        RANKED("ranked");
 
         private final String label;
 
@@ -68,7 +77,7 @@ public record ElectionSettings(Kind kind, long initialNs, long backOffNs, long m
     @Internal
     public ElectionSchedule schedule(final long minNs, final long maxNs, final long spreadNs,
             final SplittableRandom random) {
-        return kind == Kind.RANDOM ? new RandomTimeoutSchedule(minNs, maxNs, spreadNs, random)
-                : new LinearBackOffSchedule(this, random);
+        return kind == Kind.BACK_OFF ? new LinearBackOffSchedule(this, random)
+                : new RandomTimeoutSchedule(minNs, maxNs, spreadNs, random);
     }
 }

@@ -72,11 +72,14 @@ public final class ClusterFounding {
      * @return false if this member has a log, follows a leader or is no voter
      */
     public boolean order() {
-        if (state.lastIndex() > 0 || state.leaderId() != 0 || !election.mayLead()) {
+        final Candidacy.Obstacle obstacle =
+                election.candidacy.obstacle(RoleChangeReason.FORCED_BOOTSTRAP);
+        if (state.lastIndex() > 0 || state.leaderId() != 0
+                || obstacle != Candidacy.Obstacle.NONE && !obstacle.isDelay()) {
             return false;
         }
         guard.order();
-        if (election.stickiness.promiseLeftNs() <= 0) {
+        if (obstacle == Candidacy.Obstacle.NONE) {
             election.startPreVote(RoleChangeReason.FORCED_BOOTSTRAP);
         }
         return true;

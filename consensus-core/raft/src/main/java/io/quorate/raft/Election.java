@@ -16,15 +16,15 @@ import io.quorate.wire.VoteReply;
  *      +---- a leader, a newer term, or a refusal by a quorum ---- or no quorum --+
  * </pre>
  * A pre-vote comes first (thesis §9.6), so that a member raises its term only if it can win. All
- * decisions are made here. The extensions only delay or forbid a step: {@link LeaderStickiness},
- * {@link ElectionPriority}, {@link BootstrapGuard} and {@link VotesAfterLoss}.
+ * decisions are made here. The extensions only delay or forbid a step: {@link Candidacy}, {@link
+ * LeaderStickiness}, {@link BootstrapGuard} and {@link VotesAfterLoss}.
  */
 final class Election {
-    private static final int LAST_RESORT_TIMEOUTS = 3;     // as health.stand-after by default
-
     final ElectionTimer timer;
     final LeaderStickiness stickiness;
     final BootstrapGuard bootstrap;
+    final Candidacy candidacy;
+    final Resignation resignation;
     final VoteTally tally;
     final VoteReplyQueue replies;
     private final RaftState state;
@@ -32,8 +32,6 @@ final class Election {
     private final Follower follower;
     private final Leader leader;
     private final SnapshotReceiver snapshots;
-    private final long priorityDelayNs;   // long enough for a preferred member to start first
-    private final long lastResortNs;      // without a leader, until members of priority 0 start too
 
     private long leaderLosses;
     private int lostLeaderId;             // these four are the newest LeaderLoss, kept as fields
@@ -51,15 +49,13 @@ final class Election {
         timer = new ElectionTimer(state);
         stickiness = new LeaderStickiness(state, timer);
         bootstrap = new BootstrapGuard(state);
+        candidacy = new Candidacy(state, timer, stickiness, bootstrap, leader.stall);
+        resignation = new Resignation(state);
         tally = new VoteTally(state, bootstrap);
         replies = new VoteReplyQueue(state, stickiness, bootstrap);
-        final RaftConfig config = state.config;
-        priorityDelayNs = config.electionTimeoutNsMax() - config.electionTimeoutNsMin()
-                + config.heartbeatNs();
         if (state.membership.isVoter() && !ElectionPriority.hasOtherVoter(state)) {
             timer.expire();                           // a sole voter has no leader to wait for
         }
-        lastResortNs = LAST_RESORT_TIMEOUTS * config.electionTimeoutNsMax();
     }
 
     // ---- a follower waits for its leader --------------------------------------------------------
@@ -71,6 +67,17 @@ final class Election {
         bootstrap.onLeaderMessage(message);
     }
 
+    /** Handles the notice that member {@code id} has given up the leadership of this term. */
+    void onResignation(final int id) {
+        if (timer.hasLeaderResigned() || state.leaderId() != id && timer.watchedLeader() != id) {
+            return;
+        }
+        timer.onResignation(id);
+        if (state.role() == Role.FOLLOWER) {
+            stepDown(RoleChangeReason.LEADER_RESIGNED);
+        }
+    }
+
     /**
      * Advances the election timer and leader stickiness to the current time, taking this cycle's
      * heartbeats into account.
@@ -78,20 +85,20 @@ final class Election {
     void runTimer() {
         stickiness.onTime(timer.hasHeartbeat());
         timer.onTime();
+        if (timer.hasLeaderResigned()) {
+            stickiness.end();
+        }
     }
 
-    /** Starts a pre-vote if the timer has expired and no lease forbids it (thesis §6.4.1). */
+    /** Starts a pre-vote if the timer has expired and nothing stands in the way. */
     void startIfDue() {
         if (!timer.isElectionDue()) {
             return;
         }
-        final boolean mayStart = mayLead() && isWilling();
-        if (mayStart && state.nowNs() - dueNs() < 0) {
-            return;
-        }
-        if (mayStart && stickiness.promiseLeftNs() <= -timer.rankDelayNs()) {
+        final Candidacy.Obstacle obstacle = candidacy.obstacle(timeoutReason());
+        if (obstacle == Candidacy.Obstacle.NONE) {
             startPreVote(timeoutReason());
-        } else if (!state.membership.mayLead(state.commitIndex()) || !isWilling()) {
+        } else if (!obstacle.isDelay()) {
             timer.waitForLeader();
             stickiness.end();                         // the timer has just cleared its suspicion
             stepDown(timeoutReason());
@@ -110,35 +117,6 @@ final class Election {
     private boolean followsEndedProcess() {
         return timer.isLeaderGone() && state.leaderId() != 0
                 && state.leaderId() == timer.watchedLeader();
-    }
-
-    /** When this member starts an election if no leader appears; later for a low priority. */
-    long dueNs() {
-        return timer.deadlineNs() + (timer.isLeaderGone() ? 0
-                : ElectionPriority.delayNs(state.configuration(), state.id, priorityDelayNs));
-    }
-
-    /** Whether this member may lead: it is a voter, and its storage was not replaced. */
-    boolean mayLead() {
-        return state.membership.mayLead(state.commitIndex()) && !state.isDisplaced();
-    }
-
-    /** Whether this member's log, priority and health allow it to start an election now. */
-    private boolean isWilling() {
-        return !bootstrap.waitsForLog() && !letsAllOthersTry()
-                && ElectionPriority.isWilling(state, timer.leaderlessNs() >= lastResortNs);
-    }
-
-    /**
-     * Whether this member has given way as leader, and others may not have tried yet. One of
-     * priority 0 misses the leader, waits as the last resort, and then for its round and its turn.
-     * A member that gave way twice in a row also waits for those that gave way before it.
-     */
-    private boolean letsAllOthersTry() {
-        final int waits = leader.stall.hasJustFailedTwice() ? 3 : 2;
-        return leader.stall.forbidsLeading() && ElectionPriority.hasOtherVoter(state)
-                && timer.leaderlessNs() < waits * lastResortNs
-                        + state.configuration().members().size() * priorityDelayNs;
     }
 
     // ---- a candidate asks for votes -------------------------------------------------------------
@@ -169,7 +147,7 @@ final class Election {
         if (reply.term() > state.term() && !isPreVoteForNextTerm) {
             followTerm(reply.term(), 0);
         } else {
-            tally.record(reply, slot, timer.isLeaderGone());
+            tally.record(reply, slot, timer.isLeaderGone() || timer.hasLeaderResigned());
         }
     }
 
@@ -219,7 +197,7 @@ final class Election {
         }
         final VoteRefusal refusal = refusal(request);
         if (refusal == VoteRefusal.NONE && request.isPreVote()) {
-            yieldIfPreferred(request.from());
+            yieldTo(request.from());
         } else if (refusal == VoteRefusal.NONE) {
             timer.restart();
             if (state.votedFor() != request.from()) { // a write for each repetition would keep
@@ -268,15 +246,19 @@ final class Election {
     }
 
     /**
-     * Abandons this member's pre-vote if a preferred member is a candidate too, after the leader's
-     * process has ended. This avoids a split vote. It yields only once until a leader is known, as
-     * the other candidate may be unable to win.
+     * Lets a member go first that has just got this one's pre-vote, while the members take turns.
+     * That avoids a split vote, and loses no time to a log: the other's is at least as new. Of two
+     * pre-candidates, the preferred one goes on.
      */
-    private void yieldIfPreferred(final int otherId) {
-        if (state.role() == Role.PRE_CANDIDATE && timer.isLeaderGone()
-                && ElectionPriority.isPreferred(state.configuration(), otherId, state.id)
-                && timer.mayYield()) {
-            timer.yieldElection();
+    private void yieldTo(final int otherId) {
+        if (!timer.mayYieldTo(otherId)) {
+            return;
+        }
+        if (state.role() == Role.FOLLOWER) {
+            timer.yieldTurn();
+        } else if (state.role() == Role.PRE_CANDIDATE
+                && ElectionPriority.isPreferred(state.configuration(), otherId, state.id)) {
+            timer.yieldTurn();
             stepDown(RoleChangeReason.YIELDED);
         }
     }
@@ -301,6 +283,12 @@ final class Election {
         }
         return followsEndedProcess() ? RoleChangeReason.LEADER_PROCESS_ENDED
                 : RoleChangeReason.NEWER_TERM;
+    }
+
+    /** Makes this leader a follower, and lets the others know. */
+    void resign(final RoleChangeReason reason) {
+        stepDown(reason);
+        resignation.begin();
     }
 
     /** Makes this member a follower that knows no leader, in the same term. */

@@ -1,10 +1,8 @@
 package io.quorate.raft;
 
 /**
- * Lets priority and health delay an election, but never prevent one for good. They have no
- * influence on votes, so any voter can be elected. A member of priority 0 starts an election once
- * there has been no leader for long, because the newest entries may be in its log alone. An
- * unhealthy member does once the node calls it {@link Fitness#NEEDED}. Both hand leadership over at
+ * Orders the members by their priorities. These can delay an election (see {@link Candidacy}), but
+ * have no influence on votes, so any voter can be elected. A leader of priority 0 hands over at
  * once, see {@link PreferredLeaderPolicy}.
  */
 final class ElectionPriority {
@@ -20,12 +18,6 @@ final class ElectionPriority {
         return self == null ? 0 : rangeNs * votersAbove(configuration, self.priority(), id);
     }
 
-    /** Whether this member's health and priority let it start an election now. */
-    static boolean isWilling(final RaftState state, final boolean isLongWithoutLeader) {
-        return (state.fitness() != Fitness.UNFIT || !hasOtherVoter(state))
-                && (mayStartElection(state.configuration(), state.id) || isLongWithoutLeader);
-    }
-
     /** Whether this member is unhealthy or of priority 0, while there are other voters. */
     static boolean isLastResort(final RaftState state) {
         return hasOtherVoter(state) && (state.fitness() != Fitness.FIT
@@ -34,7 +26,7 @@ final class ElectionPriority {
 
     /**
      * Returns how many voters are preferred to member {@code id} as the next leader, not counting
-     * the dead leader {@code goneId}.
+     * the lost leader {@code goneId}.
      */
     static int rank(final Configuration configuration, final int id, final int goneId) {
         int rank = 0;

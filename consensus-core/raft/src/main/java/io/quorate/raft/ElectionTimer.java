@@ -1,6 +1,7 @@
 package io.quorate.raft;
 
 import io.quorate.detector.ElectionSchedule;
+import io.quorate.detector.ElectionSettings;
 import io.quorate.detector.FailureDetector;
 import java.util.SplittableRandom;
 
@@ -13,14 +14,17 @@ import java.util.SplittableRandom;
  *       ^                                                 |                     again after ^ |
  *       +------------------ a leader's heartbeat ---------+---------------------- a round --+-+
  * </pre>
+ * The delay is random, or the members take <i>turns</i> in the order of their rank. They take turns
+ * if the leader's process has ended, if it has resigned, and always with {@code election = ranked}.
  */
 final class ElectionTimer {
     private static final int ROUNDS_MAX = 20;    // doubles a slot to far more than a timeout
+    private static final int TURNS_PER_SLOT = 4; // the shortest turn still outlasts a time slice
 
     final FailureDetector detector;
     private final RaftState state;
     private final ElectionSchedule schedule;
-    private final long electionSlotNs;       // time in which one election surely ends
+    private final boolean isRanked;          // by the settings
     private boolean isWatchingLeader;        // a leader of this term; else it waits for one
     private long watchedTerm;
     private int watchedId;
@@ -30,9 +34,14 @@ final class ElectionTimer {
     private long establishedTerm;            // the last in which an entry was committed
     private boolean isConnectionLost;        // reported since the last onTime
     private boolean isLeaderGone;            // its process has ended, and it has not come back
-    private long rankDelayNs;                // time for the preferred members to start first
-    private int electionRounds;              // elections since the leader was gone, plus one
-    private boolean hasYielded;              // to a preferred member, since there was a leader
+    private long resignedTerm = -1;          // the newest whose leader has resigned
+    private boolean isResignationNew;        // received since the last onTime
+    private long roundTripNs;                // between the voters, as the newest leader told it
+    private boolean isTakingTurns;           // since the leader was lost
+    private boolean isDeadlineRanked;        // electionAtNs is a turn, and not a random time
+    private int rank;                        // how many members have their turns before this one
+    private int electionRounds;              // elections since the turns began, plus one
+    private boolean hasYielded;              // to another member, since there was a leader
     private boolean hasHeartbeat;            // received since the last onTime
     private boolean hasLeaderMessage;        // of any kind, received since the last onTime
     private long lastLeaderMessageNs;
@@ -45,10 +54,10 @@ final class ElectionTimer {
         final SplittableRandom random = new SplittableRandom(config.seed());
         final long minNs = config.electionTimeoutNsMin();
         final long maxNs = config.electionTimeoutNsMax();
-        detector = config.detection().detector().detector(config.heartbeatNs(), minNs, maxNs,
-                random, state.nowNs());
+        detector = config.detection().detector(config.heartbeatNs(), minNs, maxNs, random,
+                state.nowNs());
         schedule = config.detection().schedule(config.heartbeatNs(), minNs, maxNs, random);
-        electionSlotNs = config.electionSlotNs();
+        isRanked = config.detection().election().kind() == ElectionSettings.Kind.RANKED;
         leaderKnownNs = state.nowNs();
         waitForLeader();
     }
@@ -92,6 +101,23 @@ final class ElectionTimer {
         isConnectionLost = true;
     }
 
+    /** Records the round trip that the leader has measured. */
+    void onRoundTrip(final long ns) {
+        roundTripNs = ns;
+    }
+
+    /** Records that member {@code id}, the leader of this term, has given up. That is final. */
+    void onResignation(final int id) {
+        resignedTerm = state.term();
+        watchedId = id;
+        isResignationNew = state.role() == Role.FOLLOWER;
+    }
+
+    /** Whether the leader of this term has said that it has given up. */
+    boolean hasLeaderResigned() {
+        return resignedTerm == state.term();
+    }
+
     /**
      * Stops watching the old leader when a newer term begins. The election deadline is not
      * postponed by this.
@@ -102,6 +128,7 @@ final class ElectionTimer {
             final long roundEndsNs = state.nowNs() + schedule.roundNs();
             final long nextNs = detector.deadlineNs();
             electionAtNs = nextNs - roundEndsNs < 0 ? nextNs : roundEndsNs;
+            isDeadlineRanked = false;
         }
         isWatchingLeader = false;
     }
@@ -115,6 +142,7 @@ final class ElectionTimer {
     void waitForLeader() {
         isWatchingLeader = false;
         isLeaderSuspected = false;
+        isDeadlineRanked = false;
         electionAtNs = state.nowNs() + schedule.roundNs();
     }
 
@@ -137,29 +165,38 @@ final class ElectionTimer {
     void startElectionRound() {
         waitForLeader();
         if (isLeaderGone) {
-            final long endsNs = state.nowNs()
-                    + (electionSlotNs + 2 * rankDelayNs << electionRounds);
-            electionAtNs = endsNs - electionAtNs < 0 ? endsNs : electionAtNs;
+            endRoundByRank();
         }
     }
 
-    /**
-     * Whether this member may still yield its election to a preferred member. It may do so only
-     * once until there is a leader.
-     */
-    boolean mayYield() {
-        return !hasYielded;
+    private void endRoundByRank() {
+        final long slotNs = Math.max(state.config.electionSlotNs(), turnNs());
+        final long endsNs = state.nowNs() + (slotNs + 2 * rankDelayNs() << electionRounds);
+        electionAtNs = endsNs - electionAtNs < 0 ? endsNs : electionAtNs;
     }
 
-    /** Restarts the election timeout, so that a preferred member can finish its election. */
-    void yieldElection() {
+    /**
+     * Whether this member may let that one go first. It does so only once until there is a leader,
+     * and not for the lost leader, because a member that cannot receive asks for ever.
+     */
+    boolean mayYieldTo(final int id) {
+        return isTakingTurns && !hasYielded && id != watchedId;
+    }
+
+    /** Moves this member's turn to a time at which another's election has surely ended. */
+    void yieldTurn() {
         hasYielded = true;
-        startElectionRound();
+        if (state.role() != Role.FOLLOWER || isDeadlineRanked) {
+            isDeadlineRanked = true;
+            electionAtNs = state.nowNs() + schedule.roundNs();
+            endRoundByRank();
+        }
     }
 
     /** Resets the timer after this member has won an election. */
     void onElected() {
         isLeaderGone = false;
+        isTakingTurns = false;
         hasYielded = false;
     }
 
@@ -168,17 +205,23 @@ final class ElectionTimer {
         lastLeaderMessageNs = hasLeaderMessage ? state.nowNs() : lastLeaderMessageNs;
         leaderKnownNs = state.leaderId() == 0 ? leaderKnownNs : state.nowNs();
         hasLeaderMessage = false;
-        if (hasHeartbeat) {
+        final boolean wasWatching = isWatchingLeader;
+        if (isResignationNew && hasLeaderResigned()) {
+            waitForLeader();
+            suspectedNs = state.nowNs();
+            takeTurns();
+        } else if (hasHeartbeat) {
             watchLeader();
         } else if (isRestartDue) {
             waitForLeader();
         }
         hasHeartbeat = false;
         isRestartDue = false;
+        isResignationNew = false;
         if (isWatchingLeader) {
             final boolean wasSuspected = isLeaderSuspected;
             applyConnectionLoss();
-            updateSuspicion();
+            updateSuspicion(wasWatching);
             suspectedNs = isLeaderSuspected && !wasSuspected ? state.nowNs() : suspectedNs;
         }
         isConnectionLost = false;
@@ -201,15 +244,12 @@ final class ElectionTimer {
         }
         isLeaderSuspected &= isWatchingLeader && !isAnother;
         isLeaderGone = false;
+        isTakingTurns &= isLeaderSuspected;
         hasYielded = false;
         isWatchingLeader = true;
     }
 
-    /**
-     * Schedules an election if the leader's process has ended. All survivors learn of that at once,
-     * so each waits one time slot for every member preferred to it. That is faster than a random
-     * delay, and avoids split votes.
-     */
+    /** Begins the turns if the leader's process has ended. */
     private void applyConnectionLoss() {
         if (isConnectionLost) {
             detector.onConnectionLost(state.nowNs());
@@ -217,24 +257,45 @@ final class ElectionTimer {
         if (isConnectionLost && !isLeaderGone) {
             isLeaderGone = true;
             isLeaderSuspected = true;
-            electionRounds = 1;
-            rankDelayNs = electionSlotNs * ElectionPriority.rank(state.configuration(), state.id,
-                    state.leaderId());
-            electionAtNs = state.nowNs() + rankDelayNs;
+            takeTurns();
         }
     }
 
     /**
-     * Returns how long this member lets preferred members go first; 0 unless the leader's process
-     * is known to have ended.
+     * Schedules an election after one turn for each member that is preferred to this one. All lose
+     * their leader at about the same time, so that avoids a split vote without a random delay.
      */
+    private void takeTurns() {
+        isTakingTurns = true;
+        isDeadlineRanked = true;
+        electionRounds = 1;
+        rank = ElectionPriority.rank(state.configuration(), state.id, watchedId);
+        electionAtNs = state.nowNs() + rankDelayNs();
+    }
+
+    /**
+     * A turn is a little longer than a round trip. After the end of a process it is at least a
+     * slot, because the members learn of that at less equal times.
+     */
+    private long turnNs() {
+        final long shortestNs = state.config.electionSlotNs() / (isLeaderGone ? 1 : TURNS_PER_SLOT);
+        return Math.max(shortestNs,
+                Math.min(roundTripNs + roundTripNs / 4, state.config.electionTimeoutNsMin() / 2));
+    }
+
+    /** Returns how long this member lets preferred members go first; 0 unless they take turns. */
     long rankDelayNs() {
-        return isLeaderGone ? rankDelayNs : 0;
+        return isTakingTurns ? rank * turnNs() : 0;
+    }
+
+    /** Whether the deadline already lets the members of a higher priority go first. */
+    boolean isDeadlineRanked() {
+        return isDeadlineRanked || isLeaderGone;
     }
 
     /** The leader of this term whom the detector judges, also during a pre-vote; 0 for none. */
     int watchedLeader() {
-        return watchedTerm == state.term() ? watchedId : 0;
+        return watchedTerm == state.term() && !hasLeaderResigned() ? watchedId : 0;
     }
 
     /** Whether the process of the newest leader is known to have ended. */
@@ -242,11 +303,20 @@ final class ElectionTimer {
         return isLeaderGone;
     }
 
-    private void updateSuspicion() {
+    /**
+     * A leader that still sends can fail its checks. Then the suspicion outlasts this member's
+     * pre-vote, and the next one comes after a random delay, so that it can follow in between.
+     */
+    private void updateSuspicion(final boolean wasWatching) {
         final boolean wasSuspected = isLeaderSuspected;
         isLeaderSuspected = detector.isSuspicious(state.nowNs());
-        if (isLeaderSuspected && !wasSuspected) {
+        if (isLeaderSuspected && !wasSuspected && isRanked && wasWatching) {
+            takeTurns();
+        } else if (isLeaderSuspected && !wasSuspected) {
             electionAtNs = state.nowNs() + schedule.standDelayNs();
+        } else if (!isLeaderSuspected) {
+            isTakingTurns = false;
+            isDeadlineRanked = false;
         }
     }
 

@@ -33,6 +33,7 @@ final class Leader {
     private final SnapshotSender snapshots;
     private final long[] positions = new long[MemberSlots.CAPACITY];     // one per slot, reused
     private long heartbeatDueNs;
+    private long quorumLostNs;                                           // unless replies arrive
     private boolean hasAppendedNoOp;
     private boolean isHistoryDue;
     private boolean hasCommitted;                                        // an entry of its own term
@@ -65,6 +66,7 @@ final class Leader {
         clocks.begin();
         entries.begin();
         heartbeatDueNs = nowNs;
+        quorumLostNs = nowNs;
         hasAppendedNoOp = false;
         isHistoryDue = beginsHistory;
         hasCommitted = false;
@@ -211,6 +213,7 @@ final class Leader {
     private void confirmRounds() {
         for (final ReplicationProgress peer : tracker.peers()) {
             positions[peer.slot] = peer.acknowledgedRound();
+            peer.measureRoundTrip(state.nowNs());
         }
         positions[MemberSlots.SELF] = lease.rounds.newest();
         lease.onQuorumReached(state.membership.quorum().reached(positions),
@@ -227,7 +230,8 @@ final class Leader {
         if (state.damage.logIndex() > state.commitIndex()) {
             return RoleChangeReason.LOG_DAMAGED;
         }
-        if (nowNs - quorumContactNs(nowNs) > state.config.electionTimeoutNsMin()) {
+        quorumLostNs = quorumContactNs(nowNs) + state.config.electionTimeoutNsMin() + 1;
+        if (nowNs - quorumLostNs >= 0) {
             return RoleChangeReason.QUORUM_LOST;
         }
         appendFirstEntries();
@@ -259,6 +263,7 @@ final class Leader {
         }
         tracker.dropRemoved(nowNs);
         tracker.updateDegraded(nowNs);
+        tracker.announceRoundTrip();
         final int preferred = preferredLeader.transferTarget(nowNs, tracker.peers());
         if (preferred != 0) {
             transfer.begin(preferred, tracker.peers());
@@ -305,8 +310,10 @@ final class Leader {
         return sent + readRequests.emit(outbound) + transfer.emit(outbound);
     }
 
-    long heartbeatDueNs() {
-        return heartbeatDueNs;
+    /** When to call {@link #onTime} next if no message arrives before. */
+    long nextDueNs() {
+        return transfer.nextDueNs(quorumLostNs - heartbeatDueNs < 0 ? quorumLostNs
+                : heartbeatDueNs);
     }
 
     /** Ends the change of members and the snapshot transfers when this leader steps down. */

@@ -90,6 +90,7 @@ final class MessageRouter {
 
     private void onAppendEntries(final AppendEntries message) {
         if (isFromLeader(message, message.promiseNs()) && mayStore(message)) {
+            election.timer.onRoundTrip(message.roundTripNs());
             raft.troubles().onAppendEntries(message);
             raft.follower.onAppendEntries(message);
         }
@@ -111,7 +112,7 @@ final class MessageRouter {
 
     /**
      * Whether a message comes from the current leader, which this member then follows. An outdated
-     * leader is sent the newer term.
+     * leader is sent the newer term. Late messages of one that has resigned are dropped.
      */
     private boolean isFromLeader(final Message message, final long promiseNs) {
         final int slot = membership.senderSlot(message);
@@ -120,6 +121,9 @@ final class MessageRouter {
         }
         if (message.term() < state.term()) {
             staleLeaders[slot] = message.from();
+            return false;
+        }
+        if (message.term() == state.term() && election.timer.hasLeaderResigned()) {
             return false;
         }
         if (message.term() > state.term() || state.leaderId() != message.from()) {
@@ -167,15 +171,20 @@ final class MessageRouter {
     }
 
     private void onTimeoutNow(final TimeoutNow message) {
-        if (slotInTerm(message, message.from()) >= 0 && state.leaderId() == message.from()
-                && state.lastIndex() >= message.lastIndex()) {
+        if (slotInTerm(message, message.from()) < 0) {
+            return;
+        }
+        if (message.isResignation()) {
+            election.onResignation(message.from());
+        } else if (state.leaderId() == message.from() && state.lastIndex() >= message.lastIndex()) {
             raft.follower.majority.onAskedToLead();
             takeOverIfDue();
         }
     }
 
     private void takeOverIfDue() {
-        if (state.role() == Role.FOLLOWER && election.mayLead()
+        if (state.role() == Role.FOLLOWER
+                && election.candidacy.obstacle(RoleChangeReason.TRANSFER) == Candidacy.Obstacle.NONE
                 && raft.follower.majority.isTransferDue()) {
             election.startForTransfer();
         }

@@ -125,6 +125,18 @@ final class ProgressTracker {
         nameNextTroubled();
     }
 
+    /** Puts the longest round trip to a working voter into the messages to all peers. */
+    void announceRoundTrip() {
+        long longestNs = 0;
+        for (final ReplicationProgress peer : peers) {
+            if (state.membership.quorum().includes(peer.slot)
+                    && troubles[peer.slot] == MemberProblem.NONE) {
+                longestNs = Math.max(longestNs, peer.roundTripNs());
+            }
+        }
+        message.roundTripNs(longestNs);
+    }
+
     private MemberProblem trouble(final ReplicationProgress peer, final boolean isVoter,
             final boolean isSilent) {
         if (isSilent && state.membership.hasOtherStorage(peer.slot, peer.id)) {

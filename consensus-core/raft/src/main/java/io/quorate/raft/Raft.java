@@ -238,7 +238,7 @@ public final class Raft {
             case LEADER -> {
                 final RoleChangeReason reason = leader.onTime(nowNs);
                 if (reason != null) {
-                    election.stepDown(reason);
+                    election.resign(reason);
                 }
             }
             case PRE_CANDIDATE, CANDIDATE -> election.countVotes();
@@ -266,17 +266,18 @@ public final class Raft {
                     + compaction.receiver.emit(outbound) + reads.requester.emit(outbound);
         };
         return ofRole + election.replies.emit(outbound) + router.emitToStaleLeaders(outbound)
-                + checks.emit(outbound) + election.bootstrap.emit(outbound);
+                + checks.emit(outbound) + election.bootstrap.emit(outbound)
+                + election.resignation.emit(outbound);
     }
 
     /** When to call {@link #onTime} next if no message arrives before. */
     public long nextDeadlineNs() {
         return switch (state.role()) {
-            case LEADER -> leader.transfer.nextDueNs(leader.heartbeatDueNs());
+            case LEADER -> leader.nextDueNs();
             case PRE_CANDIDATE, CANDIDATE ->
                 election.tally.nextDueNs(election.timer.deadlineNs());
-            case FOLLOWER -> election.bootstrap.nextDueNs(
-                    reads.requester.nextDueNs(election.timer.nextDueNs(election.dueNs())));
+            case FOLLOWER -> election.resignation.nextDueNs(election.bootstrap.nextDueNs(reads
+                    .requester.nextDueNs(election.timer.nextDueNs(election.candidacy.dueNs()))));
         };
     }
 

@@ -128,9 +128,7 @@ public record RaftConfig(long clusterId, int self, Configuration configuration,
         return promiseNs / 100 * leasePercent;
     }
 
-    /**
-     * The time slot that each member gets for its election after the leader's process has ended.
-     */
+    /** The time in which an election on a local network surely ends. */
     long electionSlotNs() {
         return Math.min(ELECTION_SLOT_NS_MAX, electionTimeoutNsMin / ELECTION_SLOTS);
     }

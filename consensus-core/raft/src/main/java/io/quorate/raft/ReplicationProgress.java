@@ -28,6 +28,7 @@ final class ReplicationProgress {
 
     /** Heartbeat rounds without progress after which entries in flight are checked for loss. */
     private static final int IDLE_ROUNDS_MAX = 2;
+    private static final int ROUND_TRIP_SMOOTHING = 8;
 
     final int id;
     final int slot;
@@ -48,6 +49,8 @@ final class ReplicationProgress {
     private boolean isHeartbeatDue;
     private long acknowledgedRound;
     private long contactNs;           // when its newest acknowledged round was sent
+    private long measuredNs;          // the contact whose round trip was measured last
+    private long roundTripNs;         // 0 before the first
     private int incarnation;          // of the peer's storage; 0 before its first reply
     private long firstRound;          // replies to earlier rounds are of an older storage
     private long identity;            // of the peer's storage; 0 while unknown
@@ -72,6 +75,8 @@ final class ReplicationProgress {
         agreedIndex = 0;
         acknowledgedRound = 0;
         contactNs = nowNs;
+        measuredNs = nowNs;
+        roundTripNs = 0;
         incarnation = 0;
         firstRound = fromRound;
         identity = Configuration.UNBOUND;
@@ -291,6 +296,23 @@ final class ReplicationProgress {
         if (sentNs - contactNs > 0) {
             contactNs = sentNs;
         }
+    }
+
+    /**
+     * Measures the round that was acknowledged in this cycle, if any. The estimate falls at once
+     * and rises slowly, so that a pause of either member hardly changes it.
+     */
+    void measureRoundTrip(final long nowNs) {
+        if (measuredNs != contactNs) {
+            measuredNs = contactNs;
+            final long tookNs = nowNs - contactNs;
+            roundTripNs = roundTripNs == 0 ? tookNs
+                    : Math.min(tookNs, roundTripNs + (tookNs - roundTripNs) / ROUND_TRIP_SMOOTHING);
+        }
+    }
+
+    long roundTripNs() {
+        return roundTripNs;
     }
 
     /** The newest round that the peer has acknowledged in this term; 0 before the first. */

@@ -18,6 +18,8 @@ public enum RoleChangeReason {
     LEADER_SILENT,
     /** The leader's host has reported that the leader's process has ended. */
     LEADER_PROCESS_ENDED,
+    /** The leader has said that it has stepped down. */
+    LEADER_RESIGNED,
     /** The election timeout has passed while no leader was known. */
     ELECTION_TIMEOUT,
     /** An operator has ordered the member to found the cluster. */

@@ -59,8 +59,8 @@ final class VoteTally {
      * Records a voter's answer. A voter that refuses only for a while is asked again after that
      * time.
      *
-     * @param isLeaderGone whether the leader's process has ended; the voter is then asked again
-     *                     sooner
+     * @param isLeaderGone whether the leader is known to have ended or resigned; the voter is about
+     *                     to learn that too, and is asked again sooner
      */
     void record(final VoteReply reply, final int slot, final boolean isLeaderGone) {
         if (isStale(reply, slot)) {

@@ -15,7 +15,7 @@
  * <p><b>Where each rule is implemented</b> (section of the paper; "t" marks the thesis):
  * <pre>
  *   5.1           terms of received messages      MessageRouter
- *   5.2, 9.6t     elections and pre-vote          Election
+ *   5.2, 9.6t     elections and pre-vote          Election, Candidacy
  *   5.2           election timer, health checks   ElectionTimer, PeerHealthChecks
  *   5.3           entries accepted, conflicts     Follower, ReceivedEntries
  *   5.3           entries sent, flow control      Leader, EntrySender, ReplicationProgress
@@ -25,7 +25,7 @@
  *   4.2.1t        learners catch up               LearnerCatchUp
  *   4.2.3t        leader stickiness               LeaderStickiness
  *   3.10t         leadership transfer, priority   LeadershipTransfer, PreferredLeaderPolicy
- *   6.2t, 6.4.1t  check-quorum, leader lease      Leader, LeaderLease
+ *   6.2t, 6.4.1t  check-quorum, leader lease      Leader, LeaderLease, Resignation
  *   6.4t          linearizable reads              Reads, ReadIndexRequester, ReadIndexResponder
  *   7             snapshots                       SnapshotSender, SnapshotReceiver, Compaction
  * </pre>
@@ -55,8 +55,8 @@
  * ({@code EntrySender}). Sending whole windows made the slowest commits of others about twenty
  * times slower. Twice the incoming rate lets the peer catch up at any load.
  *
- * <p><b>Priority and health never prevent a leader.</b> Priorities delay a candidate by whole
- * election timeouts; voters do not know them. A member of priority 0, or an unhealthy one, starts
+ * <p><b>Priority and health never prevent a leader.</b> Priorities delay a candidate by turns or
+ * whole timeouts; voters do not know them. A member of priority 0, or an unhealthy one, starts
  * an election as a last resort when no leader was known for several election timeouts, because it
  * may be the only one with the newest committed entry. It takes no commands until it has
  * transferred leadership, or until half the shortest election timeout has passed without another

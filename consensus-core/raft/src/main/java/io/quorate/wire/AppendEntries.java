@@ -1,5 +1,7 @@
 package io.quorate.wire;
 
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
 import io.quorate.Internal;
 
 /**
@@ -26,6 +28,8 @@ public final class AppendEntries extends Message {
     private static final int STARVED = 2;                // older builds read it as BEHIND
     private static final int TROUBLE_SHIFT = 6;          // two flags
     private static final int TAG_SHIFT = 8;              // the flags' higher byte
+    private static final int ROUND_TRIP = 10;            // two bytes that the header leaves free
+    private static final long ROUND_TRIP_UNIT_NS = 1_000_000;
     private static final int PREV_INDEX = 48;
     private static final int PREV_TERM = 56;
     private static final int COMMIT_INDEX = 64;
@@ -67,6 +71,21 @@ public final class AppendEntries extends Message {
      */
     public long promiseNs() {
         return getLong(PROMISE_NS);
+    }
+
+    /**
+     * The leader's longest round trip to a voter, in whole milliseconds; 0 from older builds. The
+     * followers space their elections by it.
+     */
+    public long roundTripNs() {
+        return buffer().getShort(ROUND_TRIP, LITTLE_ENDIAN) * ROUND_TRIP_UNIT_NS;
+    }
+
+    /** Sets {@link #roundTripNs()}. */
+    public AppendEntries roundTripNs(final long ns) {
+        buffer().putShort(ROUND_TRIP, (short) Math.min(ns / ROUND_TRIP_UNIT_NS, Short.MAX_VALUE),
+                LITTLE_ENDIAN);
+        return this;
     }
 
     /** Whether the leader knows of a voter that is silent or behind. */

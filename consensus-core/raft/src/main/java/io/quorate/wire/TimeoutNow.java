@@ -4,7 +4,8 @@ import io.quorate.Internal;
 
 /**
  * A leader's request that the receiver start an election at once and take over (thesis §3.10). The
- * leader gives up its lease for the rest of the term.
+ * leader gives up its lease for the rest of the term. As a <i>resignation</i>, it goes to all
+ * members instead, and says that the leader has stepped down without choosing a successor.
  * <pre>
  *  0                40               48               56
  *  +----------------+----------------+----------------+
@@ -14,7 +15,11 @@ import io.quorate.Internal;
  */
 @Internal
 public final class TimeoutNow extends Message {
+    /** The first wire version that has resignations. */
+    public static final int RESIGNATION_VERSION = 7;
+
     static final int LENGTH_FIXED = 56;
+    private static final int RESIGNATION = 1;
     private static final int LAST_INDEX = 48;
 
     /** Creates a flyweight that wraps received frames. */
@@ -33,6 +38,18 @@ public final class TimeoutNow extends Message {
      */
     public long lastIndex() {
         return getLong(LAST_INDEX);
+    }
+
+    /** Whether the sender has stepped down, and asks nobody in particular to take over. */
+    public boolean isResignation() {
+        return flag(RESIGNATION);
+    }
+
+    /** Makes this a resignation, which older builds drop. */
+    public TimeoutNow resignation() {
+        putFlag(RESIGNATION, true);
+        version(RESIGNATION_VERSION);
+        return this;
     }
 
     /** Sets the term. */

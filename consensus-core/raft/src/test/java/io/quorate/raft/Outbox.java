@@ -72,7 +72,8 @@ final class Outbox implements Outbound {
                 case MessageType.CHECK -> "check " + read(new Check()).number();
                 case MessageType.CHECK_REPLY -> "check " + read(new CheckReply()).number()
                         + (read(new CheckReply()).isGood() ? " good" : " rejected");
-                default -> "timeout now term=" + read(new TimeoutNow()).term();
+                default -> (read(new TimeoutNow()).isResignation() ? "resigned" : "timeout now")
+                        + " term=" + read(new TimeoutNow()).term();
             };
         }
 

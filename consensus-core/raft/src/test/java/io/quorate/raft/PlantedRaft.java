@@ -92,7 +92,7 @@ public final class PlantedRaft {
 
     /** A member of priority 0 never starts an election, even if there is no leader. */
     public static void vetoesItself(final Raft raft) {
-        PlantedFields.set(raft.election, "lastResortNs", Long.MAX_VALUE);
+        PlantedFields.set(raft.election.candidacy, "lastResortNs", Long.MAX_VALUE);
     }
 
     /** A recovery leaves a member at priority 0, so that it starts no election. */

@@ -192,7 +192,7 @@ public abstract class GoldenContract {
             final CompletableFuture<Void> upgraded = member.node().upgrade();
             member.runUntil(upgraded::isDone);
             upgraded.join();
-            assertEquals(7, hardStateVersion());
+            assertEquals(8, hardStateVersion());
 
             final long upgradeIndex = member.node().counters().get(NodeCounter.COMMIT_INDEX);
             member.put(1, GoldenMember.KEYS);
@@ -217,7 +217,7 @@ public abstract class GoldenContract {
             final CompletableFuture<Void> upgraded = member.node().upgrade();
             member.runUntil(upgraded::isDone);
             upgraded.join();
-            assertEquals(7, hardStateVersion());
+            assertEquals(8, hardStateVersion());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.Tag;
@@ -63,16 +64,20 @@ class EmbeddedSimulationTest {
 
     @Test
     void aDetectorOfOnesOwnDecidesWhenMembersSuspectTheirLeader() {
-        final Supplier<Simulation> simulation = () -> Simulation.of(5).nodes(5).minutes(1);
+        final long seed = LongStream.range(8, 108)
+                .filter(each -> staysWithoutLeader(each, Careless.class.getName())).findFirst()
+                .orElseThrow();
 
-        assertTrue(suspicions(simulation.get().detector(Careless.class.getName()))
-                < suspicions(simulation.get().detector("election-timeout")) / 2);
+        assertFalse(staysWithoutLeader(seed, "election-timeout"));
     }
 
-    private static long suspicions(final Simulation simulation) {
-        final long[] count = {0};
-        simulation.trace(line -> count[0] += line.contains(" is CANDIDATE ") ? 1 : 0).run();
-        return count[0];
+    private static boolean staysWithoutLeader(final long seed, final String detector) {
+        try {
+            Simulation.of(seed).nodes(5).minutes(1).detector(detector).run();
+            return false;
+        } catch (final SimulationFailure failure) {
+            return failure.getMessage().contains("I13");
+        }
     }
 
     @Test

@@ -24,9 +24,10 @@ import java.util.stream.DoubleStream;
  * @param fixed       what each election takes besides, such as writing a vote to the disk.
  * @param network     between the members. With one, {@link PairwiseElections} draws the times, and
  *                    {@code latency} is its mean.
+ * @param isRanked    whether the members take turns, instead of waiting for random times.
  */
 public record ElectionModel(int nodes, int survivors, double timeoutMin, double timeoutMax,
-        double heartbeat, double latency, double fixed, Network network) {
+        double heartbeat, double latency, double fixed, Network network, boolean isRanked) {
     /** One way between two members of one machine. */
     public static final double LOOPBACK_MS = 0.05;
 
@@ -34,13 +35,14 @@ public record ElectionModel(int nodes, int survivors, double timeoutMin, double 
     private static final double SPLIT_VOTE_MAX = 0.999;
     private static final Set<String> SILENCES = Set.of("crash", "pause", "partition", "one-way");
     private static final Map<String, String> BY_SILENCE = Map.of(
-            "detector", "election-timeout", "election", "random", "evidence", "timeout");
+            "detector", "election-timeout", "evidence", "timeout");
 
     /** The model of the thesis itself, with one latency for all pairs. */
     public ElectionModel(final int nodes, final int survivors, final double timeoutMin,
             final double timeoutMax, final double heartbeat, final double latency,
             final double fixed) {
-        this(nodes, survivors, timeoutMin, timeoutMax, heartbeat, latency, fixed, Network.NONE);
+        this(nodes, survivors, timeoutMin, timeoutMax, heartbeat, latency, fixed, Network.NONE,
+                false);
     }
 
     /**
@@ -58,7 +60,7 @@ public record ElectionModel(int nodes, int survivors, double timeoutMin, double 
         return Network.of(params).map(network -> new ElectionModel(nodes, nodes - 1,
                 Double.parseDouble(min), Double.parseDouble(max), heartbeatOf(params),
                 LOOPBACK_MS + network.links(nodes).stream().mapToLong(Link::meanOneWayNs).average()
-                        .orElse(0) / 1e6, 0, network))
+                        .orElse(0) / 1e6, 0, network, "ranked".equals(params.get("election"))))
                 .filter(model -> model.splitVote() < SPLIT_VOTE_MAX);
     }
 
@@ -72,6 +74,7 @@ public record ElectionModel(int nodes, int survivors, double timeoutMin, double 
     private static boolean isTimed(final Map<String, String> params) {
         return !params.getOrDefault("cause", "crash").equals("cold-start")
                 && SILENCES.contains(params.getOrDefault("fault", "crash"))
+                && !"back-off".equals(params.get("election"))
                 && BY_SILENCE.entrySet().stream().allMatch(one ->
                         params.getOrDefault(one.getKey(), one.getValue()).equals(one.getValue()));
     }
@@ -91,6 +94,9 @@ public record ElectionModel(int nodes, int survivors, double timeoutMin, double 
      * request reaches them.
      */
     public double splitVote() {
+        if (isRanked) {
+            return 0;
+        }
         final double reached = timeoutMax > timeoutMin
                 ? Math.min(1, latency / (timeoutMax - timeoutMin)) : 1;
         double split = 0;
@@ -119,7 +125,7 @@ public record ElectionModel(int nodes, int survivors, double timeoutMin, double 
 
     /** The expected time from the crash until the new leader's first message. */
     public double expected() {
-        if (!network.isNone()) {
+        if (isRanked || !network.isNone()) {
             return Arrays.stream(sample()).average().orElseThrow();
         }
         final double round = timeoutMin + (timeoutMax - timeoutMin) / (survivors + 1) + latency;
@@ -128,7 +134,7 @@ public record ElectionModel(int nodes, int survivors, double timeoutMin, double 
 
     /** Draws the times of that many elections from the model, in ascending order. */
     public double[] sample(final int elections, final long seed) {
-        if (!network.isNone()) {
+        if (isRanked || !network.isNone()) {
             return DoubleStream.generate(new PairwiseElections(this, seed)::next).limit(elections)
                     .sorted().toArray();
         }

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
  * Draws elections by the reasoning of the Raft thesis (9.1 to 9.3), with a latency for each pair of
  * members. A member becomes a candidate unless another's request reaches it first, and then it
  * votes for that one. The pre-vote (9.6) puts each candidacy off by a round trip to a majority.
+ * With ranked elections, the survivor with the lowest id starts at the shortest timeout, and wins.
  *
  * <p>Each winner is the next to crash, as in the benchmarks, so well placed members lead more
  * often. Jitter counts with its mean, and loss not at all. Times are milliseconds from the crash.
@@ -46,7 +47,11 @@ final class PairwiseElections {
         final double lastHeartbeat = -model.heartbeat() * random.nextDouble();
         survivors().forEach(member -> timerStart[member] = lastHeartbeat + oneWay[leader][member]);
         for (int round = 0; round < ROUNDS_MAX; round++) {
-            vote();
+            if (model.isRanked()) {
+                voteForFirst();
+            } else {
+                vote();
+            }
             for (final int member : survivors().toArray()) {
                 final double elected = candidacy[member]
                         + majorityRoundTrip(member, voter -> votedFor[voter] == member);
@@ -59,6 +64,13 @@ final class PairwiseElections {
             }
         }
         return timerStart[survivors().findFirst().orElseThrow()];
+    }
+
+    private void voteForFirst() {
+        final int first = survivors().findFirst().orElseThrow();
+        Arrays.fill(votedFor, first);
+        candidacy[first] =
+                timerStart[first] + model.timeoutMin() + majorityRoundTrip(first, voter -> true);
     }
 
     /** Plays one round. Each member's timer starts again when it votes, for itself or another. */

@@ -15,15 +15,16 @@ import java.util.stream.IntStream;
  * @param timeoutMin the shortest election timeout
  * @param checks     how followers check the leader
  * @param roundTrip  between members; the first answer after a pause takes that long too
+ * @param isRanked   whether the first follower starts an election as soon as it suspects the leader
  */
 public record PauseTolerance(int nodes, double heartbeat, double timeoutMin, LeaderChecks checks,
-        double roundTrip) {
+        double roundTrip, boolean isRanked) {
     private static final int PHASES = 100;               // of the check interval, to average over
 
-    /** The tolerance of members that are next to each other. */
+    /** The tolerance of members that are next to each other, and wait for random times. */
     public PauseTolerance(final int nodes, final double heartbeat, final double timeoutMin,
             final LeaderChecks checks) {
-        this(nodes, heartbeat, timeoutMin, checks, 0);
+        this(nodes, heartbeat, timeoutMin, checks, 0, false);
     }
 
     /** Returns the probability of an election after a pause that starts at a random moment. */
@@ -45,7 +46,8 @@ public record PauseTolerance(int nodes, double heartbeat, double timeoutMin, Lea
         }
         return IntStream.range(0, PHASES)
                 .mapToDouble(phase -> lateMs - checks.intervalMs() * (phase + 0.5) / PHASES)
-                .filter(leftMs -> leftMs > 0).map(this::startsElection).sum() / PHASES;
+                .filter(leftMs -> leftMs > 0).map(leftMs -> isRanked ? 1 : startsElection(leftMs))
+                .sum() / PHASES;
     }
 
     /**

@@ -60,6 +60,15 @@ class ElectionModelTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"3, 0, 475.3", "7, 0, 475.3", "5, 70, 685.3"})
+    void aRankedElectionTakesTheShortestTimeoutAndThreeRoundTrips(final String nodes,
+            final String roundTrip, final double expected) {
+        assertEquals(expected, ElectionModel.of(Map.of("electionTimeoutMinMs", "500",
+                "electionTimeoutMaxMs", "1000", "heartbeatMs", "50", "election", "ranked",
+                "nodes", nodes, "roundTripMs", roundTrip)).orElseThrow().expected(), 0.5);
+    }
+
+    @ParameterizedTest
     @CsvSource({"50, 0, false", "51, 0, true", "60, 30, false", "100, 30, true"})
     void thereIsNoModelWhereEveryVoteWouldSplit(final String max, final String roundTrip,
             final boolean hasModel) {

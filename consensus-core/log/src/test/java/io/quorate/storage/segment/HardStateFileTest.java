@@ -103,7 +103,7 @@ class HardStateFileTest {
         whole[SLOT + 7] = HardState.NEWEST_VERSION + 1;
         Files.write(file, whole);
         final StorageException refusal = assertThrows(StorageException.class, this::open);
-        assertTrue(refusal.getMessage().contains("newer version of Quorate, with format 8"),
+        assertTrue(refusal.getMessage().contains("newer version of Quorate, with format 9"),
                 refusal.getMessage());
         assertEquals(0, Arrays.compare(whole, Files.readAllBytes(file)));
     }
@@ -134,9 +134,10 @@ class HardStateFileTest {
             Await.until("the second mark", () -> votes.markUpgraded(6));
             assertTrue(votes.markUpgraded(5));
             assertEquals(List.of(7, 7), versions(Files.readAllBytes(file)));
-            assertThrows(IllegalArgumentException.class, () -> votes.markUpgraded(7));
+            Await.until("the third mark", () -> votes.markUpgraded(7));
+            assertThrows(IllegalArgumentException.class, () -> votes.markUpgraded(8));
         }
-        assertEquals(List.of(7, 7), versions(store(durability, 10)));
+        assertEquals(List.of(8, 8), versions(store(durability, 10)));
         assertTerm(10);
     }
 

@@ -62,9 +62,9 @@ public final class Settings {
                     + " It must be shorter than the election timeout.");
     public static final Setting<Range> ELECTION_TIMEOUT = new Setting<>("election-timeout",
             "MIN..MAX, each up to 10min", "500ms..1s", "How long a member waits for a message"
-                    + " before it suspects that the leader has failed. Each wait is chosen at"
-                    + " random between MIN and MAX. The default tolerates nine lost heartbeats, or"
-                    + " a pause of half a second.", Range::parse);
+                    + " before it suspects that the leader has failed. `election` decides"
+                    + " whether that is MIN or a random time up to MAX. The default tolerates"
+                    + " nine lost heartbeats, or a pause of half a second.", Range::parse);
     static final Setting<String> DETECTOR = new Setting<>("detector",
             "election-timeout or leader-check or phi or rtt or a class, or any(a,b)",
             "election-timeout", "How a member decides that its leader has failed. A class is the"
@@ -101,9 +101,11 @@ public final class Settings {
     static final Setting<Long> RTT_LOSSES = Setting.number("rtt.losses", 0, 1000, "3",
             "For `rtt`: how many heartbeats in a row may be lost before the leader is suspected.");
     static final Setting<ElectionSettings.Kind> ELECTION = Setting.choice("election",
-            ElectionSettings.Kind.values(), ElectionSettings.Kind::label, "random", "How long a"
-                    + " member waits before each attempt to be elected. `random` picks a time from"
-                    + " the range of `election-timeout`. `back-off` picks a random time below a"
+            ElectionSettings.Kind.values(), ElectionSettings.Kind::label, "ranked", "When a"
+                    + " member tries to be elected. With `ranked`, the followers take turns as soon"
+                    + " as they suspect the leader, by priority and then by id. If that fails, they"
+                    + " go on as with `random`, which picks each wait from the range of"
+                    + " `election-timeout`. `back-off` picks a random time below a"
                     + " limit that grows with each failed round, as in Elasticsearch.");
     static final Setting<Long> ELECTION_INITIAL = Setting.duration("election.initial", "1ms",
             "10min", "100ms", "For `back-off`: the limit of the wait in the first round.");

@@ -89,6 +89,7 @@ final class LeadershipChangeLogger {
             case LEADER_SILENT -> LazyLogSink.join("it was silent for ",
                     TimeUnit.NANOSECONDS.toMillis(loss.silentNs()), " ms");
             case LEADER_PROCESS_ENDED -> "its process ended";
+            case LEADER_RESIGNED -> "it gave up";
             case QUORUM_LOST -> "it had no contact with a majority";
             case REPLICATION_STALLED -> "no majority received its entries";
             case LOG_DAMAGED -> "its log was found damaged";

@@ -33,7 +33,7 @@ final class PreVoteChecker {
             } else if (request.term() > terms[node.id()]) {
                 stands(node, request);
             }
-        } else if (message instanceof TimeoutNow) {
+        } else if (message instanceof TimeoutNow request && !request.isResignation()) {
             asked[to] = Math.max(asked[to], message.term() + 1);
         } else if (message instanceof VoteReply reply && reply.isPreVote() && reply.isGranted()
                 && reply.electionNumber() == elections[to]) {

@@ -135,8 +135,9 @@ class SimulatedTransport implements Transport {
         } else if (message instanceof ClientReply reply) {
             sim.note(Event.SEND, node, "ClientReply outcome=%d index=%d number=%d", to,
                     reply.outcome(), reply.index(), reply.correlation());
-        } else if (message instanceof TimeoutNow) {
-            sim.note(Event.SEND, node, "TimeoutNow term=%d", to, message.term(), 0, 0);
+        } else if (message instanceof TimeoutNow request) {
+            sim.note(Event.SEND, node, request.isResignation() ? "Resignation term=%d"
+                    : "TimeoutNow term=%d", to, message.term(), 0, 0);
         } else if (message instanceof AddressReport report) {
             sim.note(Event.SEND, node, "AddressReport host=%d asked=%d recorded=%d", to,
                     hosts.get(to), report.number() == AddressReport.UNASKED ? 0 : 1,

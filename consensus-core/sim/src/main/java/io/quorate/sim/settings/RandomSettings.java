@@ -90,7 +90,7 @@ public final class RandomSettings {
     private static ElectionSettings drawElection(final SeededRandom random,
             final RunParameters.Cluster cluster) {
         if (random.chance(0.7)) {
-            return ElectionSettings.RANDOM;
+            return random.chance(0.6) ? ElectionSettings.RANKED : ElectionSettings.RANDOM;
         }
         return new ElectionSettings(ElectionSettings.Kind.BACK_OFF, cluster.heartbeatNs(),
                 random.logUniform(1, cluster.heartbeatNs()), cluster.electionNsMax(),
