@@ -70,8 +70,8 @@ record ElectionModeComparison(int elections, int hours, long seed, Consumer<Stri
         final TextTable table = new TextTable().left("disturbance").left("election")
                 .right("timeout").right("needless / h").right("p50").right("p99");
         for (final Disturbance by : List.of(new Disturbance("pauses", 0, PAUSES_NS, 150, 500),
-                new Disturbance("10 % loss", 0.1, new long[] {1}, 150),
-                new Disturbance("30 % loss", 0.3, new long[] {1}, 300))) {
+                new Disturbance("20 % loss", 0.2, new long[] {1}, 225),
+                new Disturbance("30 % loss", 0.3, new long[] {1}, 325))) {
             progress.accept("watching: " + by.label);
             for (final int timeoutMs : by.timeoutsMs) {
                 final int ofRandom = needless(ElectionSettings.RANDOM, by, timeoutMs);

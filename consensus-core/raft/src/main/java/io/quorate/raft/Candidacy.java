@@ -73,18 +73,27 @@ final class Candidacy {
         } else if (!ElectionPriority.mayStartElection(state.configuration(), state.id)
                 && timer.leaderlessNs() < lastResortNs) {
             return Obstacle.PRIORITY_ZERO;
-        } else if (state.nowNs() - dueNs() < 0) {
+        } else if (state.nowNs() - turnNs() < 0) {
             return Obstacle.OTHERS_FIRST;
-        } else if (stickiness.promiseLeftNs() > -timer.rankDelayNs()) {
-            return Obstacle.PROMISE;                  // the turns begin anew when it has ended
+        } else if (state.nowNs() - releaseNs() < 0) {
+            return Obstacle.PROMISE;
         }
         return Obstacle.NONE;
     }
 
-    /** When this member starts an election if no leader appears; later for a low priority. */
+    /** When the timer has expired, and the obstacles that are delays have ended. */
     long dueNs() {
-        return timer.deadlineNs() + (timer.isDeadlineRanked() ? 0
+        return turnNs() - releaseNs() > 0 ? turnNs() : releaseNs();
+    }
+
+    private long turnNs() {
+        return timer.deadlineNs() + (timer.isTakingTurns() ? 0
                 : ElectionPriority.delayNs(state.configuration(), state.id, priorityDelayNs));
+    }
+
+    /** All promises end together, so the turns begin anew then. */
+    private long releaseNs() {
+        return state.nowNs() + stickiness.promiseLeftNs() + timer.rankDelayNs();
     }
 
     private boolean hasOtherVoter() {

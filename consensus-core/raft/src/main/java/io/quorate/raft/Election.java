@@ -161,6 +161,7 @@ final class Election {
         } else if (bootstrap.waitsForLog()) {
             stepDown(RoleChangeReason.LOG_EXISTS);
         } else if (tally.isLost()) {
+            timer.onRoundFailed();
             stepDown(RoleChangeReason.VOTES_REFUSED);
         } else if (tally.isWon(timer.leaderlessNs()) && state.role() == Role.PRE_CANDIDATE) {
             timer.startElectionRound();
@@ -170,6 +171,7 @@ final class Election {
         } else if (timer.isElectionDue() && !state.isHardStateDurable()) {
             timer.startElectionRound();               // it has asked nobody yet
         } else if (timer.isElectionDue()) {
+            timer.onRoundFailed();
             timer.startElection();
             becomeCandidate(Role.PRE_CANDIDATE, RoleChangeReason.ELECTION_TIMEOUT);
         }

@@ -36,9 +36,8 @@ final class ElectionTimer {
     private boolean isLeaderGone;            // its process has ended, and it has not come back
     private long resignedTerm = -1;          // the newest whose leader has resigned
     private boolean isResignationNew;        // received since the last onTime
-    private long roundTripNs;                // between the voters, as the newest leader told it
-    private boolean isTakingTurns;           // since the leader was lost
-    private boolean isDeadlineRanked;        // electionAtNs is a turn, and not a random time
+    private long roundTripNs;                // to a quorum, as the newest leader told it
+    private boolean isTakingTurns;           // from the loss of a leader until a round has failed
     private int rank;                        // how many members have their turns before this one
     private int electionRounds;              // elections since the turns began, plus one
     private boolean hasYielded;              // to another member, since there was a leader
@@ -128,7 +127,9 @@ final class ElectionTimer {
             final long roundEndsNs = state.nowNs() + schedule.roundNs();
             final long nextNs = detector.deadlineNs();
             electionAtNs = nextNs - roundEndsNs < 0 ? nextNs : roundEndsNs;
-            isDeadlineRanked = false;
+            if (isRanked) {
+                takeTurns(electionAtNs);             // the others may have the same deadline
+            }
         }
         isWatchingLeader = false;
     }
@@ -142,7 +143,6 @@ final class ElectionTimer {
     void waitForLeader() {
         isWatchingLeader = false;
         isLeaderSuspected = false;
-        isDeadlineRanked = false;
         electionAtNs = state.nowNs() + schedule.roundNs();
     }
 
@@ -165,14 +165,14 @@ final class ElectionTimer {
     void startElectionRound() {
         waitForLeader();
         if (isLeaderGone) {
-            endRoundByRank();
+            final long endsNs = state.nowNs() + (slotNs() + 2 * rankDelayNs() << electionRounds);
+            electionAtNs = endsNs - electionAtNs < 0 ? endsNs : electionAtNs;
         }
     }
 
-    private void endRoundByRank() {
-        final long slotNs = Math.max(state.config.electionSlotNs(), turnNs());
-        final long endsNs = state.nowNs() + (slotNs + 2 * rankDelayNs() << electionRounds);
-        electionAtNs = endsNs - electionAtNs < 0 ? endsNs : electionAtNs;
+    /** Leaves the next elections to chance, unless the leader's process is known to have ended. */
+    void onRoundFailed() {
+        isTakingTurns = isLeaderGone;
     }
 
     /**
@@ -180,17 +180,14 @@ final class ElectionTimer {
      * and not for the lost leader, because a member that cannot receive asks for ever.
      */
     boolean mayYieldTo(final int id) {
-        return isTakingTurns && !hasYielded && id != watchedId;
+        final boolean isOrdered = isTakingTurns || isRanked && state.role() == Role.PRE_CANDIDATE;
+        return isOrdered && !hasYielded && id != watchedId;
     }
 
-    /** Moves this member's turn to a time at which another's election has surely ended. */
+    /** Begins the turns anew after one slot, in which another member can finish its election. */
     void yieldTurn() {
         hasYielded = true;
-        if (state.role() != Role.FOLLOWER || isDeadlineRanked) {
-            isDeadlineRanked = true;
-            electionAtNs = state.nowNs() + schedule.roundNs();
-            endRoundByRank();
-        }
+        electionAtNs = state.nowNs() + slotNs() + rankDelayNs();
     }
 
     /** Resets the timer after this member has won an election. */
@@ -209,7 +206,7 @@ final class ElectionTimer {
         if (isResignationNew && hasLeaderResigned()) {
             waitForLeader();
             suspectedNs = state.nowNs();
-            takeTurns();
+            takeTurns(state.nowNs());
         } else if (hasHeartbeat) {
             watchLeader();
         } else if (isRestartDue) {
@@ -257,7 +254,7 @@ final class ElectionTimer {
         if (isConnectionLost && !isLeaderGone) {
             isLeaderGone = true;
             isLeaderSuspected = true;
-            takeTurns();
+            takeTurns(state.nowNs());
         }
     }
 
@@ -265,17 +262,21 @@ final class ElectionTimer {
      * Schedules an election after one turn for each member that is preferred to this one. All lose
      * their leader at about the same time, so that avoids a split vote without a random delay.
      */
-    private void takeTurns() {
+    private void takeTurns(final long fromNs) {
         isTakingTurns = true;
-        isDeadlineRanked = true;
         electionRounds = 1;
         rank = ElectionPriority.rank(state.configuration(), state.id, watchedId);
-        electionAtNs = state.nowNs() + rankDelayNs();
+        electionAtNs = fromNs + rankDelayNs();
+    }
+
+    /** The time from a granted pre-vote until the request for the vote has surely come. */
+    private long slotNs() {
+        return Math.max(state.config.electionSlotNs(), turnNs());
     }
 
     /**
-     * A turn is a little longer than a round trip. After the end of a process it is at least a
-     * slot, because the members learn of that at less equal times.
+     * A turn is a little longer than a round trip. After the end of a process it is at least the
+     * slot of a local network, because the members learn of that at less equal times.
      */
     private long turnNs() {
         final long shortestNs = state.config.electionSlotNs() / (isLeaderGone ? 1 : TURNS_PER_SLOT);
@@ -288,9 +289,9 @@ final class ElectionTimer {
         return isTakingTurns ? rank * turnNs() : 0;
     }
 
-    /** Whether the deadline already lets the members of a higher priority go first. */
-    boolean isDeadlineRanked() {
-        return isDeadlineRanked || isLeaderGone;
+    /** Whether the members take turns, which already lets a higher priority go first. */
+    boolean isTakingTurns() {
+        return isTakingTurns;
     }
 
     /** The leader of this term whom the detector judges, also during a pre-vote; 0 for none. */
@@ -311,12 +312,11 @@ final class ElectionTimer {
         final boolean wasSuspected = isLeaderSuspected;
         isLeaderSuspected = detector.isSuspicious(state.nowNs());
         if (isLeaderSuspected && !wasSuspected && isRanked && wasWatching) {
-            takeTurns();
+            takeTurns(state.nowNs());
         } else if (isLeaderSuspected && !wasSuspected) {
             electionAtNs = state.nowNs() + schedule.standDelayNs();
         } else if (!isLeaderSuspected) {
             isTakingTurns = false;
-            isDeadlineRanked = false;
         }
     }
 

@@ -125,16 +125,9 @@ final class ProgressTracker {
         nameNextTroubled();
     }
 
-    /** Puts the longest round trip to a working voter into the messages to all peers. */
-    void announceRoundTrip() {
-        long longestNs = 0;
-        for (final ReplicationProgress peer : peers) {
-            if (state.membership.quorum().includes(peer.slot)
-                    && troubles[peer.slot] == MemberProblem.NONE) {
-                longestNs = Math.max(longestNs, peer.roundTripNs());
-            }
-        }
-        message.roundTripNs(longestNs);
+    /** Sets the round trip that the messages to all peers announce. */
+    void announceRoundTrip(final long ns) {
+        message.roundTripNs(ns);
     }
 
     private MemberProblem trouble(final ReplicationProgress peer, final boolean isVoter,

@@ -74,7 +74,7 @@ public final class AppendEntries extends Message {
     }
 
     /**
-     * The leader's longest round trip to a voter, in whole milliseconds; 0 from older builds. The
+     * The leader's round trip to a quorum, in whole milliseconds; 0 from older builds. The
      * followers space their elections by it.
      */
     public long roundTripNs() {

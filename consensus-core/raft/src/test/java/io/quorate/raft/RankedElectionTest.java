@@ -83,11 +83,19 @@ class RankedElectionTest {
     }
 
     @Test
+    void aFollowerThatHasLongBeenAskingLetsTheFirstGoFirst() {
+        final TestCluster cluster = cluster(3);
+        cluster.cut(1, 3);
+        cluster.run(10 * TIMEOUT_MAX).isolate(1);
+        assertLeadsAfterOneVote(2, cluster.run(TIMEOUT_MIN + 2 * MS));
+    }
+
+    @Test
     void aFirstFollowerThatCannotReceiveDelaysTheOthersOnlyOnce() {
         final TestCluster cluster = cluster(5);
         cluster.isolate(1);
         IntStream.rangeClosed(3, 5).forEach(id -> cluster.cut(id, 2));
-        assertLeadsAfterOneVote(3, cluster.run(2 * TIMEOUT_MIN));
+        assertLeadsAfterOneVote(3, cluster.run(TIMEOUT_MIN + 6 * TURN));
     }
 
     @ParameterizedTest
@@ -99,6 +107,16 @@ class RankedElectionTest {
         cluster.runUntil("suspicion", () -> IntStream.of(2, 3).allMatch(
                 id -> cluster.member(id).raft().status().leaderSuspectedNs() > beforeNs));
         assertLeadsAfterOneVote(2, cluster.run(MS).run(TIMEOUT_MIN));
+    }
+
+    @Test
+    void followersThatLearnOfANewerTermWithoutALeaderTakeTurnsToo() {
+        final TestCluster cluster = cluster(3);
+        cluster.isolate(1);
+        IntStream.of(2, 3).forEach(id -> cluster.member(id).onAppendReply(1, 2, 0));
+
+        assertEquals(2, cluster.run(TIMEOUT_MIN + MS).leader().id);
+        assertEquals(3, cluster.leader().raft().term());
     }
 
     @Test

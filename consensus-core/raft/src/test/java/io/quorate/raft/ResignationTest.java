@@ -6,6 +6,7 @@ import static io.quorate.raft.TestMember.TIMEOUT_MAX;
 import static io.quorate.raft.TestMember.TIMEOUT_MIN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.wire.TimeoutNow;
 import java.util.List;
@@ -61,6 +62,8 @@ class ResignationTest {
     void aLeaseIsWaitedOut() {
         final TestCluster cluster = resigned(TimeoutNow.RESIGNATION_VERSION, TIMEOUT_MIN);
         assertNull(cluster.run(TIMEOUT_MIN - 2 * HEARTBEAT).leader());
+        assertTrue(cluster.member(2).raft().nextDeadlineNs() > cluster.member(2).nowNs(),
+                "it can sleep meanwhile");
         assertEquals(List.of(2), cluster.run(2 * HEARTBEAT + MS).leaders());
     }
 
