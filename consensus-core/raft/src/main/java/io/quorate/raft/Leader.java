@@ -267,7 +267,6 @@ final class Leader {
         final int preferred = preferredLeader.transferTarget(nowNs, tracker.peers());
         if (preferred != 0) {
             transfer.begin(preferred, tracker.peers());
-            transfer.onTime(nowNs);                  // starts its timeout in this cycle
         }
     }
 

@@ -31,7 +31,6 @@ final class LeadershipTransfer {
     private ReplicationProgress target;
     private long attempts;
     private long term;
-    private boolean isTimerStarted;                            // at the first onTime after begin
     private boolean isRequestSent;
     private boolean hasSteppedDown;
     private long endsNs;
@@ -68,7 +67,8 @@ final class LeadershipTransfer {
         target = to;
         candidates = id == 0 ? peers : NOBODY;
         term = state.term();
-        isTimerStarted = false;
+        endsNs = state.nowNs() + timeoutNs;
+        sendDueNs = state.nowNs();
         isRequestSent = false;
         hasSteppedDown = false;
         return ++attempts;
@@ -152,11 +152,6 @@ final class LeadershipTransfer {
         if (outcome != TransferOutcome.UNDER_WAY) {
             return;
         }
-        if (!isTimerStarted) {
-            isTimerStarted = true;
-            endsNs = nowNs + timeoutNs;
-            sendDueNs = nowNs;
-        }
         if (isStillLeading()) {
             replaceUnfitTarget(nowNs);
             final boolean isOver = nowNs - endsNs >= 0 || !remainsVoter(target);
@@ -199,7 +194,7 @@ final class LeadershipTransfer {
     }
 
     int emit(final Outbound outbound) {
-        final boolean isDue = isUnderWay() && isTimerStarted && state.nowNs() - sendDueNs >= 0
+        final boolean isDue = isUnderWay() && state.nowNs() - sendDueNs >= 0
                 && target.matchIndex() == state.lastIndex();
         if (!isDue) {
             return 0;
@@ -219,7 +214,7 @@ final class LeadershipTransfer {
      * whichever is earlier.
      */
     long nextDueNs(final long otherwiseNs) {
-        return outcome == TransferOutcome.UNDER_WAY && isTimerStarted && endsNs - otherwiseNs < 0
-                ? endsNs : otherwiseNs;
+        return outcome == TransferOutcome.UNDER_WAY && endsNs - otherwiseNs < 0 ? endsNs
+                : otherwiseNs;
     }
 }

@@ -128,10 +128,8 @@ public final class Raft {
         return state.role() == Role.LEADER ? leader.transfer(toId) : NOT_LEADER;
     }
 
-    /**
-     * Starts the timeout of a new leadership transfer at {@code nowNs}, without waiting for the
-     * next duty cycle.
-     */
+    /** @deprecated {@link #transfer} starts its timeout itself, at the time of this duty cycle */
+    @Deprecated
     public void startTransferTimer(final long nowNs) {
         leader.transfer.onTime(nowNs);
     }

@@ -92,7 +92,6 @@ final class HealthyLeaderPolicy {
 
     private int transfer(final long nowNs) {
         final boolean isBegun = raft.transfer(ANYBODY) > 0;
-        raft.startTransferTimer(nowNs);
         mayTransferNs = nowNs + (isBegun ? quietNs : retryNs);
         transfers += isBegun ? 1 : 0;
         return isBegun ? 1 : 0;
