@@ -122,7 +122,7 @@ public enum Fault {
     DIFFERING_FILES(0.15),
     /** A copy of a member ran beside it, at an address of its own. */
     CLONE(0.15),
-    /** The production client had commands executed over the simulated network. */
+    /** The production client had commands executed over connections that break and stall. */
     CLIENT(0.3),
     /** A standalone member paused or stopped while empty members that list it ran beside it. */
     EMPTY_BESIDE_OLD(0.08),

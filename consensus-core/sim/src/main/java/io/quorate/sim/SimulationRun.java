@@ -141,9 +141,6 @@ final class SimulationRun {
         final SessionClients sessions =
                 new SessionClients(sim, checks.replies, faults, randomOf(SESSIONS), workload);
         sim.clients.addAll(List.of(load, readers, sessions));
-        if (sim.has(Fault.CLIENT)) {
-            new SimulatedClient(sim, checks.replies, workload).begin();
-        }
         sim.createNodes(random);
         final DiskReplacements losses = new DiskReplacements(sim);
         final RollingUpgrade upgrade = new RollingUpgrade(sim);
@@ -168,11 +165,12 @@ final class SimulationRun {
         new DiskRollbacks(sim, checks.commitment, losses).begin();
         moves.begin();
         upgrade.begin();
-        sim.time.runUntil(simulation.minutes * 60L * RunParameters.SECONDS);
+        final SimulatedClient client = new SimulatedClient(sim, checks.replies, workload);
+        client.runUntil(simulation.minutes * 60L * RunParameters.SECONDS);
 
         moves.end();
         upgrade.end();
-        new LivenessChecker(sim, checks, churn, healing, load, losses, sessions)
+        new LivenessChecker(sim, checks, churn, healing, load, losses, sessions, client)
                 .run(moves, faults.slowRestores, outages);
         sessions.check();
         checks.typedCommands.check();

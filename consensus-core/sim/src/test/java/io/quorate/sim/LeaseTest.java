@@ -24,6 +24,9 @@ class LeaseTest {
                 Simulation.of(seed).minutes(1).leases(BEYOND_PPM)    // such clocks break dates too
                         .without(Fault.LONG_OUTAGE, Fault.QUIET_HOURS).run();
             } catch (final SimulationFailure failure) {
+                if (failure.sentence().startsWith("I11 reads: a BOUNDED read")) {
+                    continue;                                        // those need good clocks too
+                }
                 assertTrue(failure.sentence().startsWith("I11 reads: a LEASE read"),
                         failure.sentence());
                 System.out.println("found by seed " + seed + ": " + failure.sentence());

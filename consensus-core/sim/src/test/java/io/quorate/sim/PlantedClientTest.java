@@ -1,6 +1,7 @@
 package io.quorate.sim;
 
 import io.quorate.PlantedFields;
+import io.quorate.client.QuorateClient;
 import io.quorate.port.ForwardingLog;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.LogStorage;
@@ -10,6 +11,7 @@ import io.quorate.raft.Role;
 import io.quorate.sim.cluster.PlantedBug;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.wire.EntryType;
+import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.Tag;
@@ -26,17 +28,44 @@ class PlantedClientTest {
     @Test
     void aCommandWithoutAnAnswerThatCountsAsNotExecutedIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("I12 .* (outcome|and again) .*", seed -> Simulation.of(seed)
-                .nodes(1).minutes(1).with(Fault.CLIENT).plant(new MessageForger() {
-                    @Override
-                    void onCycle(final SimulatedNode node) {
-                        final Object talk =
-                                PlantedFields.get(node.sim().clients.get(node.sim()
-                                .clients.size() - 1), "client.agent.connection");
-                        if ((boolean) PlantedFields.get(talk, "session.isEnded")) {
-                            trustSilence((Object[]) PlantedFields.get(talk, "window.calls"));
-                        }
+                .nodes(1).minutes(1).with(Fault.CLIENT).plant(inClient(connection -> {
+                    if ((boolean) PlantedFields.get(connection, "session.isEnded")) {
+                        trustSilence((Object[]) PlantedFields.get(connection, "window.calls"));
                     }
-                }));
+                })));
+    }
+
+    /** Changes the {@code ClusterConnection} of each client before each of its cycles. */
+    private static PlantedBug inClient(final Consumer<Object> change) {
+        return new PlantedBug() {
+            @Override
+            public void onClientCycle(final QuorateClient client) {
+                change.accept(PlantedFields.get(client, "agent.connection"));
+            }
+        };
+    }
+
+    @Test
+    void aClientThatNeverLeavesASilentMemberIsFound(final TestInfo test) {
+        final long forEverNs = Long.MAX_VALUE / 16;
+        new BugHunt(test).assertFound("I15 .*", inClient(connection -> {
+            final Object old = PlantedFields.get(connection, "settings");
+            PlantedFields.set(connection, "settings", PlantedFields.make(old,
+                    PlantedFields.get(old, "clusterId"), PlantedFields.get(old, "members"),
+                    PlantedFields.get(old, "window"), forEverNs, forEverNs, 1L, 1L, 1L, true));
+        }));
+    }
+
+    @Test
+    void aClientThatIgnoresTheNoticeOfANewLeaderIsFound(final TestInfo test) {
+        new BugHunt(test).assertFound("I15 .* silent leader.*", inClient(
+                connection -> PlantedFields.set(connection, "announcedTerm", Long.MAX_VALUE)));
+    }
+
+    @Test
+    void aClientThatSendsNoReadIsFound(final TestInfo test) {
+        new BugHunt(test).assertFound("I15 .*", inClient(
+                connection -> PlantedFields.set(connection, "sessionless.window.readsMax", 0)));
     }
 
     private static void trustSilence(final Object[] calls) {

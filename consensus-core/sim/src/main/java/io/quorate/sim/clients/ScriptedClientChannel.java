@@ -1,14 +1,19 @@
 package io.quorate.sim.clients;
 
+import io.quorate.client.Channel;
 import io.quorate.client.LocalReply;
 import io.quorate.node.Answer;
 import io.quorate.node.Outcome;
 import io.quorate.sim.Rehearsal;
 import io.quorate.sim.checks.ReplyChecker;
+import io.quorate.sim.cluster.SimulatedClientGroup;
 import io.quorate.sim.cluster.SimulatedNetwork.ExtraDelay;
+import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.faults.ObservedStateMachine;
 import io.quorate.wire.ClientRequest;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import org.agrona.DirectBuffer;
@@ -19,16 +24,19 @@ import org.agrona.concurrent.UnsafeBuffer;
  * member that is down or paused is silent. Checks that each command is executed once, at the index
  * of its answer (I12).
  */
-public final class ScriptedClientChannel extends SimulatedClientChannel {
+public final class ScriptedClientChannel implements Channel, SimulatedClientGroup {
     private static final int SEQ_BITS = 24;
 
+    private final SimulationContext sim;
     private final ReplyChecker replies;
     private final long delayNs;
     private final Map<Long, Long> numbers = new HashMap<>();     // by the request's correlation
+    private final Deque<LocalReply> arrived = new ArrayDeque<>();
+    private long announcedTerm;
 
     ScriptedClientChannel(final SimulationContext sim, final ReplyChecker replies,
             final long delayNs) {
-        super(sim);
+        this.sim = sim;
         this.replies = replies;
         this.delayNs = delayNs;
     }
@@ -50,14 +58,69 @@ public final class ScriptedClientChannel extends SimulatedClientChannel {
         return true;
     }
 
-    @Override
-    void carryBack(final int member, final Answer answer) {
+    private void carryBack(final int member, final Answer answer) {
         final Long number = numbers.get(answer.correlationId());
         if (answer.outcome() == Outcome.COMMITTED && number != null) {
             replies.checkIndex(number, answer);
         }
         final LocalReply reply = new LocalReply().keep(answer);
         sim.time.after(delayNs + sim.network.extraDelay.ns(member, ExtraDelay.CLIENT, 0),
-                () -> receive(reply));
+                () -> arrived.add(reply));
+    }
+
+    /** Delivers a request after a delay, if the member's process runs by then. */
+    private void carry(final int member, final ClientRequest request, final DirectBuffer body,
+            final long delayNs) {
+        final ClientRequest copy = ClientRequest.allocated()     // the client reuses its own
+                .kind(request.kind(), request.level()).correlation(request.correlation())
+                .session(request.session()).seq(request.seq(), request.firstOutstanding());
+        sim.time.after(delayNs, () -> {
+            final SimulatedNode node = sim.node(member);
+            if (node.isUp()) {
+                node.submitter(this).submit(copy, body, 0, body.capacity());
+                node.wakeSoon();
+            }
+        });
+    }
+
+    @Override
+    public void onAnswer(final SimulatedNode node, final Answer answer) {
+        if (!node.agent().isStopped()) {                 // the dead say nothing
+            carryBack(node.id(), answer);
+        }
+    }
+
+    @Override
+    public int poll(final ReplyHandler to) {
+        announce();
+        int heard = 0;
+        while (!arrived.isEmpty()) {
+            arrived.remove().tell(to);
+            heard++;
+        }
+        return heard;
+    }
+
+    /** Sends the notice that a new leader sends its clients on a network. */
+    private void announce() {
+        for (final SimulatedNode node : sim.nodes) {
+            if (node.isLeader() && !node.isPaused() && node.raft().term() > announcedTerm) {
+                announcedTerm = node.raft().term();
+                final LocalReply notice = new LocalReply().keepNotice(node.id(), announcedTerm);
+                sim.time.after(sim.conditions.network().delayNs()
+                        + sim.network.extraDelay.ns(node.id(), ExtraDelay.CLIENT, 0),
+                        () -> arrived.add(notice));
+            }
+        }
+    }
+
+    @Override
+    public boolean isGone(final int member) {
+        return sim.links.isGone(member);
+    }
+
+    @Override
+    public void close() {
+        arrived.clear();
     }
 }

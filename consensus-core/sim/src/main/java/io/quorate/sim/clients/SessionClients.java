@@ -39,7 +39,7 @@ public final class SessionClients implements SimulatedClientGroup {
     private static final long SILENCE_NS = 12 * RunParameters.SECONDS;
 
     /**
-     * Returns the session limits of a run. If the production client takes part, they allow a
+     * Returns the session limits of a run. If the production client has faults, they allow a
      * session for every client.
      */
     public static SessionLimits limits(final FaultSwitches faults) {

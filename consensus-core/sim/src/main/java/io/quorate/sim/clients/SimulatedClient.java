@@ -1,144 +1,264 @@
 package io.quorate.sim.clients;
 
-import io.quorate.client.LocalReply;
-import io.quorate.client.QuorateClient;
-import io.quorate.node.Answer;
+import io.quorate.client.AdminClient;
+import io.quorate.client.ClientException;
 import io.quorate.node.Outcome;
+import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
 import io.quorate.sim.Fault;
 import io.quorate.sim.checks.ReplyChecker;
+import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.events.RuleViolation;
 import io.quorate.sim.faults.ObservedStateMachine;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
-import io.quorate.wire.ClientRequest;
-import java.time.Duration;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /**
- * The production client, and the network between it and the members: requests and answers are lost,
- * a connection takes nothing for a moment, and the client stands still for longer than its session
- * lasts. Each command is executed once at most, and once if the client says so (I12).
+ * An application and an operator who share the production client. Each command is executed once at
+ * most, and once if the client says so (I12). Every call ends, and new calls succeed once the
+ * client reaches a working majority (I15).
+ *
+ * <p>With {@link Fault#CLIENT}, its connections break, stall and lose frames, and the client stands
+ * still for longer than its session lasts.
  */
-public final class SimulatedClient extends SimulatedClientChannel {
+public final class SimulatedClient {
+    /** Response timeouts for a call to succeed: these, and two for each member. */
+    private static final int RESPONSES_MAX = 8;
+    /** Call timeouts for an operator's request, whose last attempt has several calls. */
+    private static final int OPERATOR_CALLS_MAX = 5;
     /** Its commands are numbered from here on, so that nobody else's are taken for them. */
     private static final long FIRST_NUMBER = 1L << 40;
-    private static final int WINDOW = 8;
-    private static final long POLL_NS = 5 * RunParameters.MILLIS;
     private static final long SILENCE_NS = 12 * RunParameters.SECONDS;
+    private static final long FOR_EVER_NS = 1_000_000 * RunParameters.SECONDS;
+    private static final byte[] NO_QUERY = {};
 
+    private final SimulationContext sim;
     private final ReplyChecker replies;
     private final SeededRandom random;
     private final Workload workload;
-    private final QuorateClient client;
+    private final ClientProcess process;
+    private final long responseNs;
     private int submitted;
-    private long refusesUntilNs;
-    private long silentUntilNs;
-    private boolean isDeaf;                              // what arrives while it is silent is lost
     private int open;
-    private RuleViolation violation;                     // seen in a callback; null for none
+    private long newestSeen;                             // the index of its newest command
+
+    /** Ends an operator's request that is still under way when the faults end. */
+    private static final class TimeIsUp extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
 
     public SimulatedClient(final SimulationContext sim, final ReplyChecker replies,
             final Workload workload) {
-        super(sim);
+        this.sim = sim;
         this.replies = replies;
         this.workload = workload;
         random = sim.faults.random(Fault.CLIENT);
-        final var builder = QuorateClient.builder(RunParameters.CLUSTER_ID).window(WINDOW)
-                .callTimeout(Duration.ofSeconds(random.logUniform(2, 60)))
-                .responseTimeout(Duration.ofNanos(2 * sim.cluster.electionNsMax()));
-        for (int id = 1; id <= sim.cluster.nodes(); id++) {
-            builder.member(id, "");
+        responseNs = 2 * sim.cluster.electionNsMax();
+        process = new ClientProcess(sim, random.fork(), responseNs,
+                random.logUniform(2 * responseNs, 60 * responseNs));
+    }
+
+    // ---- during the faults ----------------------------------------------------------------------
+
+    /** Runs the whole simulation until that time, because an operator's requests block. */
+    public void runUntil(final long endNs) {
+        sim.repeat(random, RunParameters.SECONDS / 2, this::call);
+        if (sim.has(Fault.CLIENT)) {
+            process.transport.lose(random.chance(0.5) ? sim.conditions.network().loss() : 0);
+            sim.repeat(random, 2 * responseNs, this::strike);
         }
-        client = builder.connect(this, sim.time::nowNs);
+        try {
+            while (true) {
+                sim.time.runUntil(Math.min(endNs,
+                        sim.time.nowNs() + random.exponential(10 * RunParameters.SECONDS)));
+                operate(endNs);
+            }
+        } catch (final TimeIsUp e) {
+            process.heal();
+        }
     }
 
-    /** Joins the clients of the run; no node may have started yet. */
-    public void begin() {
-        sim.clients.add(this);
-        sim.time.after(POLL_NS, this::work);
-    }
-
-    private void work() {
-        if (sim.isHealed) {
+    private void call() {
+        if (process.isPaused()) {
             return;
         }
-        final boolean isSubmitting = open < WINDOW && random.chance(0.05);
-        if (isSubmitting) {
-            for (int left = 1 + random.below(WINDOW - open); left > 0; left--) {
-                submit();
+        for (int left = random.below(ClientProcess.WINDOW); left >= 0
+                && open < 2 * ClientProcess.WINDOW; left--) {
+            if (random.chance(0.6)) {
+                submit(outcome -> {});
+            } else {
+                read(process, ReadLevel.values()[random.below(ReadLevel.values().length)],
+                        outcome -> {});
             }
         }
-        client.doWork();
-        if (violation != null) {
-            throw violation;
-        }
         // Silence right after it has sent commands leaves them executed and unanswered.
-        final boolean isSilent = random.chance(isSubmitting ? 0.1 : open == 0 ? 0.0005 : 0.002);
-        if (isSilent) {
-            silentUntilNs = sim.time.nowNs() + SILENCE_NS;
-            isDeaf = random.chance(0.5);
+        if (sim.has(Fault.CLIENT) && random.chance(0.1)) {
+            process.pause(SILENCE_NS);
+            if (random.chance(0.5)) {
+                sim.time.after(responseNs, () -> sim.nodes
+                        .forEach(node -> process.transport.breakConnection(node.id())));
+            }
         }
-        sim.time.after(isSilent ? SILENCE_NS : open == 0 ? 10 * POLL_NS : POLL_NS, this::work);
     }
 
-    private void submit() {
+    private void strike() {
+        final int member = sim.anyNode(random).id();
+        if (random.chance(0.5)) {
+            process.transport.breakConnection(member);
+        } else {
+            process.transport.stall(member, random.logUniform(responseNs / 100, 4 * responseNs));
+        }
+    }
+
+    private void operate(final long endNs) {
+        final long limitNs = OPERATOR_CALLS_MAX * process.callNs;
+        final long[] beganNs = {sim.time.nowNs()};
+        final AdminClient admin = new AdminClient(process.client, () -> {
+            if (!sim.time.next(endNs)) {
+                throw new TimeIsUp();
+            }
+            beganNs[0] = process.isPaused() ? sim.time.nowNs() : beganNs[0];
+            if (sim.time.nowNs() - beganNs[0] > limitNs) {
+                throw new RuleViolation("I15 calls: an operator's request has not ended within {}"
+                        + " call timeouts: {}", OPERATOR_CALLS_MAX, sim.describe());
+            }
+        });
+        try {
+            if (sim.has(Fault.CLIENT) && random.chance(0.5)) {
+                admin.transfer(0);
+            } else {
+                admin.change(UnaryOperator.identity());
+            }
+        } catch (final ClientException | IllegalStateException refusedOrInDoubt) {
+            sim.announce(0, "an operator's request has failed", 0);
+        }
+    }
+
+    private void submit(final Consumer<Outcome> onEnd) {
         final long number = -(FIRST_NUMBER + submitted++);
+        final ClientProcess.Call call = process.begin("a command");
         open++;
-        client.submit(ObservedStateMachine.numbered(number, workload.harmless(random)).byteArray(),
-                reply -> onReply(number, reply));
+        process.client.submit(
+                ObservedStateMachine.numbered(number, workload.harmless(random)).byteArray(),
+                reply -> {
+                    open--;
+                    call.hasEnded = true;
+                    checkCommand(number, reply);
+                    onEnd.accept(reply.outcome());
+                });
     }
 
-    /** Checks a reply, and keeps a violation for later: the client ignores what callbacks throw. */
-    private void onReply(final long number, final Reply reply) {
-        open--;
+    private void checkCommand(final long number, final Reply reply) {
         final long executedAt = replies.appliedAt(number);
         final Outcome outcome = reply.outcome();
-        sim.countIf(Fault.CLIENT, outcome.isDone());
+        sim.countIf(Fault.CLIENT, outcome.isDone() && sim.has(Fault.CLIENT));
+        newestSeen = Math.max(newestSeen, outcome.isDone() ? executedAt : 0);
         if (outcome != Outcome.INDETERMINATE && outcome.isDone() != (executedAt != 0)) {
-            violation = new RuleViolation("I12 exactly once: the client got the outcome {} for its"
-                    + " command {}, which was {}", outcome, number,
-                    executedAt == 0 ? "never executed" : "executed at " + executedAt);
+            process.report(new RuleViolation("I12 exactly once: the client got the outcome {} for"
+                    + " its command {}, which was {}", outcome, number,
+                    executedAt == 0 ? "never executed" : "executed at " + executedAt));
         }
     }
 
-    // ---- the network ----------------------------------------------------------------------------
-
-    @Override
-    public boolean send(final int member, final ClientRequest request, final DirectBuffer body,
-            final int offset, final int length) {
-        final boolean isBack = sim.time.nowNs() - silentUntilNs < RunParameters.SECONDS;
-        if (random.chance(isBack ? 0.2 : 0.02)) {
-            refusesUntilNs = sim.time.nowNs() + random.logUniform(POLL_NS, RunParameters.SECONDS);
-        }
-        if (refusesUntilNs > sim.time.nowNs()) {
-            return false;
-        }
-        if (random.chance(sim.conditions.network().loss())) {
-            return true;
-        }
-        final UnsafeBuffer bytes = new UnsafeBuffer(new byte[length]);
-        bytes.putBytes(0, body, offset, length);
-        carry(member, request, bytes, delayNs());
-        return true;
+    private void read(final ClientProcess by, final ReadLevel level,
+            final Consumer<Outcome> onEnd) {
+        final long mustSee = level == ReadLevel.LINEARIZABLE ? newestSeen : 0;
+        final ClientProcess.Call call = by.begin("a read");
+        open++;
+        by.client.read(level, NO_QUERY, reply -> {
+            open--;
+            call.hasEnded = true;
+            if (reply.outcome() == Outcome.ANSWERED && reply.index() < mustSee) {
+                by.report(new RuleViolation("I11 reads: the client's read saw entries up to {},"
+                        + " but must see its command at {}", reply.index(), mustSee));
+            }
+            onEnd.accept(reply.outcome());
+        });
     }
 
-    private long delayNs() {
-        final RunParameters.Network wires = sim.conditions.network();
-        return wires.delayNs() + random.exponential(wires.jitterNs());
+    // ---- after the faults -----------------------------------------------------------------------
+
+    /**
+     * Requires that new calls succeed, while the client surely reaches only this working majority.
+     * Each other member may be silent, or answer although it is cut off.
+     */
+    public void requireService(final List<SimulatedNode> majority) {
+        process.heal();
+        sim.nodes.stream().filter(node -> !majority.contains(node) && random.chance(0.5))
+                .forEach(node -> process.transport.stall(node.id(), FOR_EVER_NS));
+        requireSuccess("read", onEnd -> read(process, ReadLevel.LINEARIZABLE, onEnd));
+        requireSuccess("command", this::submit);
+        process.heal();
     }
 
-    @Override
-    void carryBack(final int member, final Answer answer) {
-        if (!random.chance(sim.conditions.network().loss())) {
-            final LocalReply reply = new LocalReply().keep(answer);
-            sim.time.after(delayNs(), () -> {
-                if (!isDeaf || sim.time.nowNs() >= silentUntilNs) {
-                    receive(reply);
-                }
-            });
+    /** Repeats a call until the cluster itself has ended it. Waits for room for a session too. */
+    private void requireSuccess(final String what, final Consumer<Consumer<Outcome>> call) {
+        final int responses = RESPONSES_MAX + 2 * sim.nodes.size();
+        final long beganNs = sim.time.nowNs();
+        long limitNs = responses * responseNs;
+        final Outcome[] outcome = {null};
+        do {
+            outcome[0] = null;
+            call.accept(ended -> outcome[0] = ended);
+            if (!await(() -> outcome[0] != null, beganNs + limitNs)) {
+                throw new RuleViolation("I15 calls: the client reaches a working majority, but no"
+                        + " {} has succeeded within {} response timeouts: {}", what, responses,
+                        sim.describe());
+            }
+            if (outcome[0] == Outcome.SESSIONS_FULL) {
+                limitNs = responses * responseNs
+                        + 2 * RunParameters.MILLIS * SessionClients.LIMITS.timeoutMs();
+                sim.time.runFor(sim.cluster.electionNsMax());
+            }
+        } while (!outcome[0].isDone() && outcome[0] != Outcome.TOO_LARGE
+                && outcome[0] != Outcome.REFUSED && outcome[0] != Outcome.UNSUPPORTED);
+    }
+
+    /**
+     * Requires that a client leaves a silent leader for the next one without a response timeout.
+     *
+     * @param failover cuts that leader off, and returns when the others work without it
+     */
+    public void requireFailover(final Consumer<SimulatedNode> failover) {
+        final ClientProcess patient =
+                new ClientProcess(sim, random.fork(), FOR_EVER_NS, 2 * FOR_EVER_NS);
+        final long deadlineNs = sim.time.nowNs() + RESPONSES_MAX * responseNs;
+        final AdminClient admin = new AdminClient(patient.client, () -> {
+            if (!sim.time.next(deadlineNs)) {
+                throw new RuleViolation("I15 calls: a new client has not found the leader of a"
+                        + " working cluster: {}", sim.describe());
+            }
+        });
+        admin.findLeader();
+        sim.time.runFor(RunParameters.SECONDS + 100 * sim.cluster.heartbeatNs());
+        final SimulatedNode leader = sim.leader();
+        if (leader != null) {
+            patient.transport.stall(leader.id(), FOR_EVER_NS);
+            failover.accept(leader);
+            final Outcome[] outcome = {null};
+            read(patient, ReadLevel.LINEARIZABLE, ended -> outcome[0] = ended);
+            if (!await(() -> outcome[0] != null, sim.time.nowNs() + RESPONSES_MAX * responseNs)) {
+                throw new RuleViolation("I15 calls: the client still waits for a silent leader,"
+                        + " although the others have a new one: {}", sim.describe());
+            }
         }
+        patient.close();
+    }
+
+    private boolean await(final BooleanSupplier isThere, final long deadlineNs) {
+        while (!isThere.getAsBoolean() && sim.time.next(deadlineNs)) {
+            // each event may end the call
+        }
+        return isThere.getAsBoolean();
+    }
+
+    /** Closes the client, whose session would keep the cluster from being idle. */
+    public void close() {
+        process.close();
     }
 }

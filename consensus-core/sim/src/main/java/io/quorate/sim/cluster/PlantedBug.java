@@ -1,5 +1,6 @@
 package io.quorate.sim.cluster;
 
+import io.quorate.client.QuorateClient;
 import io.quorate.node.Clocks;
 import io.quorate.node.ReadLevel;
 import io.quorate.port.StateMachine;
@@ -43,6 +44,11 @@ public interface PlantedBug {
     /** Replaces the session in which a command is executed. */
     default long session(final long asked) {
         return asked;
+    }
+
+    /** Changes a production client before each of its duty cycles. */
+    default void onClientCycle(final QuorateClient client) {
+        // nothing, in most
     }
 
     /** Replaces the state machine of a node that starts. */

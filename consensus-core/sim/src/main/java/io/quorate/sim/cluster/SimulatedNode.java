@@ -151,6 +151,7 @@ public final class SimulatedNode {
 
     private void ended(final boolean isHostDown) {
         sim.links.ended(this, isHostDown);
+        wire.endClients(isHostDown);
         while (pollAnswers() > 0) {
             // a poll ends where its ring does, and the next goes on
         }

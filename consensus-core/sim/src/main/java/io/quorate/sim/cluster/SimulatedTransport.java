@@ -1,5 +1,6 @@
 package io.quorate.sim.cluster;
 
+import io.quorate.port.ClientHandler;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportFactory.Peer;
@@ -25,6 +26,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -42,7 +44,9 @@ class SimulatedTransport implements Transport {
     private final Deque<byte[]> bulk = new ArrayDeque<>();
     private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
     private final TransportCounters counters = new TransportCounters();
+    private final Map<Long, ClientConnection> clients = new TreeMap<>();
     Map<Integer, Integer> hosts = Map.of();              // by peer
+    private long lastClient;
     private boolean wasRefused;
     private boolean isHeld;
     private long sent;
@@ -186,6 +190,36 @@ class SimulatedTransport implements Transport {
             heard++;
         }
         return heard;
+    }
+
+    void accept(final ClientConnection connection) {
+        clients.put(++lastClient, connection);
+    }
+
+    /** Ends the connections of all clients, because the process has ended. */
+    void endClients(final boolean isHostDown) {
+        clients.values().forEach(connection -> connection.onProcessEnded(isHostDown));
+    }
+
+    @Override
+    public int pollClients(final ClientHandler handler, final int limit) {
+        if (clients.isEmpty()) {
+            return 0;
+        }
+        clients.values().removeIf(client -> !client.isOpen() && !client.requests.hasFrame());
+        int count = 0;
+        for (final long client : List.copyOf(clients.keySet())) {    // a pause lets others connect
+            count += clients.get(client).requests.poll((frame, offset, length) ->
+                    handler.onFrame(client, frame, offset, length), limit - count);
+        }
+        return count;
+    }
+
+    @Override
+    public boolean reply(final long client, final Message message, final DirectBuffer body,
+            final int offset, final int length) {
+        final ClientConnection connection = clients.get(client);
+        return connection == null || connection.replies.send(message, body, offset, length);
     }
 
     /** Returns how many messages with entries or snapshot chunks this transport has accepted. */

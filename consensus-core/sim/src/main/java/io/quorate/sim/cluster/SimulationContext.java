@@ -191,7 +191,6 @@ public final class SimulationContext {
      */
     public void transfer(final SimulatedNode leader, final int to) {
         if (leader.raft().transfer(to) > 0) {
-            leader.raft().startTransferTimer(leader.clock().nanoTime());
             observer.onTransfer(leader, to);
             struck(Fault.TRANSFER, leader);
             leader.wakeSoon();

@@ -52,7 +52,7 @@ public final class MembershipChurn {
 
     private void strike() {
         asked.removeIf(this::countIfDone);
-        sim.leaders().forEach(this::ask);
+        sim.leaders().filter(leader -> !leader.disk().isPoisoned()).forEach(this::ask);
         if (isEnding) {
             sim.time.after(sim.cluster.electionNsMin(), this::strike);
         } else {

@@ -5,6 +5,7 @@ import io.quorate.sim.Fault;
 import io.quorate.sim.checks.InvariantChecker;
 import io.quorate.sim.clients.CommandClients;
 import io.quorate.sim.clients.SessionClients;
+import io.quorate.sim.clients.SimulatedClient;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.events.RuleViolation;
@@ -46,11 +47,14 @@ public final class LivenessChecker {
     private final CommandClients load;
     private final DiskReplacements losses;
     private final SessionClients sessions;
+    private final SimulatedClient client;
     private final long timeoutNs;
 
     public LivenessChecker(final SimulationContext sim, final InvariantChecker checks,
             final MembershipChurn churn, final SeededRandom random, final CommandClients load,
-            final DiskReplacements losses, final SessionClients sessions) {
+            final DiskReplacements losses, final SessionClients sessions,
+            final SimulatedClient client) {
+        this.client = client;
         this.sessions = sessions;
         this.checks = checks;
         this.churn = churn;
@@ -80,6 +84,7 @@ public final class LivenessChecker {
             }
             slow.end();
             goesOn(core);
+            client.requireService(core);
         }
         slow.end();
         losses.end();
@@ -91,6 +96,16 @@ public final class LivenessChecker {
             await("a leader", () -> sim.leader() != null);
             churn.end();
             awaitCatchUp("every node to be a voter", GRACE_TIMEOUTS, churn::hasEnded);
+        }
+        goesOn(sim.nodes);
+        client.requireService(sim.nodes);
+        if (sim.nodes.stream().allMatch(node -> sim.settings.ingressOf(node).isForwarding())) {
+            client.requireService(someMajority());       // the leader may be out of its reach
+        }
+        client.close();
+        if (sim.nodes.size() > 2) {
+            client.requireFailover(this::goOnWithout);
+            heal(sim.nodes);
         }
         goesOn(sim.nodes);
         if (sim.network.addresses.isOn()) {
@@ -112,6 +127,17 @@ public final class LivenessChecker {
             awaitCatchUp("the same log and state on all nodes", TIMEOUTS, () -> isLevel(sim.nodes));
             goesOn(loss.strike());
         }
+    }
+
+    private void goOnWithout(final SimulatedNode leader) {
+        final List<SimulatedNode> others =
+                sim.nodes.stream().filter(node -> node != leader).toList();
+        others.forEach(other -> {
+            sim.network.cut(leader.id(), other.id());
+            sim.network.cut(other.id(), leader.id());
+        });
+        await("another leader", () -> sim.leader() != null && sim.leader() != leader);
+        goesOn(others);
     }
 
     /**
