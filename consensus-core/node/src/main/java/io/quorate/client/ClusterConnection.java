@@ -43,8 +43,8 @@ final class ClusterConnection {
     private int target;
     private boolean isAtFollower;        // the target answers reads, and does not lead
     private boolean hasLostCommands;     // the target has, and has answered no command since
-    private boolean isConnecting;        // calls wait for a connection to it, since connectingNs
-    private long connectingNs;
+    private boolean isBlocked;           // calls are due, and it has taken none since blockedNs
+    private long blockedNs;
     private int announced;               // a new leader that is still to be followed; else 0
     private long announcedTerm;
     private long nowNs;
@@ -120,8 +120,8 @@ final class ClusterConnection {
         if (session.isEnded && now - session.endedNs > settings.responseNs()) {
             leaveSession(true);
         }
-        if (retryDelay.isOver(now) && awaitConnection()) {
-            work += sendDue();
+        if (retryDelay.isOver(now)) {
+            work += sendOrMoveOn();
         }
         channel.flush();
         return work;
@@ -341,7 +341,7 @@ final class ClusterConnection {
     private void switchTo(final int member) {
         isAtFollower &= member == target;
         hasLostCommands &= member == target;
-        isConnecting = false;
+        isBlocked = false;
         target = member;
         channel.forgetRestart(member);
         resendCommands();
@@ -374,7 +374,7 @@ final class ClusterConnection {
     void resume(final long now) {
         nowNs = now;
         heardNs = now;
-        isConnecting = false;
+        isBlocked = false;
         if (unanswered() > 0) {
             resendCommands();
             sessionless.resendRepeatable();
@@ -473,23 +473,23 @@ final class ClusterConnection {
     }
 
     /**
-     * Returns whether calls can be sent to the target. If it does not connect, they go to the first
-     * other member that does.
+     * Sends what is due. If the target does not connect, the calls go to the first other member
+     * that does. One that is connected, but neither takes nor answers anything, is left as silent.
      */
-    private boolean awaitConnection() {
-        if (!sessionless.hasDue() && !session.hasDue(waiting) || connect(target)) {
-            isConnecting = false;
-            return true;
-        }
-        connectingNs = isConnecting ? connectingNs : nowNs;
-        isConnecting = true;
-        if (nowNs - connectingNs > settings.responseNs()) {
+    private int sendOrMoveOn() {
+        final boolean hasDue = sessionless.hasDue() || session.hasDue(waiting);
+        final boolean isOpen = !hasDue || connect(target);
+        final int sent = isOpen ? sendDue() : 0;
+        blockedNs = isBlocked ? blockedNs : nowNs;
+        isBlocked = hasDue && sent == 0;
+        if (isBlocked && nowNs - blockedNs > settings.responseNs()
+                && (!isOpen || nowNs - heardNs > settings.responseNs())) {
             leaveTarget();
-        } else if (nowNs - connectingNs > HEAD_START_NS) {
+        } else if (!isOpen && nowNs - blockedNs > HEAD_START_NS) {
             asked.silent(target);
             avoidUnconnected();
         }
-        return false;
+        return sent;
     }
 
     private boolean connect(final int member) {

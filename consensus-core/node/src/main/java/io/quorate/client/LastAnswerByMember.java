@@ -39,7 +39,9 @@ final class LastAnswerByMember {
             case NOT_LEADER -> "is not the leader";
             case OVERLOADED, BACK_PRESSURED -> "is overloaded";
             case STOPPED -> "is stopping";
-            default -> refusal.toString();
+            case OUT_OF_SEQUENCE -> "waits for an earlier command";
+            case INDETERMINATE -> "lost its leader";
+            default -> "answered " + refusal;
         });
     }
 
@@ -73,6 +75,7 @@ final class LastAnswerByMember {
     int voterCount() {
         return channel.voterCount() > 0 ? channel.voterCount() : members().size();
     }
+
     /** Returns the member's id and address as text for error messages. */
     String name(final int member) {
         final String address = members().getOrDefault(member, "");

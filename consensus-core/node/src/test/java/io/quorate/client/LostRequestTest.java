@@ -8,11 +8,26 @@ import io.quorate.wire.ClientRequest;
 import io.quorate.wire.LeaderNotice;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** A request or its reply is lost, while the member answers those of the other kind. */
 class LostRequestTest extends ScriptedClient {
     private static final int EVERY_MS = 100;
     private static final int WAIT_MS = 5_000;            // five response timeouts
+
+    @ParameterizedTest
+    @EnumSource(names = {"READ", "STATUS", "COMMAND"})
+    void aMemberWhoseConnectionTakesNothingIsLeft(final CallKind kind) {
+        script.full.add(1);
+        client.add(new Call(kind, 0, new byte[1], nowNs + 30_000 * MS, (call, end, reply) -> {}));
+        run();
+        pass(1_000);
+        assertEquals(1, client.target());
+
+        pass(1);
+        assertEquals(2, client.target());
+    }
 
     @Test
     void aLostCommandIsSentAgainWhileReadsAreAnswered() {

@@ -27,6 +27,7 @@ final class ScriptedChannel implements Channel {
     final Set<Integer> unconnected = new HashSet<>();
     final Set<Integer> answeringAnew = new HashSet<>();
     final Set<Integer> disconnected = new HashSet<>();
+    final Set<Integer> full = new HashSet<>();       // connected, but without room
     long refusedFrom = Long.MAX_VALUE;       // no room for commands of this number and above
     int runCapacity;
     long messagesOfEach;
@@ -75,7 +76,8 @@ final class ScriptedChannel implements Channel {
         if (isBroken) {
             throw new IllegalStateException("the test has broken the channel");
         }
-        if (request.kind() == ClientRequest.COMMAND && request.seq() >= refusedFrom) {
+        if (full.contains(member)
+                || request.kind() == ClientRequest.COMMAND && request.seq() >= refusedFrom) {
             return false;
         }
         said.add(member + (request.kind() == ClientRequest.COMMAND
