@@ -263,7 +263,7 @@ final class Leader {
         }
         tracker.dropRemoved(nowNs);
         tracker.updateDegraded(nowNs);
-        tracker.announceRoundTrip(quorumRoundTripNs());
+        tracker.announceRoundTrip(positions);
         final int preferred = preferredLeader.transferTarget(nowNs, tracker.peers());
         if (preferred != 0) {
             transfer.begin(preferred, tracker.peers());
@@ -276,15 +276,6 @@ final class Leader {
                 peer.requestHeartbeat();
             }
         }
-    }
-
-    /** Returns the time in which a quorum answers; no election has to wait for the other voters. */
-    private long quorumRoundTripNs() {
-        for (final ReplicationProgress peer : tracker.peers()) {
-            positions[peer.slot] = -peer.roundTripNs();
-        }
-        positions[MemberSlots.SELF] = 0;
-        return -state.membership.quorum().reached(positions);
     }
 
     /** Returns the send time of the newest heartbeat round that a quorum has acknowledged. */

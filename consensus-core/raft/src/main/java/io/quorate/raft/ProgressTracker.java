@@ -125,9 +125,24 @@ final class ProgressTracker {
         nameNextTroubled();
     }
 
-    /** Sets the round trip that the messages to all peers announce. */
-    void announceRoundTrip(final long ns) {
-        message.roundTripNs(ns);
+    /**
+     * Announces the round trip to the nearest quorum that can replace this leader. That has neither
+     * this member nor a silent one, so these count as the most distant.
+     */
+    void announceRoundTrip(final long[] scratch) {
+        long longestNs = 0;
+        for (final ReplicationProgress peer : peers) {
+            if (state.membership.quorum().includes(peer.slot)) {
+                longestNs = Math.max(longestNs, peer.roundTripNs());
+            }
+        }
+        Arrays.fill(scratch, -longestNs);
+        for (final ReplicationProgress peer : peers) {
+            if (troubles[peer.slot] != MemberProblem.SILENT) {
+                scratch[peer.slot] = -peer.roundTripNs();
+            }
+        }
+        message.roundTripNs(-state.membership.quorum().reached(scratch));
     }
 
     private MemberProblem trouble(final ReplicationProgress peer, final boolean isVoter,

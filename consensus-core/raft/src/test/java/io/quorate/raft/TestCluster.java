@@ -6,13 +6,20 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntBinaryOperator;
 
-/** Members whose messages arrive at once and in order, except on links that a test has cut. */
+/** Members whose messages arrive at once and in order, unless a test cuts or delays a link. */
 final class TestCluster {
     final List<TestMember> members = new ArrayList<>();
     private final Set<List<Integer>> cuts = new HashSet<>();
+    private final List<Delayed> delayed = new ArrayList<>();
+    private IntBinaryOperator oneWayMs;
+    private long nowMs;
     private int messagesLeft = Integer.MAX_VALUE;
     private Runnable faultAction = () -> {};
+
+    private record Delayed(long arrivalMs, Outbox.SentMessage letter) {
+    }
 
     static TestCluster of(final int n) {
         final TestCluster cluster = new TestCluster();
@@ -51,6 +58,12 @@ final class TestCluster {
         cuts.add(List.of(from, to));
     }
 
+    /** Delays each message by the milliseconds for its sender and receiver. */
+    TestCluster delay(final IntBinaryOperator ms) {
+        oneWayMs = ms;
+        return this;
+    }
+
     void heal() {
         cuts.clear();
     }
@@ -58,6 +71,7 @@ final class TestCluster {
     /** Runs all members for that time, in steps of a millisecond. */
     TestCluster run(final long forNs) {
         for (long passed = 0; passed < forNs; passed += TestMember.MS) {
+            nowMs++;
             members.forEach(member -> member.cycle(TestMember.MS));
             settle();
         }
@@ -94,14 +108,19 @@ final class TestCluster {
         boolean isBusy = false;
         for (final TestMember member : members) {
             for (final Outbox.SentMessage letter : member.outbox.take()) {
-                if (reaches(member.id, letter.to())) {
+                if (reaches(member.id, letter.to()) && oneWayMs != null) {
+                    delayed.add(new Delayed(nowMs + oneWayMs.applyAsInt(member.id, letter.to()),
+                            letter));
+                } else if (reaches(member.id, letter.to())) {
                     member(letter.to()).receive(letter);
                     isBusy = true;
                     count();
                 }
             }
         }
-        return isBusy;
+        delayed.stream().filter(each -> each.arrivalMs() <= nowMs)
+                .forEach(each -> member(each.letter().to()).receive(each.letter()));
+        return delayed.removeIf(each -> each.arrivalMs() <= nowMs) || isBusy;
     }
 
     /** Whether the receiver exists and the link to it works. */
