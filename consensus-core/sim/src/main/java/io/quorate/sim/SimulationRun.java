@@ -159,7 +159,8 @@ final class SimulationRun {
         final LongOutages outages = new LongOutages(sim);
         outages.begin();
         new BootstrapFaults(sim, checks.commitment).begin();
-        new SlowMembers(sim).begin();
+        final SlowMembers slow = new SlowMembers(sim);
+        slow.begin();
         new PartialLinks(sim).begin();
         losses.begin();
         new DiskRollbacks(sim, checks.commitment, losses).begin();
@@ -171,7 +172,7 @@ final class SimulationRun {
         moves.end();
         upgrade.end();
         new LivenessChecker(sim, checks, churn, healing, load, losses, sessions, client)
-                .run(moves, faults.slowRestores, outages);
+                .run(moves, faults.slowRestores, outages, slow);
         sessions.check();
         checks.typedCommands.check();
         if (sim.has(Fault.ACCEPTED_LOSS) && sim.cluster.canRestart()) {

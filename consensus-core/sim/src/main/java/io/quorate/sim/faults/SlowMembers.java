@@ -4,6 +4,8 @@ import io.quorate.sim.Fault;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.settings.SeededRandom;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * Makes one member get the messages of more than a heartbeat at once: its cycles are that far
@@ -15,6 +17,7 @@ public final class SlowMembers {
     private static final int HEARTBEATS_PER_TIMEOUT_MIN = 5;
 
     private final SimulationContext sim;
+    private SimulatedNode victim;
 
     public SlowMembers(final SimulationContext sim) {
         this.sim = sim;
@@ -32,7 +35,7 @@ public final class SlowMembers {
     }
 
     private SimulatedNode victim(final Fault fault, final SeededRandom random) {
-        final SimulatedNode victim = sim.anyNode(random);
+        victim = sim.anyNode(random);
         sim.struck(fault, victim);
         return victim;
     }
@@ -46,6 +49,22 @@ public final class SlowMembers {
         final long roomNs = sim.cluster.electionNsMin() - 2 * sim.conditions.network().delayNs();
         return sim.has(Fault.SLOW_CYCLES) != sim.has(Fault.BURSTS) && !sim.has(Fault.MIXED_SETTINGS)
                 && roomNs >= HEARTBEATS_PER_TIMEOUT_MIN * sim.cluster.heartbeatNs();
+    }
+
+    /** Asks the leader to hand over to the slow member, so that its log is among those at odds. */
+    public void letLead() {
+        if (sim.leader() != null && sim.leader() != victim) {
+            sim.transfer(sim.leader(), victim.id());
+        }
+    }
+
+    /** Returns that majority, changed if necessary so that it needs the slow member. */
+    public List<SimulatedNode> needed(final List<SimulatedNode> majority) {
+        final List<SimulatedNode> changed = new ArrayList<>(majority);
+        if (isBearable() && !majority.contains(victim)) {
+            changed.set(0, victim);
+        }
+        return changed;
     }
 
     public void end() {

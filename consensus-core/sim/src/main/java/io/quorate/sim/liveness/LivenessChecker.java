@@ -66,16 +66,15 @@ public final class LivenessChecker {
     }
 
     public void run(final AddressChanges moves, final SlowRestores slowRestores,
-            final LongOutages outages) {
+            final LongOutages outages, final SlowMembers slow) {
         sim.isHealed = true;
-        final SlowMembers slow = new SlowMembers(sim);
         final boolean isMajorityFirst =
                 random.chance(0.5) || sim.has(Fault.HALF_MENDED) || slow.isBearable();
         if (isMajorityFirst && !sim.isChurning && losses.isNobodyAway()) {
             if (slow.isBearable()) {
-                letLogsDiverge();
+                letLogsDiverge(slow);
             }
-            final List<SimulatedNode> core = someMajority();
+            final List<SimulatedNode> core = slow.needed(someMajority());
             heal(core);
             sim.nodes.stream().filter(node -> !core.contains(node))
                     .forEach(other -> leaveOut(other, core));
@@ -144,8 +143,11 @@ public final class LivenessChecker {
      * Lets one leader after the other append entries that reach nobody. The logs then conflict as
      * in figure 8 of the Raft paper, which is the hardest case for their repair.
      */
-    private void letLogsDiverge() {
+    private void letLogsDiverge(final SlowMembers slow) {
         heal(sim.nodes);
+        sim.time.runFor(TIMEOUTS * timeoutNs);
+        slow.letLead();
+        sim.time.runFor(timeoutNs);
         sim.nodes.forEach(node -> sim.network.loseLong(node.id(), true));
         for (int left = random.below(DIVERGING_TIMEOUTS_MAX); left > 0; left--) {
             sim.leaders().toList().forEach(load::submit);
