@@ -54,7 +54,7 @@ class RegionElectionTest {
         return cluster.run(6 * TIMEOUT_MS * MS);
     }
 
-    /** Allows two round trips for the votes, and turns for a dead member and for one that yields. */
+    /** Allows two round trips for the votes, and the turns of two members. */
     private static void assertReplacedByOneVote(final TestCluster cluster, final int noticedMs) {
         final long startNs = cluster.member(2).nowNs();
         cluster.runUntil("successor", () -> cluster.leader() != null && cluster.leader().id != 1);

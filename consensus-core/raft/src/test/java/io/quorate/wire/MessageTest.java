@@ -30,7 +30,8 @@ class MessageTest {
     }
 
     static Stream<Golden> goldens() {
-        return Stream.concat(goldensOfVotesAndEntries(), goldensOfTheRest());
+        return Stream.of(goldensOfVotesAndEntries(), goldensOfTheRest(), goldensOfClients())
+                .flatMap(goldens -> goldens);
     }
 
     private static Stream<Golden> goldensOfVotesAndEntries() {
@@ -113,7 +114,11 @@ class MessageTest {
                         .good(true).unhealthy(true)), """
                                 38000000 04 0d 0600 07010000 02000000 04000000 CRC 0807060504030201
                                 1817161514131211
-                                0300000000000000 0500000000000000"""),
+                                0300000000000000 0500000000000000"""));
+    }
+
+    private static Stream<Golden> goldensOfClients() {
+        return Stream.of(
                 new Golden("ClientRequest", () -> spoken(ClientRequest.allocated()
                         .term(6).kind(ClientRequest.READ, 1).correlation(3).session(17).seq(5, 4)
                         .body(NOTHING, 0, 0)), """

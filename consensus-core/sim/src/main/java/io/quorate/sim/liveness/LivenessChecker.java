@@ -71,19 +71,7 @@ public final class LivenessChecker {
         final boolean isMajorityFirst =
                 random.chance(0.5) || sim.has(Fault.HALF_MENDED) || slow.isBearable();
         if (isMajorityFirst && !sim.isChurning && losses.isNobodyAway()) {
-            if (slow.isBearable()) {
-                letLogsDiverge(slow);
-            }
-            final List<SimulatedNode> core = slow.needed(someMajority());
-            heal(core);
-            sim.nodes.stream().filter(node -> !core.contains(node))
-                    .forEach(other -> leaveOut(other, core));
-            if (slow.isBearable()) {
-                awaitCommit(core);
-            }
-            slow.end();
-            goesOn(core);
-            client.requireService(core);
+            goOnWithMajority(slow);
         }
         slow.end();
         losses.end();
@@ -126,6 +114,22 @@ public final class LivenessChecker {
             awaitCatchUp("the same log and state on all nodes", TIMEOUTS, () -> isLevel(sim.nodes));
             goesOn(loss.strike());
         }
+    }
+
+    private void goOnWithMajority(final SlowMembers slow) {
+        if (slow.isBearable()) {
+            letLogsDiverge(slow);
+        }
+        final List<SimulatedNode> core = slow.needed(someMajority());
+        heal(core);
+        sim.nodes.stream().filter(node -> !core.contains(node))
+                .forEach(other -> leaveOut(other, core));
+        if (slow.isBearable()) {
+            awaitCommit(core);
+        }
+        slow.end();
+        goesOn(core);
+        client.requireService(core);
     }
 
     private void goOnWithout(final SimulatedNode leader) {
