@@ -45,13 +45,12 @@ final class ClientConnection {
         }
     }
 
-    private record Frame(long arrivesNs, byte[] bytes) {
+    private record Frame(long arrivesNs, UnsafeBuffer bytes) {
     }
 
     /** One direction. */
     final class Pipe {
         private final Deque<Frame> frames = new ArrayDeque<>();
-        private final UnsafeBuffer view = new UnsafeBuffer(0, 0);
         private final Runnable wakeSender;
         private final Runnable wakeReceiver;
         private boolean hasRefused;
@@ -71,7 +70,7 @@ final class ClientConnection {
             if (isOpen && !route.losesNext()) {
                 final long arrivesNs = sim.time.nowNs() + route.drawDelayNs();
                 frames.add(new Frame(arrivesNs,
-                        SimulatedTransport.frame(0, message, body, offset, length)));
+                        new UnsafeBuffer(SimulatedTransport.frame(0, message, body, offset, length))));
                 sim.time.at(arrivesNs, wakeReceiver);
             }
             return true;
@@ -88,7 +87,7 @@ final class ClientConnection {
         int poll(final FrameHandler handler, final int limit) {
             int count = 0;
             for (; count < limit && hasFrame(); count++) {
-                view.wrap(frames.remove().bytes);
+                final UnsafeBuffer view = frames.remove().bytes;
                 handler.onFrame(view, SimulatedTransport.FRAME_OFFSET,
                         view.capacity() - SimulatedTransport.FRAME_OFFSET);
             }
