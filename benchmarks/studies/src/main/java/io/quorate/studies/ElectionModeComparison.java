@@ -33,6 +33,7 @@ record ElectionModeComparison(int elections, int hours, long seed, Consumer<Stri
             .mapToLong(step -> (long) (50e6 * Math.pow(40, step / 1000.0))).toArray();
 
     /** What deposes a healthy leader. */
+    @SuppressWarnings("ArrayRecordComponent")          // never compared or changed
     private record Disturbance(String label, double loss, long[] pausesNs, int... timeoutsMs) {
     }
 

@@ -92,8 +92,8 @@ public final class SimulatedClient {
             if (random.chance(0.6)) {
                 submit(outcome -> {});
             } else {
-                read(process, ReadLevel.values()[random.below(ReadLevel.values().length)],
-                        outcome -> {});
+                final List<ReadLevel> levels = List.of(ReadLevel.values());
+                read(process, levels.get(random.below(levels.size())), outcome -> {});
             }
         }
         // Silence right after it has sent commands leaves them executed and unanswered.

@@ -69,8 +69,8 @@ final class ClientConnection {
             }
             if (isOpen && !route.losesNext()) {
                 final long arrivesNs = sim.time.nowNs() + route.drawDelayNs();
-                frames.add(new Frame(arrivesNs,
-                        new UnsafeBuffer(SimulatedTransport.frame(0, message, body, offset, length))));
+                frames.add(new Frame(arrivesNs, new UnsafeBuffer(
+                        SimulatedTransport.frame(0, message, body, offset, length))));
                 sim.time.at(arrivesNs, wakeReceiver);
             }
             return true;
