@@ -143,6 +143,11 @@ final class DelayedClientTransport implements ClientTransport {
     }
 
     @Override
+    public String routeTo(final String address) {
+        return transport.routeTo(address);
+    }
+
+    @Override
     public int frameCapacity() {
         return transport.frameCapacity();
     }

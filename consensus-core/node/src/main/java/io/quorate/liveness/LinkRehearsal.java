@@ -63,7 +63,7 @@ public final class LinkRehearsal {
             link = new PeerLink(
                     new Peer(PEER, host.getHostAddress() + ":" + listener.socket().getLocalPort()),
                     self, Keyring.OFF, selector,
-                    new PeerLink.Callbacks(lost::offer, nowNs -> {}, AddressResolver::resolve),
+                    new PeerLink.Callbacks(lost::offer, nowNs -> {}, AddressResolver::resolveAll),
                     System.nanoTime());
             await(link, () -> accepted != null || accept(listener));
             await(link, link::isUp);

@@ -13,6 +13,7 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.UnsupportedAddressTypeException;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -49,7 +50,7 @@ final class PeerLink {
      * @param resolver looks up host:port, and may block
      */
     record Callbacks(Consumer<PeerOutageTracker> onLost, LongConsumer onEnded,
-            Function<String, InetSocketAddress> resolver) {
+            Function<String, List<InetSocketAddress>> resolver) {
     }
 
     private enum State {
@@ -219,6 +220,9 @@ final class PeerLink {
             callbacks.onEnded.accept(nowNs);
         } else {
             address.refresh(nowNs);
+            if (known == null) {                 // later, another address's refusal would mislead
+                address.onFailed(address.get());
+            }
         }
         dueNs = state == State.UP ? nowNs : nowNs + delayNs;
         delayNs = state == State.UP ? DELAY_NS_MIN : Math.min(2 * delayNs, DELAY_NS_MAX);

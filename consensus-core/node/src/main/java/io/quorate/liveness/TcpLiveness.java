@@ -60,7 +60,7 @@ public final class TcpLiveness implements Liveness {
 
     private TcpLiveness(final Handshake self, final Keyring keyring, final Selector selector,
             final ServerSocketChannel listener, final boolean isUnshared,
-            final Function<String, InetSocketAddress> resolver) {
+            final Function<String, List<InetSocketAddress>> resolver) {
         this.self = self;
         this.keyring = keyring;
         this.selector = selector;
@@ -107,7 +107,7 @@ public final class TcpLiveness implements Liveness {
                 throw e;
             }
             return new TcpLiveness(self, keyring, selector, listener, isUnshared,
-                    AddressResolver::resolve);
+                    AddressResolver::resolveAll);
         } catch (final IOException | RuntimeException e) {
             throw new TransportException("member " + self.member() + " cannot listen for liveness"
                     + " links at TCP " + address + ": " + e.getMessage()
@@ -121,11 +121,11 @@ public final class TcpLiveness implements Liveness {
      * @throws TransportException if the process may open nothing more
      */
     public static TcpLiveness watch(final long clusterId) {
-        return watch(clusterId, Keyring.OFF, AddressResolver::resolve);
+        return watch(clusterId, Keyring.OFF, AddressResolver::resolveAll);
     }
 
     static TcpLiveness watch(final long clusterId, final Keyring keyring,
-            final Function<String, InetSocketAddress> resolver) {
+            final Function<String, List<InetSocketAddress>> resolver) {
         try {
             return new TcpLiveness(new Handshake(clusterId, Handshake.CLIENT, 0), keyring,
                     Selector.open(), null, false, resolver);

@@ -33,6 +33,6 @@ public final class TcpLivenessFactory implements LivenessFactory {
     @Override
     public Liveness watch(final Settings settings) {
         return TcpLiveness.watch(settings.clusterId(), settings.keyring(),
-                AddressResolver::resolve);
+                AddressResolver::resolveAll);
     }
 }

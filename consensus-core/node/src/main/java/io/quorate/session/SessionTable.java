@@ -311,6 +311,12 @@ public final class SessionTable implements SnapshotPart {
         return replies.length(repeatedReply);
     }
 
+    /** Whether that session is open, and has yet to execute a command of that number. */
+    public boolean mayExecute(final long session, final long number) {
+        final int found = sessions.find(session);
+        return found != SessionRegistry.NONE && number > sessions.lastExecuted[found];
+    }
+
     /** The number of open sessions. */
     public int size() {
         return sessions.size;

@@ -1,13 +1,19 @@
 package io.quorate.sockets;
 
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
+import java.util.Comparator;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The socket address of a peer. A name is looked up on a thread of its own, as a name server may be
  * mute for many seconds. Meanwhile, and after a failed lookup, the address found last stays in use.
+ * A name may have several addresses, and each is used until a connection to it fails.
  */
 public final class AddressResolver {
     private static final Pattern NUMERIC =
@@ -15,9 +21,10 @@ public final class AddressResolver {
     private static final long REFRESH_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final String text;
-    private final Function<String, InetSocketAddress> resolver;
+    private final Function<String, List<InetSocketAddress>> resolver;
     private final boolean isName;
-    private volatile InetSocketAddress found;
+    private volatile List<InetSocketAddress> found = List.of();
+    private InetSocketAddress current;           // null until one was found
     private Thread lookup;                       // null before the first
     private long lookedUpNs;
 
@@ -25,9 +32,10 @@ public final class AddressResolver {
      * Looks nothing up yet.
      *
      * @param text     host:port
-     * @param resolver {@link #resolve}, but in tests
+     * @param resolver {@link #resolveAll}, but in tests
      */
-    public AddressResolver(final String text, final Function<String, InetSocketAddress> resolver) {
+    public AddressResolver(final String text,
+            final Function<String, List<InetSocketAddress>> resolver) {
         this.text = text;
         this.resolver = resolver;
         isName = !NUMERIC.matcher(text).matches();
@@ -37,7 +45,7 @@ public final class AddressResolver {
     }
 
     public AddressResolver(final String text) {
-        this(text, AddressResolver::resolve);
+        this(text, AddressResolver::resolveAll);
     }
 
     /** Whether the text is {@code host:port}, with an IPv6 address in brackets. */
@@ -53,9 +61,40 @@ public final class AddressResolver {
                 Integer.parseInt(address.substring(colon + 1)));
     }
 
-    /** The address that was found last; null if there is none yet. */
+    /** Like {@link #resolve}, but returns all addresses of the host, which may be none. */
+    public static List<InetSocketAddress> resolveAll(final String address) {
+        final int colon = address.lastIndexOf(':');
+        final int port = Integer.parseInt(address.substring(colon + 1));
+        try {
+            return Stream.of(InetAddress.getAllByName(address.substring(0, colon)))
+                    .map(host -> new InetSocketAddress(host, port)).toList();
+        } catch (final UnknownHostException none) {
+            return List.of();
+        }
+    }
+
+    /** The address to connect to; null if none was found yet. */
     public InetSocketAddress get() {
-        return found;
+        final List<InetSocketAddress> all = found;
+        if (!all.isEmpty() && (current == null || !all.contains(current))) {
+            current = all.get(0);
+        }
+        return current;
+    }
+
+    public boolean has(final InetSocketAddress address) {
+        return found.contains(address);
+    }
+
+    /** Goes on to the address after {@code tried}, which may be null, if that is still in use. */
+    public void onFailed(final InetSocketAddress tried) {
+        if (tried != null && tried.equals(get())) {
+            // In an order of its own, because name servers rotate theirs.
+            final List<InetSocketAddress> all = found.stream()
+                    .sorted(Comparator.comparing(each -> each.getAddress().getHostAddress()))
+                    .toList();
+            current = all.get((all.indexOf(tried) + 1) % all.size());
+        }
     }
 
     /** Starts a lookup of the name, unless one runs or has begun less than a second ago. */
@@ -78,9 +117,9 @@ public final class AddressResolver {
     }
 
     private void lookUp() {
-        final InetSocketAddress address = resolver.apply(text);
-        if (!address.isUnresolved()) {
-            found = address;
+        final List<InetSocketAddress> all = resolver.apply(text);
+        if (!all.isEmpty()) {
+            found = all;
         }
     }
 }

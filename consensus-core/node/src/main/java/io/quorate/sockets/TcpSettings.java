@@ -4,6 +4,7 @@ import io.quorate.OwnHostAddressResolver;
 import io.quorate.port.TransportException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -62,6 +63,17 @@ public record TcpSettings(int offset, int maxClients, List<String> entrances) {
     /** Whether these options give the members a TCP port, or tell a client where one is. */
     public static boolean isOffered(final Map<String, String> options) {
         return options.containsKey(OFFSET) || options.containsKey(CONNECT);
+    }
+
+    /** Returns where TCP clients reach the member of that address; empty if nowhere. */
+    public static Optional<String> portOf(final String transport,
+            final Map<String, String> options, final String member) {
+        try {
+            return transport.equals(TRANSPORT) || options.containsKey(OFFSET)
+                    ? Optional.of(of(options).addressOf(member)) : Optional.empty();
+        } catch (final TransportException unusable) {
+            return Optional.empty();
+        }
     }
 
     /** Like the next two, it throws an error whose message follows the key and the text. */

@@ -121,7 +121,7 @@ class KeyedLinksTest {
         final Peer member = FreePorts.members(1).get(0);
         final Keyring ofClient = KEYS.ofClient(REQUIRED);
         try (TcpLiveness watched = TcpLiveness.open(SELF, keyring, member.address(), isUnshared);
-                TcpLiveness client = TcpLiveness.watch(7, ofClient, AddressResolver::resolve)) {
+                TcpLiveness client = TcpLiveness.watch(7, ofClient, AddressResolver::resolveAll)) {
             client.peers(List.of(member));
             ofClient.linkNumbers().put(7, Handshake.CLIENT, 1,
                     keyring.linkNumbers().give(KEYS.client().publicKey(), Handshake.CLIENT));

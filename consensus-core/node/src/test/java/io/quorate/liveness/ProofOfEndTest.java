@@ -25,16 +25,16 @@ class ProofOfEndTest {
     private final List<Peer> members = FreePorts.members(2);
     private final List<TcpLiveness> opened = new ArrayList<>();
     private final List<Integer> lost = new ArrayList<>();
-    private final CompletableFuture<InetSocketAddress> answer = new CompletableFuture<>();
+    private final CompletableFuture<List<InetSocketAddress>> answer = new CompletableFuture<>();
     private final TcpLiveness watcher = TcpLiveness.watch(CLUSTER, Keyring.OFF,
             address -> address.startsWith("mute") ? answer.join()
-                    : AddressResolver.resolve(address));
+                    : AddressResolver.resolveAll(address));
 
     @AfterEach
     void closeAll() {
         watcher.close();
         opened.forEach(TcpLiveness::close);
-        answer.complete(InetSocketAddress.createUnresolved("mute", 1));
+        answer.complete(List.of());
     }
 
     private TcpLiveness startAndAwaitLink(final int member, final int incarnation) {
@@ -85,7 +85,7 @@ class ProofOfEndTest {
     void aPeerIsConnectedOnceItsNameIsFound() {
         watcher.peers(List.of(new Peer(2, "mute:9002")));
 
-        answer.complete(AddressResolver.resolve(members.get(1).address()));
+        answer.complete(AddressResolver.resolveAll(members.get(1).address()));
 
         startAndAwaitLink(2, 1).close();
         awaitLoss(2);

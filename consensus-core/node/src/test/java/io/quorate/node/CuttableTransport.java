@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.port.ClientHandler;
 import io.quorate.port.ForwardingTransport;
+import io.quorate.port.Transport.FrameHandler;
 import io.quorate.port.Transport;
 import io.quorate.wire.ClientReplies;
 import io.quorate.wire.ClientReply;
@@ -11,6 +12,8 @@ import io.quorate.wire.Message;
 import io.quorate.wire.MessageType;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.BiConsumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -30,6 +33,11 @@ public final class CuttableTransport extends ForwardingTransport {
     private int batches;
     private boolean refusesReplies;
     private byte[] replied = {};
+    /** Clients whose connections are full, are not read from, or were ended. */
+    public final Set<Long> full = new HashSet<>();
+    public final Set<Long> paused = new HashSet<>();
+    public final Set<Long> disconnected = new HashSet<>();
+    public boolean canPause = true;
 
     public CuttableTransport(final Transport transport) {
         super(transport);
@@ -97,7 +105,7 @@ public final class CuttableTransport extends ForwardingTransport {
     @Override
     public boolean reply(final long client, final Message message, final DirectBuffer body,
             final int offset, final int length) {
-        if (refusesReplies) {
+        if (refusesReplies || full.contains(client)) {
             return false;
         }
         message.seal(length);
@@ -118,6 +126,16 @@ public final class CuttableTransport extends ForwardingTransport {
             }
         }
         return true;
+    }
+
+    @Override
+    public boolean pauseClient(final long client, final boolean isPaused) {
+        return canPause && (isPaused ? paused.add(client) : paused.remove(client));
+    }
+
+    @Override
+    public void disconnectClient(final long client) {
+        disconnected.add(client);
     }
 
     /** Whether the connections to clients are full. */

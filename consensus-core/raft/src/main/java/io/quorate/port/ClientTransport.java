@@ -1,5 +1,6 @@
 package io.quorate.port;
 
+import io.quorate.Internal;
 import io.quorate.wire.Message;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -46,6 +47,15 @@ public interface ClientTransport extends Wakeable, AutoCloseable {
      */
     default int unlistedMember() {
         return 0;
+    }
+
+    /**
+     * Describes where the requests for a member of that address really go, for error messages;
+     * empty if they go to the address itself. Any thread may call it.
+     */
+    @Internal
+    default String routeTo(final String address) {
+        return "";
     }
 
     /** The longest message with its body that travels as one frame, in bytes. */

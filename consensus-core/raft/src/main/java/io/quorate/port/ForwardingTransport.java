@@ -1,5 +1,6 @@
 package io.quorate.port;
 
+import io.quorate.Internal;
 import io.quorate.security.ClearText;
 import io.quorate.security.TrustedKey;
 import io.quorate.wire.Message;
@@ -56,6 +57,18 @@ public abstract class ForwardingTransport implements Transport {
     public boolean reply(final long client, final Message message, final DirectBuffer body,
             final int offset, final int length) {
         return transport.reply(client, message, body, offset, length);
+    }
+
+    @Internal
+    @Override
+    public boolean pauseClient(final long client, final boolean isPaused) {
+        return transport.pauseClient(client, isPaused);
+    }
+
+    @Internal
+    @Override
+    public void disconnectClient(final long client) {
+        transport.disconnectClient(client);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.quorate.port;
 
+import io.quorate.Internal;
 import io.quorate.security.ClearText;
 import io.quorate.security.TrustedKey;
 import io.quorate.wire.Message;
@@ -59,6 +60,26 @@ public interface Transport extends Outbound, Wakeable, AutoCloseable {
     default boolean reply(final long client, final Message message, final DirectBuffer body,
             final int offset, final int length) {
         return true;
+    }
+
+    /**
+     * Stops or resumes reading a client's requests, because its replies are piling up. Each pause
+     * is ended by a call of its own, as the shards of a member share their clients.
+     *
+     * @return false if this transport cannot do that; the member then refuses the requests
+     */
+    @Internal
+    default boolean pauseClient(final long client, final boolean isPaused) {
+        return false;
+    }
+
+    /**
+     * Ends a client's connection behind the replies that were accepted, because one of its requests
+     * will get none. Without this, the client asks again only after its timeout.
+     */
+    @Internal
+    default void disconnectClient(final long client) {
+        // the client's timeout must do
     }
 
     /**

@@ -2,6 +2,7 @@ package io.quorate.wire;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.quorate.Internal;
 import org.agrona.DirectBuffer;
 
 /**
@@ -89,9 +90,15 @@ public final class ClientRequest extends Message {
         return kind() >= OPEN_SESSION && (kind() <= UPGRADE || kind() == FOUND || kind() == BACKUP
                 || kind() == ON_BEHALF) && level() >= 0
                 && session() >= 0 && seq() >= 0 && firstOutstanding() >= 0
-                && getInt(BODY_CRC) == bodyCrc()
+                && isIntact()
                 && (kind() != COMMANDS
                         || CommandRun.isWhole(buffer(), LENGTH_FIXED, bodyLength()));
+    }
+
+    /** Whether the body is as it was sent, so that a request which is not sound can be refused. */
+    @Internal
+    public boolean isIntact() {
+        return getInt(BODY_CRC) == bodyCrc();
     }
 
     /**

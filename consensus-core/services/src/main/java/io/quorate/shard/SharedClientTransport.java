@@ -147,6 +147,11 @@ final class SharedClientTransport implements TransportFactory, Wakeable {
         }
 
         @Override
+        public String routeTo(final String address) {
+            return transport.routeTo(address);
+        }
+
+        @Override
         public int frameCapacity() {
             return transport.frameCapacity();
         }

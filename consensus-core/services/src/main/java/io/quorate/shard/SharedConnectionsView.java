@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Supplier;
 
-/** Answers a group's questions about the connections that all groups share, under their lock. */
+/** Lets a group inspect and control the connections that all groups share, under their lock. */
 abstract class SharedConnectionsView implements Transport {
     final Transport shared;
     private final Lock sharedLock;
@@ -38,6 +38,21 @@ abstract class SharedConnectionsView implements Transport {
     @Override
     public String clientAddress(final long client) {
         return locked(() -> shared.clientAddress(client));
+    }
+
+    @Override
+    public boolean pauseClient(final long client, final boolean isPaused) {
+        return locked(() -> shared.pauseClient(client, isPaused));
+    }
+
+    @Override
+    public void disconnectClient(final long client) {
+        sharedLock.lock();
+        try {
+            shared.disconnectClient(client);
+        } finally {
+            sharedLock.unlock();
+        }
     }
 
     @Override

@@ -60,6 +60,7 @@ final class SharedTransport implements OpensTcpPort, Wakeable {
         final Group group = groupOf(frame, offset, length);
         if (group.isOpen && !group.requests.add(client, frame, offset, length)) {
             group.dropped.incrementAndGet();
+            group.shared.disconnectClient(client);
         }
     };
     private volatile Transport transport;                // null while no group is open

@@ -120,6 +120,54 @@ class StateRoomTest {
         assertEquals(Outcome.TOO_LARGE, execute(leader, put(4)));
     }
 
+    private static void submit(final Submitter by, final long session, final long seq,
+            final byte[] command) {
+        by.submit(ClientRequest.allocated().kind(ClientRequest.COMMAND, 0).session(session)
+                .seq(seq, 1), new UnsafeBuffer(command), 0, command.length);
+    }
+
+    private long openSession(final Submitter by) {
+        by.submit(ClientRequest.allocated().kind(ClientRequest.OPEN_SESSION, 0),
+                new UnsafeBuffer(0, 0), 0, 0);
+        await(by, 1);
+        return replies.get(0).index();
+    }
+
+    @Test
+    void aRepeatedCommandGetsItsFirstReplyAlthoughTheStoreHasFilledUp() {
+        final NodeAgent leader = leadWithRoomFor(1);
+        final Submitter client = leader.submitter(16);
+        final long session = openSession(client);
+        submit(client, session, 1, put(1));
+        await(client, 1);
+        final long firstIndex = replies.get(0).index();
+        execute(leader, KeyValue.delete("k1"));
+        execute(leader, put(2));
+
+        submit(client, session, 1, put(1));
+        assertEquals(List.of(Outcome.COMMITTED), await(client, 1));
+        assertEquals(firstIndex, replies.get(0).index());
+
+        submit(client, session, 2, put(3));
+        assertEquals(List.of(Outcome.TOO_LARGE), await(client, 1));
+        submit(client, session + 1_000, 1, put(3));
+        assertEquals(List.of(Outcome.SESSION_EXPIRED), await(client, 1));
+        assertEquals(Set.of(1L), keysOfAllMembers());
+    }
+
+    @Test
+    void aRepetitionIsNotCalledTooLargeWhileItsFirstAttemptIsStillToBeApplied() {
+        final Submitter client = leadWithRoomFor(1).submitter(16);
+        final long session = openSession(client);
+
+        submit(client, session, 1, put(1));
+        submit(client, session, 1, put(1));
+        submit(client, session, 2, put(2));
+
+        assertEquals(List.of(Outcome.BACK_PRESSURED, Outcome.TOO_LARGE, Outcome.COMMITTED),
+                await(client, 3));
+    }
+
     @Test
     void aNewLeaderCountsTheCommandsOfItsPredecessorBeforeItHasAppliedThem() {
         final NodeAgent old = cluster.lead();

@@ -43,8 +43,8 @@ final class BufferPool {
             return bytes.capacity();
         }
 
-        ByteBuffer content() {
-            return forSockets.limit(end).position(start);
+        ByteBuffer content(final int length) {
+            return forSockets.limit(start + length).position(start);
         }
 
         ByteBuffer room() {

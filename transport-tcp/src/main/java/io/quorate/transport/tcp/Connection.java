@@ -42,6 +42,10 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
         /** Called when the connection takes frames again after it was full. */
         default void onRoom() {
         }
+
+        /** Called after each read, with the number of bytes that have arrived so far. */
+        default void onRead(final long bytes) {
+        }
     }
 
     /** Why a connection has ended. */
@@ -78,6 +82,9 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
     private int heldBytes;
     private long frameNs;                        // when the next frame began to arrive
     private long waitingNs;                      // since when the unsent bytes have not moved
+    private long readBytes;
+    private SendWindow window;                   // null if only TCP limits what is under way
+    private boolean isEnding;                    // takes no more frames, and ends behind the last
     private boolean isConnecting;
     private boolean isReadable;
     private boolean isBlocked;                   // the socket takes no more for now
@@ -174,6 +181,8 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
                     : Math.max(BufferPool.LENGTH_MIN, Math.min(readLength, 4 * count));
             sockets.handledBytes += count;
             pieces += count > 0 && !hasWholeFrame() ? 1 : 0;
+            readBytes += count;
+            owner.onRead(readBytes);
         } catch (final IOException reset) {
             close(End.BROKEN);
         }
@@ -198,7 +207,7 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
         sockets.handledBytes += length;
         frameNs = heardNs;
         in.start += PREFIX + length;             // first, in case the owner throws
-        if (!owner.onFrame(in.bytes, at + PREFIX, length) && !isClosed) {
+        if (!isEnding && !owner.onFrame(in.bytes, at + PREFIX, length) && !isClosed) {
             in.start = at;
             isPaused = true;
             updateInterest();
@@ -211,6 +220,10 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
             updateInterest();
             sockets.toRead(this);
         }
+    }
+
+    boolean isPaused() {
+        return isPaused;
     }
 
     /** Whether a frame has begun to arrive, or waits to be delivered. */
@@ -227,7 +240,7 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
 
     /** Whether {@link #offer} would take a frame, however long. */
     boolean hasRoom() {
-        return out == null || out.size() < UNSENT_MAX;
+        return out == null || out.size() < UNSENT_MAX || isEnding;
     }
 
     @Override
@@ -238,8 +251,8 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
     /** Copies a head and a body as one frame; returns false if there is no room now. */
     boolean offer(final DirectBuffer head, final int headLength, final DirectBuffer body,
             final int offset, final int length) {
-        if (isClosed || !hasRoom()) {
-            return isClosed;
+        if (isClosed || isEnding || !hasRoom()) {
+            return isClosed || isEnding;
         }
         final int total = PREFIX + headLength + length;
         makeRoom(total);
@@ -294,18 +307,39 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
                 return;
             }
             isConnecting = false;
-            final int count = out == null ? 0 : channel.write(out.content());
+            final int allowed = out == null ? 0
+                    : window == null ? out.size() : window.allow(out.size(), sockets.nowNs);
+            final int count = allowed == 0 ? 0 : channel.write(out.content(allowed));
             if (count > 0) {
                 writeLength = Math.min(out.end, 2 * UNSENT_MAX);
                 out.start += count;
                 wroteNs = sockets.nowNs;
                 waitingNs = wroteNs;
             }
-            isBlocked = out != null && out.size() > 0;
+            if (window != null) {
+                window.onWritten(count, sockets.nowNs);
+            }
+            isBlocked = count < allowed;
             updateInterest();
             releaseBuffers();
+            if (isEnding && out == null) {
+                channel.shutdownOutput();
+            }
         } catch (final IOException refusedOrReset) {
             close(End.BROKEN);
+        }
+    }
+
+    /** Limits what is under way from now on; so far, that many bytes were written. */
+    void useWindow(final long written) {
+        window = new SendWindow(written, sockets.nowNs);
+    }
+
+    /** Takes the other end's report of the bytes that it has read, which opens the window. */
+    void onReport(final long read) {
+        if (window != null) {
+            window.onReport(read, sockets.nowNs);
+            sockets.toWrite(this);
         }
     }
 
@@ -360,6 +394,16 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
 
     boolean isClosed() {
         return isClosed;
+    }
+
+    /**
+     * Sends what was offered, and then the end of the stream. What arrives is discarded until the
+     * other end closes, because a reset could cost it the last frames.
+     */
+    void endBehindUnsent() {
+        isEnding = true;
+        resumeReading();
+        sockets.toWrite(this);
     }
 
     /** Hands the socket what it takes at once, and closes it. */

@@ -73,15 +73,21 @@ final class Endpoint {
         hasHandshakeNews = isStepDone.get() && isStepDone.getAndSet(false);
         if (isTick) {
             tickNs = sockets.nowNs + TICK_NS;
-            sockets.freeReleased();
+            sockets.freeReleased(1);
             sockets.pool.trim();
         }
     }
 
     /** Creates the greeting for a new connection to that member. */
     Greeting greet(final int member, final Lane lane) {
-        return new Greeting(Greeting.VERSION, lane, keyring.isOn() ? Greeting.HAS_KEYS : 0, 0,
-                clusterId, self, member, process, ++serial);
+        return new Greeting(Greeting.VERSION, lane, flagsOf(lane), 0, clusterId, self, member,
+                process, ++serial);
+    }
+
+    /** The flags that both a caller and a member set in their greetings. */
+    int flagsOf(final Lane lane) {
+        return (keyring.isOn() ? Greeting.HAS_KEYS : 0)
+                | (lane == Lane.BULK ? Greeting.HAS_WINDOW : 0);
     }
 
     /** Finds a member's TCP port by its address; warns and returns null if that cannot work. */

@@ -126,6 +126,11 @@ final class FallbackClientTransport implements ClientTransport {
     }
 
     @Override
+    public String routeTo(final String address) {
+        return tcp.routeTo(address) + (other == null ? "" : " and UDP " + address);
+    }
+
+    @Override
     public int frameCapacity() {
         return tcp.frameCapacity();
     }

@@ -31,6 +31,8 @@ record Greeting(int version, Lane lane, int flags, int answer, long clusterId, i
     static final int TAKES_CLEAR_TEXT = 2;
     /** A flag: a member has passed this greeting on, so no other one may. */
     static final int RELAYED = 4;
+    /** A flag of the bulk lane: the sender takes part in a {@link SendWindow}. */
+    static final int HAS_WINDOW = 8;
 
     static final int WELCOME = 0;
     static final int OTHER_VERSION = 1;

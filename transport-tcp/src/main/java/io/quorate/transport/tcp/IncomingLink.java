@@ -1,17 +1,21 @@
 package io.quorate.transport.tcp;
 
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
 import io.quorate.sealing.HandshakeParties;
 import io.quorate.sealing.SealedFrameHeader;
 import io.quorate.sealing.SealedStreamResponder;
 import io.quorate.sealing.SealingContext;
 import io.quorate.security.SecurityMode;
 import io.quorate.security.TrustedKey;
+import io.quorate.sockets.AddressResolver;
 import io.quorate.transport.tcp.Connection.End;
 import io.quorate.wire.Message;
 import java.io.IOException;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A connection that a member has accepted. Its greeting shows whether it is a client's, another
@@ -44,6 +48,8 @@ final class IncomingLink implements Connection.Owner {
     private boolean takesClearText;
     private boolean isSealed;
     private boolean hasSentMessage;
+    private int pauses;                          // that the member has begun and not ended
+    private UnsafeBuffer report;                 // null unless the caller has a window
 
     IncomingLink(final MemberPort port, final Endpoint endpoint, final SocketChannel channel,
             final long number) throws IOException {
@@ -64,12 +70,13 @@ final class IncomingLink implements Connection.Owner {
         if (relay != null) {
             return relay.toMember(buffer, offset, length);
         }
-        if (length == 0 && greeting != null) {
-            return true;
-        }
         if (greeting == null) {
-            onGreeting(Greeting.read(buffer, offset, length));
-        } else if (responder != null && !SealedFrameHeader.isClear(buffer, offset, length)) {
+            return onGreeting(Greeting.read(buffer, offset, length));
+        }
+        if (length == 0 || pauses > 0) {
+            return length == 0;
+        }
+        if (responder != null && !SealedFrameHeader.isClear(buffer, offset, length)) {
             onSealed(buffer, offset, length);
         } else if (takesClearText) {
             deliver(number, buffer, offset, length);
@@ -79,10 +86,11 @@ final class IncomingLink implements Connection.Owner {
         return true;
     }
 
-    private void onGreeting(final Greeting read) {
+    /** Returns false while the name of the member that it asks for is being looked up. */
+    private boolean onGreeting(final Greeting read) {
         if (read == null || (read.lane() == Lane.CLIENT) != (read.from() == 0)) {
             connection.close(End.FOREIGN);
-            return;
+            return true;
         }
         final SecurityMode mode = read.lane() == Lane.CLIENT ? endpoint.keyring.clients()
                 : endpoint.keyring.members();
@@ -91,22 +99,32 @@ final class IncomingLink implements Connection.Owner {
                 : Greeting.NEEDS_KEYS;
         if (answer != Greeting.WELCOME) {
             refuse(read, answer);
-            return;
+            return true;
+        }
+        if (read.to() == 0 || read.to() == endpoint.self) {
+            greeting = read;
+            welcome();
+            return true;
+        }
+        final AddressResolver address = port.resolverOf(read.to());
+        address.refresh(endpoint.sockets.nowNs);
+        if (address.isLookingUp() && address.get() == null) {
+            return false;
         }
         greeting = read;
-        if (read.to() != 0 && read.to() != endpoint.self) {
-            relay = new Relay(this, endpoint);
-            port.onRelayOpened();
-            connection.frameMax = Connection.FRAME_MAX;
-            relay.connect(port.addressOf(read.to()));
-        } else {
-            welcome();
-        }
+        relay = new Relay(this, endpoint, address);
+        port.onRelayOpened();
+        connection.frameMax = Connection.FRAME_MAX;
+        relay.connect();
+        return true;
     }
 
     private void welcome() {
         answer(greeting, Greeting.WELCOME);
         connection.lane = greeting.lane();
+        if (greeting.lane() == Lane.BULK && greeting.has(Greeting.HAS_WINDOW)) {
+            report = new UnsafeBuffer(new byte[SendWindow.REPORT_LENGTH]);
+        }
         if (sealing != null && greeting.has(Greeting.HAS_KEYS)) {
             responder = new SealedStreamResponder(sealing, new HandshakeParties(endpoint.clusterId,
                     greeting.from(), endpoint.self, greeting.lane().code, greeting.serial()),
@@ -139,7 +157,7 @@ final class IncomingLink implements Connection.Owner {
     }
 
     private void answer(final Greeting to, final int answer) {
-        new Greeting(Greeting.VERSION, to.lane(), (sealing == null ? 0 : Greeting.HAS_KEYS)
+        new Greeting(Greeting.VERSION, to.lane(), endpoint.flagsOf(to.lane())
                 | (takesClearText ? Greeting.TAKES_CLEAR_TEXT : 0), answer, endpoint.clusterId,
                 endpoint.self, to.from(), endpoint.process, to.serial()).sendOn(connection);
     }
@@ -178,6 +196,22 @@ final class IncomingLink implements Connection.Owner {
             endpoint.requests.onFrame(client, buffer, offset, length);
         } else {
             endpoint.frames.onFrame(buffer, offset, length);
+        }
+    }
+
+    @Override
+    public void onRead(final long bytes) {
+        if (report != null && bytes - report.getLong(0, LITTLE_ENDIAN) >= SendWindow.REPORT_BYTES) {
+            report.putLong(0, bytes, LITTLE_ENDIAN);
+            connection.offer(report, SendWindow.REPORT_LENGTH);
+        }
+    }
+
+    /** See {@link io.quorate.port.Transport#pauseClient}. */
+    void pause(final boolean isPaused) {
+        pauses += isPaused ? 1 : -1;
+        if (pauses == 0) {
+            connection.resumeReading();
         }
     }
 
@@ -231,6 +265,9 @@ final class IncomingLink implements Connection.Owner {
 
     /** Ends a connection that is silent or unread, and shows a caller that this end is there. */
     void watchTime(final long nowNs) {
+        if (greeting == null && !isOverdue(nowNs)) {
+            connection.resumeReading();          // the name may have been found
+        }
         if (connection.blockedNs() > UNREAD_NS) {
             connection.flush();                  // a selector reports room only once there is much
         }
@@ -251,8 +288,8 @@ final class IncomingLink implements Connection.Owner {
             return nowNs - acceptedNs > HANDSHAKE_NS;
         }
         return !connection.isQueuedToRead && (isStranger ? nowNs - acceptedNs > GREETING_NS
-                : nowNs - connection.heardNs > (isClient() ? CLIENT_SILENCE_NS
-                        : MEMBER_SILENCE_NS));
+                : !connection.isPaused() && nowNs - connection.heardNs
+                        > (isClient() ? CLIENT_SILENCE_NS : MEMBER_SILENCE_NS));
     }
 
     @Override

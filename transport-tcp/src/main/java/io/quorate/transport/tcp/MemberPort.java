@@ -38,6 +38,7 @@ final class MemberPort {
     static final long FIRST_NUMBER = 1L << 62;
 
     private static final int ACCEPTS_MAX = 32;           // in one poll
+    private static final int RELEASED_MAX = 32;          // closed, and still holding a descriptor
     private static final int UPKEEP_FRAMES = 1024;       // in one poll
     private static final int WATCHED_MAX = 1024;         // links whose time is checked in one tick
     private static final int HANDSHAKES_MAX = 4096;      // of clients, under way
@@ -119,22 +120,15 @@ final class MemberPort {
         if (!peer.address().isEmpty() && !peer.address().equals(member.address)) {
             member.address = peer.address();
             member.resolver = endpoint.resolverOf(peer);
+            if (member.resolver != null) {
+                member.resolver.refresh(sockets.nowNs);  // so that no relay must wait for it
+            }
         }
     }
 
     /** Finds the TCP port of a member; null if it has no usable address. */
     AddressResolver resolverOf(final int id) {
         return members.containsKey(id) ? members.get(id).resolver : null;
-    }
-
-    /** Returns the TCP port of a known member; null if that is not known yet. */
-    InetSocketAddress addressOf(final int id) {
-        final AddressResolver resolver = resolverOf(id);
-        if (resolver == null) {
-            return null;
-        }
-        resolver.refresh(sockets.nowNs);
-        return resolver.get();
     }
 
     // ---- each poll ------------------------------------------------------------------------------
@@ -181,6 +175,7 @@ final class MemberPort {
     }
 
     private void add(final SocketChannel channel) throws IOException {
+        sockets.freeReleased(RELEASED_MAX);
         if (links.size() + relays >= limits.connections()) {
             if (strangers.isEmpty()) {
                 CloseHelper.quietClose(channel);
@@ -218,7 +213,7 @@ final class MemberPort {
     private void followOwnName() {
         ownAddress.refresh(sockets.nowNs);
         final InetSocketAddress found = ownAddress.get();
-        if (found != null && !found.equals(listener.address)) {
+        if (found != null && !ownAddress.has(listener.address)) {
             try {
                 final Listener moved = Listener.open(endpoint, found);
                 listener.release();
@@ -277,6 +272,7 @@ final class MemberPort {
 
     void onRelayOpened() {
         relays++;
+        sockets.freeReleased(RELEASED_MAX);
     }
 
     /** Notes a HELLO; returns false if too many wait already, and its sender must repeat it. */
@@ -370,6 +366,21 @@ final class MemberPort {
         }
         return link == null || sockets.clientBytes <= limits.clientBytes()
                 && link.reply(message, body, offset, length);
+    }
+
+    boolean pauseClient(final long client, final boolean isPaused) {
+        final IncomingLink link = clientByNumber.get(client & ~1L);
+        if (link != null) {
+            link.pause(isPaused);
+        }
+        return true;
+    }
+
+    void disconnectClient(final long client) {
+        final IncomingLink link = clientByNumber.get(client & ~1L);
+        if (link != null) {
+            link.connection.endBehindUnsent();
+        }
     }
 
     TrustedKey clientKey(final long client) {

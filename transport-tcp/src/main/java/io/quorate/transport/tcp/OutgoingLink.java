@@ -1,5 +1,7 @@
 package io.quorate.transport.tcp;
 
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
+
 import io.quorate.sealing.HandshakeParties;
 import io.quorate.sealing.SealedFrameHeader;
 import io.quorate.sealing.SealedStreamInitiator;
@@ -34,8 +36,8 @@ final class OutgoingLink implements Connection.Owner {
     private static final long STABLE_NS = TimeUnit.SECONDS.toNanos(1);
     private static final byte[] NO_PAYLOAD = {};
 
-    /** The member that is called; 0 to only find out which one answers. */
-    final int member;
+    /** The member that is called; 0 for whichever answers, until one has. */
+    int member;
     /** How many open connections have ended. What was sent on them may be lost. */
     int breaks;
     /** How the last connection or attempt has ended; null before the first. */
@@ -51,6 +53,7 @@ final class OutgoingLink implements Connection.Owner {
     private final Lane lane;
     private final List<AddressResolver> addresses;       // tried in turn
     private int address;
+    private InetSocketAddress tried;                     // by the newest attempt; may be null
     private Connection connection;                       // null between attempts
     private Greeting greeting;
     private Greeting welcome;                            // null until the member has answered
@@ -142,9 +145,10 @@ final class OutgoingLink implements Connection.Owner {
     private void call(final long nowNs) {
         final AddressResolver resolver = addresses.get(address);
         resolver.refresh(nowNs);
-        final InetSocketAddress found = resolver.get();
-        if (found == null) {
-            if (!resolver.isLookingUp()) {
+        final boolean isLookingUp = resolver.isLookingUp();
+        tried = resolver.get();
+        if (tried == null) {
+            if (!isLookingUp) {
                 warn("cannot resolve the host name; correct the name, or check DNS");
                 onClosed(End.BROKEN);
             }
@@ -160,7 +164,7 @@ final class OutgoingLink implements Connection.Owner {
         }
         greeting = endpoint.greet(member, lane);
         expectAnswer();
-        connection.connect(found);
+        connection.connect(tried);
         if (connection != null) {
             greeting.sendOn(connection);
         }
@@ -189,6 +193,8 @@ final class OutgoingLink implements Connection.Owner {
         }
         if (welcome == null) {
             onGreeting(Greeting.read(buffer, offset, length));
+        } else if (lane == Lane.BULK && length == SendWindow.REPORT_LENGTH) {
+            connection.onReport(buffer.getLong(offset, LITTLE_ENDIAN));
         } else if (initiator != null && SealedFrameHeader.isResponse(buffer, offset, length)) {
             initiator.onResponse(buffer, offset, length);
             isHandshakeDue = true;
@@ -214,10 +220,9 @@ final class OutgoingLink implements Connection.Owner {
 
     private void onGreeting(final Greeting answer) {
         if (answer != null && member == 0) {
-            answeredInstead = answer.answer() == Greeting.WELCOME ? answer.from() : 0;
-            connection.close(End.CLOSED);
-        } else if (answer == null
-                || answer.answer() == Greeting.WELCOME && answer.from() != member) {
+            member = answer.answer() == Greeting.WELCOME ? answer.from() : 0;
+        }
+        if (answer == null || answer.answer() == Greeting.WELCOME && answer.from() != member) {
             connection.close(End.FOREIGN);
         } else if (answer.answer() != Greeting.WELCOME) {
             onRefusal(answer);
@@ -251,6 +256,9 @@ final class OutgoingLink implements Connection.Owner {
         if (lane == Lane.CLIENT) {
             connection.lane = Lane.CLIENT;
             connection.frameMax = Connection.FRAME_MAX;
+        }
+        if (lane == Lane.BULK && answer.has(Greeting.HAS_WINDOW)) {
+            connection.useWindow(Integer.BYTES + Greeting.LENGTH);
         }
         if (sealing != null && answer.has(Greeting.HAS_KEYS)) {
             initiator = new SealedStreamInitiator(sealing, new HandshakeParties(endpoint.clusterId,
@@ -324,6 +332,7 @@ final class OutgoingLink implements Connection.Owner {
             endpoint.sockets.onProgress();
         }
         if (!isOpen || end == End.SILENT) {
+            addresses.get(address).onFailed(tried);
             address = (address + 1) % addresses.size();
         }
         lastEnd = end;

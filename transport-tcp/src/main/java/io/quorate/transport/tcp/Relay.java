@@ -1,6 +1,7 @@
 package io.quorate.transport.tcp;
 
 import io.quorate.sealing.SealedFrameHeader;
+import io.quorate.sockets.AddressResolver;
 import io.quorate.transport.tcp.Connection.End;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -15,16 +16,19 @@ import org.agrona.DirectBuffer;
 final class Relay implements Connection.Owner {
     private final IncomingLink client;
     private final Endpoint endpoint;
+    private final AddressResolver resolver;
+    private InetSocketAddress address;           // null if the name has none
     private Connection member;                   // null if it cannot be opened
     private boolean hasAnswered;
 
-    Relay(final IncomingLink client, final Endpoint endpoint) {
+    Relay(final IncomingLink client, final Endpoint endpoint, final AddressResolver resolver) {
         this.client = client;
+        this.resolver = resolver;
         this.endpoint = endpoint;
     }
 
-    /** @param address null while the member's name is being looked up */
-    void connect(final InetSocketAddress address) {
+    void connect() {
+        address = resolver.get();
         try {
             member = address == null ? null
                     : new Connection(endpoint.sockets, SocketChannel.open(), this, true);
@@ -83,6 +87,7 @@ final class Relay implements Connection.Owner {
         if (hasAnswered) {
             client.connection.finish();
         } else {
+            resolver.onFailed(address);
             client.refuse(client.greeting, Greeting.UNREACHABLE);
         }
     }

@@ -57,7 +57,7 @@ final class Sockets implements Wakeable {
     private long lookedNs;                       // when a poll last ran the selector
     private int queuedToRead;
     private int progress;                        // work that no poll has reported yet
-    private boolean hasReleased;
+    private int released;                        // closed channels that may hold a descriptor
     private volatile boolean isWoken;
     private volatile boolean isSleeping;
 
@@ -241,13 +241,13 @@ final class Sockets implements Wakeable {
     // ---- closing --------------------------------------------------------------------------------
 
     void onReleased() {
-        hasReleased = true;
+        released++;
     }
 
-    /** Frees the descriptors of closed channels, which a selector keeps until it runs. */
-    void freeReleased() {
-        if (hasReleased) {
-            hasReleased = false;
+    /** Frees the descriptors that selectors keep of closed channels, if there are so many. */
+    void freeReleased(final int count) {
+        if (released >= count) {
+            released = 0;
             select(0);
             runSharedSelector();
         }

@@ -3,6 +3,7 @@ package io.quorate.transport.tcp;
 import io.quorate.port.ClientTransport;
 import io.quorate.port.Transport.FrameHandler;
 import io.quorate.port.TransportCounters;
+import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
 import io.quorate.sockets.AddressResolver;
@@ -30,6 +31,7 @@ final class TcpClientTransport implements ClientTransport {
     private final Int2IntHashMap formerBreaks = new Int2IntHashMap(-1);
     private final List<OutgoingLink> links = new ArrayList<>();
     private OutgoingLink scout;                          // null while it is not needed
+    private boolean isScoutReported;                     // its member, as an unlisted one
     private long connectedNs;                            // when a link was last open, or none used
     private boolean isClosed;
 
@@ -83,6 +85,11 @@ final class TcpClientTransport implements ClientTransport {
         return link;
     }
 
+    /** Like {@link #connect}, but opens nothing. */
+    boolean isOpenTo(final int member) {
+        return byMember.containsKey(member) && byMember.get(member).isOpen();
+    }
+
     @Override
     public boolean connect(final int member) {
         final OutgoingLink link = linkTo(member);
@@ -116,15 +123,53 @@ final class TcpClientTransport implements ClientTransport {
         return frames + sockets.takeProgress();
     }
 
-    /** Asks which member answers at the entrances, while all known ones are silent. */
+    /** Connects to whichever member answers at the entrances, while all known ones are silent. */
     private void tendScout(final boolean isConnected) {
         connectedNs = isConnected ? sockets.nowNs : connectedNs;
-        if (sockets.nowNs - connectedNs >= SCOUT_DELAY_NS) {
+        if (scout != null && scout.member != 0) {
+            keepScout();
+        } else if (sockets.nowNs - connectedNs >= SCOUT_DELAY_NS) {
             scout = scout == null ? new OutgoingLink(endpoint, 0, Lane.CLIENT, entrances) : scout;
             scout.tend();
         } else if (scout != null) {
             scout.disconnect();
             scout = null;
+        }
+    }
+
+    /**
+     * Uses the scout's connection for the member that it has reached, because a balancer might send
+     * the next one to a member that cannot relay. The client has one poll to list that member.
+     */
+    private void keepScout() {
+        final int member = scout.member;
+        final String address = addresses.get(member);
+        if (address == null && !isScoutReported) {
+            isScoutReported = true;
+            scout.answeredInstead = member;
+            return;
+        }
+        if (address == null || isOpenTo(member)) {
+            scout.disconnect();
+        } else {
+            forget(member);
+            addresses.put(member, address);
+            byMember.put(member, scout);
+            links.add(scout);
+            sockets.onProgress();
+        }
+        scout = null;
+        isScoutReported = false;
+        connectedNs = sockets.nowNs;
+    }
+
+    @Override
+    public String routeTo(final String address) {
+        try {
+            return "TCP " + (entrances.isEmpty() ? endpoint.tcp.addressOf(address)
+                    : String.join(" or ", endpoint.tcp.entrances()));
+        } catch (final TransportException warnedOfAlready) {
+            return "";
         }
     }
 

@@ -152,6 +152,16 @@ final class TcpTransport implements Transport {
     }
 
     @Override
+    public boolean pauseClient(final long client, final boolean isPaused) {
+        return port.pauseClient(client, isPaused);
+    }
+
+    @Override
+    public void disconnectClient(final long client) {
+        port.disconnectClient(client);
+    }
+
+    @Override
     public void flush() {
         sockets.flush();
     }

@@ -58,6 +58,21 @@ final class TransportWithTcpClients extends ForwardingTransport {
     }
 
     @Override
+    public boolean pauseClient(final long client, final boolean isPaused) {
+        return isTcp(client) ? port.pauseClient(client, isPaused)
+                : transport.pauseClient(client, isPaused);
+    }
+
+    @Override
+    public void disconnectClient(final long client) {
+        if (isTcp(client)) {
+            port.disconnectClient(client);
+        } else {
+            transport.disconnectClient(client);
+        }
+    }
+
+    @Override
     public void flush() {
         transport.flush();
         sockets.flush();

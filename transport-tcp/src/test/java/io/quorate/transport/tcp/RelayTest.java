@@ -103,6 +103,27 @@ class RelayTest {
     }
 
     @Test
+    void theConnectionThatHasFoundThatMemberIsKeptForIt() {
+        network.member(1).isPaused = true;
+        final Member near = network.member(2);
+        final Client client = network.clientVia(network.tcpAddressOf(2), Keyring.OFF);
+        client.transport.connect(1);
+        network.pollAll();
+        network.pass(Duration.ofMillis(300));
+        network.await("a link", () -> client.transport.isOpenTo(2));
+
+        assertArrayEquals(BODY, client.call(2, BODY));
+        assertEquals(MemberPort.FIRST_NUMBER + 2, near.lastClient, "its second connection");
+    }
+
+    @Test
+    void theRouteToAMemberIsItsTcpPortOrTheEntrance() {
+        assertEquals("TCP alpha:10001", network.client().transport.routeTo("alpha:9001"));
+        assertEquals("TCP a:1 or b:2",
+                network.clientVia("a:1,b:2", Keyring.OFF).transport.routeTo("alpha:9001"));
+    }
+
+    @Test
     void aRelayedClientThatHasNotAskedAnythingIsNoStranger() {
         final Member near = network.member(1);
         network.member(2);

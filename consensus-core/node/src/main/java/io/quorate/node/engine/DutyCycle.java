@@ -130,7 +130,7 @@ public final class DutyCycle {
         work += pipeline.reads.answerReads(apply.applier.appliedIndex(),
                 !apply.snapshots.isRestoring(), READ_LIMIT);
         pipeline.announceLeader(nowNs);
-        pipeline.router.flush();                                 // replies to clients
+        work += pipeline.router.flush();                         // replies to clients
         transport.flush();
         pipeline.updateBreakers(nowNs, apply.applier);           // bytes in use
         if (pipeline.guard.isOn()) {

@@ -10,29 +10,16 @@ import io.quorate.node.status.CounterValues;
 import io.quorate.port.SenderListener;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Transport;
-import io.quorate.port.WaitingStateMachine.Wait;
-import io.quorate.port.WaitingStateMachine;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Reads;
 import io.quorate.raft.Role;
 import io.quorate.security.TrustedKey;
-import java.util.ArrayDeque;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
-import java.util.Map;
-import java.util.NavigableSet;
-import java.util.Queue;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
 import org.agrona.ExpandableRingBuffer.MessageConsumer;
 import org.agrona.ExpandableRingBuffer;
 import org.agrona.MutableDirectBuffer;
-import org.agrona.concurrent.NanoClock;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Answers reads. A read that needs no confirmation is answered at once. The others wait, in order,
@@ -45,6 +32,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * waiting reads are refused, and the reply names the leader to retry with. So are those of a
  * follower whose log does not list it as a member, because a leader stops answering a removed
  * member without saying so.
+ *
+ * <p>No client holds up that queue. A read whose reply could not leave at once moves to its
+ * client's backlog in the {@link ReplyOutbox}, and the backlogs take turns.
  *
  * <p><b>Lease reads depend on a watched clock.</b> A leader holds a lease while the newest round
  * that a quorum acknowledged was sent less than 90 % of the promise ago. The 10 % cover clocks
@@ -62,7 +52,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * message may have waited longer than the bound.
  */
 final class PendingReads {
-    /** Of replies to waiting reads in one cycle, so that long ones do not hold up heartbeats. */
+    /** Of replies to new reads in one cycle, and to deferred ones, so that no heartbeat waits. */
     private static final long CYCLE_BYTES = 4 << 20;
     private static final int REQUESTER = 0;              // the head of a query that waits
     private static final int CORRELATION = 8;
@@ -103,6 +93,11 @@ final class PendingReads {
     private long requester;                              // of the read that is being answered
     private long correlation;
 
+    /** What a query has been through. It waits for a change, and for room, once at most. */
+    private enum Stage {
+        NEW, WOKEN, DEFERRED
+    }
+
     PendingReads(final Raft raft, final StateMachine stateMachine,
             final ResponseRouter router, final CounterValues counters, final Clocks clocks,
             final IngressConfig limits, final long spanNs, final Transport transport) {
@@ -136,7 +131,7 @@ final class PendingReads {
         } else if (!isWhole && level == ReadLevel.LOCAL) {
             refuse(Outcome.BACK_PRESSURED);
         } else if (isWhole && isFree(level)) {
-            answer(query, offset, length, true);
+            answer(query, offset, length, Stage.NEW);
         } else {
             refuseOutdated();
             answerTo(who, number);
@@ -202,18 +197,32 @@ final class PendingReads {
         }
         gate.update(reads, applied);
         repliedBytes = 0;
-        return refused + waiting.consume(onReleased, limit) + answerHeld(limit);
+        final int deferred = answerDeferred(limit);
+        repliedBytes = 0;
+        return refused + deferred + waiting.consume(onReleased, limit) + answerHeld(limit);
     }
 
-    private int answerHeld(final int limit) {
-        repliedBytes = 0;
+    private int answerDeferred(final int limit) {
         for (int count = 0; count < limit; count++) {
-            final LongPollQueries.Query query = repliedBytes < CYCLE_BYTES ? held.poll() : null;
+            final ReplyOutbox.Query query =
+                    repliedBytes < CYCLE_BYTES ? router.outbox.nextQuery() : null;
             if (query == null) {
                 return count;
             }
             answerTo(query.requester(), query.correlation());
-            answer(query.bytes(), 0, query.bytes().capacity(), false);
+            answer(query.bytes(), 0, query.bytes().capacity(), Stage.DEFERRED);
+        }
+        return limit;
+    }
+
+    private int answerHeld(final int limit) {
+        for (int count = 0; count < limit; count++) {
+            final LongPollQueries.Query query = held.poll();
+            if (query == null) {
+                return count;
+            }
+            answerTo(query.requester(), query.correlation());
+            answer(query.bytes(), 0, query.bytes().capacity(), Stage.WOKEN);
         }
         return limit;
     }
@@ -225,11 +234,11 @@ final class PendingReads {
 
     private boolean onReleased(final MutableDirectBuffer buffer, final int offset,
             final int length, final int headOffset) {
-        if (buffer.getLong(offset + NUMBER) > gate.released() || repliedBytes >= CYCLE_BYTES) {
+        if (buffer.getLong(offset + NUMBER) > gate.released()) {
             return false;
         }
         remove(buffer, offset, length);
-        answer(buffer, offset + HEAD_LENGTH, length - HEAD_LENGTH, true);
+        answer(buffer, offset + HEAD_LENGTH, length - HEAD_LENGTH, Stage.NEW);
         return true;
     }
 
@@ -273,7 +282,7 @@ final class PendingReads {
     }
 
     private void answer(final DirectBuffer query, final int offset, final int length,
-            final boolean mayHold) {
+            final Stage stage) {
         if (reply == null) {
             reply = new ReplyBuffer(maxReplyLength, 0);
         }
@@ -282,7 +291,8 @@ final class PendingReads {
             if (senders != null) {
                 senders.onSender(senderName());
             }
-            if (mayHold && held.hold(requester, correlation, query, offset, length)) {
+            if (stage == Stage.NEW && held.hold(requester, correlation, query, offset, length)
+                    || stage != Stage.DEFERRED && defers(query, offset, length)) {
                 return;
             }
             replied = stateMachine.query(query, offset, length, reply);
@@ -300,6 +310,17 @@ final class PendingReads {
         } else {
             fail(describeLength(replied, maxReplyLength));
         }
+    }
+
+    /** Puts the query off, or refuses it, unless its reply could leave at once. */
+    private boolean defers(final DirectBuffer query, final int offset, final int length) {
+        if (repliedBytes < CYCLE_BYTES && !router.outbox.hasBacklog(requester)) {
+            return false;
+        }
+        if (!router.outbox.defer(requester, correlation, query, offset, length)) {
+            refuse(Outcome.BACK_PRESSURED);
+        }
+        return true;
     }
 
     /** Returns the name of the current query's sender, from the key of its connection. */
@@ -335,107 +356,6 @@ final class PendingReads {
                 ? "the state machine returned " + length + ", which is not a valid reply length"
                 : "the reply has " + length + " bytes, which exceeds max-reply (" + longest
                         + "): ask for less, or raise max-reply";
-    }
-
-    /**
-     * Holds the queries of a {@link WaitingStateMachine} until it wakes their topic, or their time
-     * is up. They cost nothing meanwhile. A change of leader does not end a wait, as this member
-     * goes on applying the same log.
-     */
-    private static final class LongPollQueries {
-        private static final int QUERIES_MAX = 8192;
-        private static final long BYTES_MAX = 4 << 20;
-        private static final long WAIT_MS_MAX = 60_000;
-        /** A wait is cut by up to this part of it, so that many end in the same cycle. */
-        private static final int STEPS_PER_WAIT = 8;
-
-        /** A query that is held, and who has asked it. */
-        record Query(long requester, long correlation, UnsafeBuffer bytes, Object topic,
-                long deadlineNs, long number) implements Comparable<Query> {
-            @Override
-            public int compareTo(final Query other) {
-                return deadlineNs != other.deadlineNs ? Long.signum(deadlineNs - other.deadlineNs)
-                        : Long.compare(number, other.number);
-            }
-        }
-
-        private final WaitingStateMachine machine;           // null if no query waits
-        private final NanoClock clock;
-        private final Map<Object, Set<Query>> byTopic = new HashMap<>();
-        private final NavigableSet<Query> byDeadline = new TreeSet<>();
-        private final Queue<Query> woken = new ArrayDeque<>();
-        private long heldSoFar;
-        private long bytes;
-
-        LongPollQueries(final StateMachine stateMachine, final NanoClock clock) {
-            this.clock = clock;
-            machine = stateMachine.ability(WaitingStateMachine.class);
-            if (machine != null) {
-                machine.useWaker(this::wake);
-            }
-        }
-
-        /** Holds a copy of a query if the state machine wants that and there is room. */
-        boolean hold(final long requester, final long correlation,
-                final DirectBuffer query, final int offset, final int length) {
-            final Wait wait = machine == null ? null : machine.waitOf(query, offset, length);
-            if (wait == null || wait.maxMs() <= 0 || byDeadline.size() + woken.size() >= QUERIES_MAX
-                    || bytes + length > BYTES_MAX) {
-                return false;
-            }
-            final UnsafeBuffer copy = new UnsafeBuffer(new byte[length]);
-            copy.putBytes(0, query, offset, length);
-            final Query held = new Query(requester, correlation, copy, wait.topic(),
-                    deadlineNs(wait), heldSoFar++);
-            byTopic.computeIfAbsent(held.topic, topic -> new LinkedHashSet<>()).add(held);
-            byDeadline.add(held);
-            bytes += length;
-            return true;
-        }
-
-        private long deadlineNs(final Wait wait) {
-            final long waitNs = TimeUnit.MILLISECONDS.toNanos(Math.min(wait.maxMs(), WAIT_MS_MAX));
-            final long latestNs = clock.nanoTime() + waitNs;
-            return latestNs - Math.floorMod(latestNs, waitNs / STEPS_PER_WAIT);
-        }
-
-        private void wake(final Object topic) {
-            final Set<Query> queries = byTopic.remove(topic);
-            if (queries != null) {
-                queries.forEach(byDeadline::remove);
-                woken.addAll(queries);
-            }
-        }
-
-        /** Removes a query whose wait has ended; null if there is none. */
-        Query poll() {
-            final Query query = woken.isEmpty() ? pollExpired() : woken.remove();
-            if (query != null) {
-                bytes -= query.bytes.capacity();
-            }
-            return query;
-        }
-
-        private Query pollExpired() {
-            if (byDeadline.isEmpty() || byDeadline.first().deadlineNs - clock.nanoTime() > 0) {
-                return null;
-            }
-            final Query query = byDeadline.pollFirst();
-            final Set<Query> others = byTopic.get(query.topic);
-            others.remove(query);
-            if (others.isEmpty()) {
-                byTopic.remove(query.topic);
-            }
-            return query;
-        }
-
-        /**
-         * Returns when the next held query times out, or {@code otherwiseNs} if that is earlier.
-         */
-        long nextDeadlineNs(final long otherwiseNs) {
-            return byDeadline.isEmpty() || otherwiseNs - byDeadline.first().deadlineNs < 0
-                    ? otherwiseNs : byDeadline.first().deadlineNs;
-        }
     }
 
     /**

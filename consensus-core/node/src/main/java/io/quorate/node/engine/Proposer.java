@@ -44,6 +44,7 @@ final class Proposer {
     private final LogClock clock;
     private final AdmissionControl admission;
     private final StateSizeLimiter room;
+    private final RepeatedCommands repeats;
     private final GrowingStateMachine growing;           // null if the state machine is none
     private final CommandValidator validator;            // likewise
     private final TimeEntryProposer times;
@@ -67,6 +68,7 @@ final class Proposer {
         admission = parts.admission;
         times = parts.timeEntries;
         room = parts.room;
+        repeats = new RepeatedCommands(raft, parts.sessions);
         growing = room.machine();
         validator = parts.validator;
         guard = parts.guard;
@@ -158,6 +160,11 @@ final class Proposer {
         final long added = addedBytes(request.buffer, request.offset, request.length);
         final Outcome ofRoom =
                 room.check(added, request.buffer, request.offset, request.length);
+        if (ofRoom == Outcome.TOO_LARGE && type == EntryType.SESSION_COMMAND) {
+            final Outcome ofRepeat =
+                    repeats.judge(request.session, request.seq, room.appliedIndex());
+            return ofRepeat == Outcome.ACCEPTED ? append(type, request, 0) : ofRepeat;
+        }
         return ofRoom == Outcome.ACCEPTED ? append(type, request, added) : ofRoom;
     }
 

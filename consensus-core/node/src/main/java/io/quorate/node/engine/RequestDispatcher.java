@@ -75,8 +75,12 @@ final class RequestDispatcher implements ClientHandler {
             return;
         }
         message.wrap(buffer, offset, length);
-        if (Message.typeOf(buffer, offset) != MessageType.CLIENT_REQUEST || !message.isSound()) {
+        final boolean isRequest = Message.typeOf(buffer, offset) == MessageType.CLIENT_REQUEST;
+        if (!isRequest || !message.isSound()) {
             counters.increment(NodeCounter.MALFORMED);
+            if (isRequest && length >= ClientRequest.bodyOffset() && message.isIntact()) {
+                router.send(client, message.correlation(), Outcome.UNSUPPORTED);
+            }
             return;
         }
         received.wrap(client, message);
@@ -140,7 +144,7 @@ final class RequestDispatcher implements ClientHandler {
     /** Handles a run of commands: a frame at a time where possible, otherwise one by one. */
     void takeRun(final IncomingRequest run) {
         while (run.isInRun()) {
-            if (!proposer.proposeFrame(run)) {
+            if (router.outbox.refusesWork(run.requester) || !proposer.proposeFrame(run)) {
                 take(run);
                 run.next();
             }
@@ -153,10 +157,12 @@ final class RequestDispatcher implements ClientHandler {
      */
     void take(final IncomingRequest request) {
         final boolean isRead = request.kind == ClientRequest.READ;
+        final boolean isWork = isRead || request.kind == ClientRequest.COMMAND;
         if (request.length > maxCommandLength) {
             router.send(request.requester, request.correlation, Outcome.TOO_LARGE);
-        } else if ((isRead || request.kind == ClientRequest.COMMAND)
-                && !admission.admits(request.bytes())) {
+        } else if (isWork && router.outbox.refusesWork(request.requester)) {
+            router.send(request.requester, request.correlation, Outcome.BACK_PRESSURED);
+        } else if (isWork && !admission.admits(request.bytes())) {
             refuse(request, Outcome.OVERLOADED, admission.refusal());
         } else if (isRead && loggedQueries != null
                 && loggedQueries.isLogged(request.buffer, request.offset, request.length)) {

@@ -72,6 +72,10 @@ final class StateSizeLimiter {
         }
     }
 
+    long appliedIndex() {
+        return appliedIndex;
+    }
+
     /** How many bytes new commands may still add to the state; 0 while its size is unknown. */
     long freeBytes() {
         if (machine == null || isRestoring) {

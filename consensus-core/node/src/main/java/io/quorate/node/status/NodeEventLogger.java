@@ -14,6 +14,7 @@ import io.quorate.raft.RaftStatusView;
 import io.quorate.raft.ReceivedDamage;
 import io.quorate.raft.Role;
 import io.quorate.raft.StoredDamage;
+import io.quorate.sockets.TcpSettings;
 import io.quorate.wire.MemberProblem;
 import io.quorate.wire.Message;
 import java.lang.System.Logger.Level;
@@ -109,7 +110,14 @@ public final class NodeEventLogger {
     public void onStarted() {
         log.log(Level.INFO, "has started: Quorate ", Quorate.version(), "; ",
                 disk(config.disk()), "; transport ", config.wire().transport(), ", link ",
-                config.wire().link(), "; members ", members(config));
+                config.wire().link(), "; members ", members(config), clientPort(config));
+    }
+
+    private static String clientPort(final NodeConfig config) {
+        return config.members().stream().filter(member -> member.id() == config.memberId())
+                .flatMap(self -> TcpSettings.portOf(config.wire().transport(),
+                        config.wire().options(), self.address()).stream())
+                .map(port -> "; clients connect to TCP " + port).findAny().orElse("");
     }
 
     private static String disk(final NodeConfig.Disk disk) {

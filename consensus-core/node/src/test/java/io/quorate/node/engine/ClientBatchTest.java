@@ -13,7 +13,6 @@ import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.Outcome;
 import io.quorate.node.engine.ResponseRouter.RemoteReplyBatch;
-import io.quorate.node.engine.ResponseRouter.ReplyOutbox;
 import io.quorate.raft.Role;
 import io.quorate.transport.loopback.LoopbackNetwork;
 import io.quorate.wire.ClientReplies;
@@ -21,6 +20,7 @@ import io.quorate.wire.ClientRequest;
 import io.quorate.wire.CommandRun;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -147,7 +147,7 @@ class ClientBatchTest {
     }
 
     @Test
-    void answersThatTheTransportRefusesAreSentLaterInOrderAndCountedIfThereIsNoRoomForThem() {
+    void answersThatTheTransportRefusesAreSentLaterInOrderOrEndTheirConnection() {
         final NodeCounters counters = NodeCounters.inMemory();
         final CuttableTransport transport =
                 new CuttableTransport(new LoopbackNetwork().open(1, List.of(1)));
@@ -164,6 +164,7 @@ class ClientBatchTest {
         batch.flush();
         counters.publish();
         assertEquals(3, counters.get(NodeCounter.REPLIES_LOST));
+        assertEquals(Set.of(0L, 1L), transport.disconnected);
         unsent.sendAgain();
         assertEquals(List.of(), told);
 

@@ -82,8 +82,8 @@ abstract class BatchingReceiveEndpoint extends ReceiveChannelEndpoint {
         int at = 0;
         while (at < end) {
             frame.wrap(buffer, at, end - at);
-            final int length = isValidFrame(frame, end - at) ? lengthOnWire(end - at) : 0;
-            if (length == 0) {
+            final int length = lengthOnWire(end - at);
+            if (length == 0 || !isValidFrame(frame, length)) {
                 return;
             }
             handleFrame(length, from);
@@ -96,6 +96,10 @@ abstract class BatchingReceiveEndpoint extends ReceiveChannelEndpoint {
      * does not fit into the {@code rest}. Of padding and of a heartbeat only the header is sent.
      */
     private int lengthOnWire(final int rest) {
+        if (rest < HeaderFlyweight.MIN_HEADER_LENGTH) {
+            invalidPackets.increment();
+            return 0;
+        }
         final int declared = frame.getInt(0, ByteOrder.LITTLE_ENDIAN);
         final int length = switch (FrameDescriptor.frameType(frame, 0)) {
             case HeaderFlyweight.HDR_TYPE_PAD -> DataHeaderFlyweight.HEADER_LENGTH;

@@ -118,12 +118,16 @@ abstract class BatchingSendEndpoint extends SendChannelEndpoint {
                 : null;
     }
 
-    /** Sends Aeron's heartbeat, or the part of a term buffer from its position to its limit. */
+    /**
+     * Sends Aeron's heartbeat, or the part of a term buffer from its position to its limit. Repairs
+     * leave one by one, because something on the path may drop datagrams while they are joined.
+     */
     private boolean sendData(final ByteBuffer term, final OutgoingStreams.Stream stream)
             throws IOException {
         final int end = term.limit();
-        final boolean mayJoinRun = usesOffload && (term.remaining() >= LONG_DATAGRAM
-                || (data.flags() & FrameDescriptor.END_FRAG_FLAG) == 0);
+        final boolean mayJoinRun = usesOffload && stream.isNew(data.termId(), end)
+                && (term.remaining() >= LONG_DATAGRAM
+                        || (data.flags() & FrameDescriptor.END_FRAG_FLAG) == 0);
         if (!sender.send(term, stream, mayJoinRun ? stream.receiverWindow / RUNS_PER_WINDOW : 0)) {
             return false;
         }

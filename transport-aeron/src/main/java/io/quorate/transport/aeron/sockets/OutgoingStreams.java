@@ -49,7 +49,7 @@ public final class OutgoingStreams {
          * may be waiting.
          */
         void onSent(final int termId, final int offset) {
-            if (!hasSent || termId - endTermId > 0 || termId == endTermId && offset > endOffset) {
+            if (isNew(termId, offset)) {
                 hasSent = true;
                 hasNewData = true;
                 endTermId = termId;
@@ -59,6 +59,11 @@ public final class OutgoingStreams {
                 isActive = true;
                 active.add(this);
             }
+        }
+
+        /** Whether data that ends at that place has not been sent before. */
+        boolean isNew(final int termId, final int offset) {
+            return !hasSent || termId - endTermId > 0 || termId == endTermId && offset > endOffset;
         }
 
         /** Records that the publication is closed, and must not be asked for more. */
