@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * A running cluster that a file describes: a member's configuration, or any file that has
@@ -92,6 +93,12 @@ public final class RemoteCluster {
     public boolean mayFallBack() {
         return Adapters.clientTransportOf(transport(), config.wire().options())
                 .equals(TcpSettings.AUTO);
+    }
+
+    /** Returns the member's TCP port for clients, if the file says that there is one. */
+    @Internal
+    public Optional<String> tcpPortOf(final Peer member) {
+        return TcpSettings.portOf(transport(), config.wire().options(), member.address());
     }
 
     /** The file that describes the cluster. */

@@ -91,22 +91,32 @@ public final class AdminClient {
 
     /**
      * Finds the leader and asks what it knows. The status comes first, so an entry of the members
-     * that is not above its commit index is committed.
+     * that is not above its commit index is committed. All of that has one call timeout.
      *
      * @param isInDoubt whether an order may still take effect, which a failure must then say
      */
     private Leader survey(final CallKind order, final boolean isInDoubt) {
+        final long deadlineNs = agent.clock.nanoTime() + agent.callNs;
         try {
             while (true) {
-                final MemberStatus status = await(client.status());
-                final Reply members = await(askLeader());
+                final MemberStatus status = awaitSurvey(client.status(), deadlineNs);
+                final Reply members = awaitSurvey(askLeader(), deadlineNs);
                 if (status.role() == Role.LEADER && status.id() == members.leaderId()) {
                     return new Leader(status, QuorateClient.membersIn(members));
                 }
             }
         } catch (final NoLeaderException | NobodyAnsweredException e) {
-            throw isInDoubt ? new InDoubtException(order, agent.asked) : e;
+            throw isInDoubt ? new InDoubtException(order, agent.members) : e;
         }
+    }
+
+    private <T> T awaitSurvey(final CompletableFuture<T> call, final long deadlineNs) {
+        if (!waitFor(call::isDone, deadlineNs - agent.clock.nanoTime())) {
+            throw agent.members.hasAnyAnswered()
+                    ? new NoLeaderException(CallKind.LEADER, agent.members)
+                    : new NobodyAnsweredException(CallKind.LEADER, agent.members);
+        }
+        return await(call);
     }
 
     private CompletableFuture<Reply> askLeader() {
@@ -135,7 +145,7 @@ public final class AdminClient {
             if (toId == 0 && leader.status.id() != fromId) {
                 return true;                     // a second transfer could undo the first
             } else if (toId == 0 && isInDoubt) {
-                throw new InDoubtException(CallKind.TRANSFER, agent.asked);
+                throw new InDoubtException(CallKind.TRANSFER, agent.members);
             }
             try {
                 watch(CallKind.TRANSFER, client.transfer(toId), leader, members -> false);
@@ -216,7 +226,7 @@ public final class AdminClient {
                     }
                 }
             } else if (leader.view.index() > leader.status.positions().commit()) {
-                pauseOrThrow(beganNs, new InDoubtException(CallKind.CHANGE, agent.asked));
+                pauseOrThrow(beganNs, new InDoubtException(CallKind.CHANGE, agent.members));
             } else if (leader.view.configuration().isJoint()) {
                 pauseOrThrow(beganNs, new IllegalStateException("the change of members did not"
                         + " finish in time and is still in progress; see \"members\""));
@@ -271,7 +281,7 @@ public final class AdminClient {
             final Leader leader = survey(kind, true);
             if (!order.isDone() && (leader.status.term() != asked.status.term()
                     || isCarriedOut.test(leader.view.change()))) {
-                throw new InDoubtException(kind, agent.asked);
+                throw new InDoubtException(kind, agent.members);
             }
         }
         try {

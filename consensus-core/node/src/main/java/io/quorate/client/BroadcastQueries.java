@@ -6,37 +6,33 @@ import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Set;
 import org.agrona.collections.IntHashSet;
 
 /**
  * Sends a query to every member, and collects the answers. It waits for a silent member for a
- * while, and then records silence. Further queries do not wait for that member for some time, so
- * that one dead host does not delay each of them. Any message from the member ends that time.
+ * while, and then records silence. Further queries do not wait for that member while it counts as
+ * dead, so that one dead host does not delay each of them.
  */
 final class BroadcastQueries {
     private static final long MARK = 3L << 61;
     private static final long NUMBER_MASK = (1L << 29) - 1;
-    private static final int WAIT = 2;                   // both in response timeouts
-    private static final int SKIP = 20;
+    private static final int WAIT = 2;                   // in response timeouts
     private static final Reply SILENCE = Reply.of(Outcome.INDETERMINATE, 0, 0, new byte[0]);
 
     private final ClientRequest request;
     private final Channel channel;
+    private final MemberTable members;
     private final long responseNs;
     private final Deque<Call> calls = new ArrayDeque<>();        // only the first is under way
     private final IntHashSet asked = new IntHashSet();
-    private final Map<Integer, Silence> silences = new HashMap<>();
     private long number;
     private long beganNs;
     private boolean hasBegun;
 
-    private record Silence(long sinceNs, long messagesBefore) {
-    }
-
-    BroadcastQueries(final ClientRequest request, final Channel channel, final long responseNs) {
+    BroadcastQueries(final ClientRequest request, final Channel channel, final MemberTable members,
+            final long responseNs) {
+        this.members = members;
         this.request = request;
         this.channel = channel;
         this.responseNs = responseNs;
@@ -60,39 +56,35 @@ final class BroadcastQueries {
     }
 
     /** Asks the members that are not asked yet, and ends the call if none is left to wait for. */
-    int doWork(final Set<Integer> members, final int target, final long nowNs) {
+    int doWork(final int target) {
+        final long nowNs = members.nowNs;
+        final Set<Integer> ids = members.addresses().keySet();
         final Call call = calls.element();
         beganNs = hasBegun ? beganNs : nowNs;
         hasBegun = true;
         final boolean isOverdue = nowNs - beganNs > Math.min(WAIT * responseNs,
                 (call.deadlineNs - beganNs) / 4);        // commands need the rest of their time
         boolean isWaiting = !isOverdue && !channel.learnMembers(target);
-        for (final int member : members) {
+        for (final int member : ids) {
             // The channel reports an end only once, and that of the target is for other calls.
             if (call.answers.containsKey(member) || member != target && channel.isGone(member)) {
                 continue;
             }
             ask(member, call);
             if (isOverdue) {
-                silences.put(member, new Silence(nowNs, channel.messagesFrom(member)));
+                members.onFailure(member);
             }
-            isWaiting |= !isSkipped(member, nowNs);
+            isWaiting |= !members.isDead(member);
         }
         if (isWaiting) {
             return 0;
         }
-        members.forEach(member -> call.answers.putIfAbsent(member, SILENCE));
+        ids.forEach(member -> call.answers.putIfAbsent(member, SILENCE));
         number++;
         hasBegun = false;
         asked.clear();
         calls.remove().done(Outcome.ANSWERED);
         return 1;
-    }
-
-    private boolean isSkipped(final int member, final long nowNs) {
-        final Silence silence = silences.get(member);
-        return silence != null && nowNs - silence.sinceNs < SKIP * responseNs
-                && silence.messagesBefore == channel.messagesFrom(member);
     }
 
     private void ask(final int member, final Call call) {
@@ -107,7 +99,7 @@ final class BroadcastQueries {
 
     void onReply(final Outcome outcome, final ClientReply reply) {
         final int member = (int) reply.correlation();
-        silences.remove(member);
+        members.onAlive(member);
         if (!calls.isEmpty() && reply.correlation() == correlationOf(member)) {
             final byte[] bytes = new byte[reply.bodyLength()];
             reply.buffer().getBytes(ClientReply.bodyOffset(), bytes);

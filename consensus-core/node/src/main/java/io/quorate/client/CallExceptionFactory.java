@@ -12,7 +12,7 @@ import java.util.stream.Stream;
  * @param asked  the members that the client asks, and what they last said
  * @param target the member that was asked last
  */
-record CallExceptionFactory(CallKind kind, Reply reply, LastAnswerByMember asked, int target) {
+record CallExceptionFactory(CallKind kind, Reply reply, MemberTable asked, int target) {
     /**
      * Creates the failed call's exception; {@code isClosed} means that the client closed before the
      * answer.

@@ -122,6 +122,12 @@ public interface Channel extends Wakeable, AutoCloseable {
         return null;
     }
 
+    /** See {@link io.quorate.port.ClientTransport#routeTo}. */
+    @Internal
+    default String routeTo(final String address) {
+        return "";
+    }
+
     /** See {@link io.quorate.port.ClientTransport#arrivingNs}. */
     default long arrivingNs(final int member) {
         return 0;

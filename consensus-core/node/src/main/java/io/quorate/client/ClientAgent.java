@@ -45,7 +45,7 @@ final class ClientAgent implements Agent {
     private final WaitingIdleStrategy idle;
     final Executor callbacks;
     final ClientThread thread;
-    final LastAnswerByMember asked;
+    final MemberTable members;
     private final AtomicLong workedNs;
     private boolean isInCycle;                   // of an inline client
     private boolean isCloseDue;                  // a callback has closed the client
@@ -62,8 +62,8 @@ final class ClientAgent implements Agent {
         name = "quorate-client-" + settings.clusterId();
         workedNs = new AtomicLong(clock.nanoTime());
         pool = listener == null ? null : poolOf(2 * settings.window(), listener);
-        asked = new LastAnswerByMember(settings, channel, clock);
-        connection = new ClusterConnection(channel, settings, asked, workedNs());
+        connection = new ClusterConnection(channel, settings, workedNs());
+        members = connection.members;
         take = connection::add;
         callNs = settings.callNs();
         responseNs = settings.responseNs();
@@ -131,7 +131,7 @@ final class ClientAgent implements Agent {
             final boolean isWhole = reply.outcome().isDone()
                     && reply.outcome() != Outcome.ANSWER_TOO_LONG;
             future.completeOn(callbacks, reply, isWhole ? null
-                    : new CallExceptionFactory(kind, reply, asked, connection.target())
+                    : new CallExceptionFactory(kind, reply, members, connection.target())
                             .exception(isClosed));
         });
         return future;
@@ -170,7 +170,7 @@ final class ClientAgent implements Agent {
             if (clock.nanoTime() - deadlineNs > 0) {
                 throw new ClientException(Outcome.BACK_PRESSURED, "the command was not sent within"
                         + " callTimeout, because it was waiting for earlier commands; try again; "
-                        + asked);
+                        + members);
             }
         };
     }

@@ -3,6 +3,7 @@ package io.quorate.client;
 import io.quorate.Internal;
 import io.quorate.JvmFlags;
 import io.quorate.LoggingPreloader;
+import io.quorate.client.MemberListPoller.Learning;
 import io.quorate.node.Adapters;
 import io.quorate.node.ConfigException;
 import io.quorate.node.Link;
@@ -147,7 +148,10 @@ public final class ClientBuilder {
         return this;
     }
 
-    /** How many commands may be unanswered; 256 by default, at most the cluster's limit. */
+    /**
+     * Sets how many commands may be unanswered; 256 by default, at most the cluster's limit. As
+     * many reads may be unanswered, and at least 1,024, but fewer while their replies are long.
+     */
     public ClientBuilder window(final int commands) {
         window = commands;
         return this;
@@ -184,8 +188,9 @@ public final class ClientBuilder {
     /**
      * Sets how long the client avoids a failed member: {@code min} after the first failure,
      * {@code max} at most; 1 and 30 minutes by default. Each failure in a row multiplies the time
-     * by the square root of 2. A member that others name as their leader in a refusal is asked
-     * again after a {@link #responseTimeout}, and one that takes over from another leader at once.
+     * by the square root of 2, and any message from the member ends it. A member that others name
+     * as their leader in a refusal is asked again after a {@link #responseTimeout}, and one that is
+     * announced as a new leader at once.
      */
     public ClientBuilder deadTimeout(final Duration min, final Duration max) {
         deadTimeoutMin = min;
@@ -278,10 +283,10 @@ public final class ClientBuilder {
                 opened.close();
                 throw Adapters.notSealing(transport, keyring);
             }
-            final Channel channel = new NetworkChannel(opened, processes, keyring, clusterId,
-                    new KnownMembers(peers, isLearning && opened.canChangeMembers(),
-                            !entrances.isEmpty()),
-                    settings.responseNs(), ownClock);
+            final Learning learning = !isLearning || !opened.canChangeMembers() ? Learning.NOTHING
+                    : entrances.isEmpty() ? Learning.FROM_LOG : Learning.FROM_LOG_OR_FILE;
+            final Channel channel = new NetworkChannel(opened, processes, keyring, settings,
+                    learning, ownClock.nanoTime());
             return start(settings, channel, ownClock, isInline);
         } catch (final RuntimeException e) {
             processes.close();

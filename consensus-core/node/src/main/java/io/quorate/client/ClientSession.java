@@ -29,8 +29,7 @@ final class ClientSession {
     long endedNs;
     /** Whether a request that opens the session or keeps it open is neither answered nor lost. */
     boolean awaitsReply;
-    /** The time of the last reply to a command. Keep-alives do not count: they may pass alone. */
-    long repliedNs;
+    long requestedNs;
 
     private final ClientRequest request;
     private final Channel channel;
@@ -38,17 +37,15 @@ final class ClientSession {
     private final CommandSender commands;
     private int unansweredMax;
     private long timeoutNs;
-    private long requestedNs;
     private long lastSentNs;
     private boolean isProbing;
 
     ClientSession(final ClientRequest request, final Channel channel, final CommandWindow window,
-            final CommandSender commands, final long nowNs) {
+            final CommandSender commands) {
         this.request = request;
         this.channel = channel;
         this.window = window;
         this.commands = commands;
-        repliedNs = nowNs;
     }
 
     /** Takes the id and the limits of a new session from the reply that opened it. */
@@ -148,11 +145,5 @@ final class ClientSession {
         requestedNs = nowNs;
         lastSentNs = nowNs;
         return 1;
-    }
-
-    /** Whether a request has waited longer than {@code limitNs}, without a reply to a command. */
-    boolean isOverdue(final long nowNs, final long limitNs) {
-        return nowNs - repliedNs > limitNs && (awaitsReply && nowNs - requestedNs > limitNs
-                || window.isOverdue(nowNs, limitNs));
     }
 }

@@ -6,9 +6,7 @@ import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.CommandRun;
 import io.quorate.wire.LeaderNotice;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntPredicate;
 
 /**
  * Sends a client's calls to the leader and completes them. It finds the leader, keeps one session
@@ -19,16 +17,21 @@ import java.util.function.IntPredicate;
  * </pre>
  * A new round begins when it switches to another member, opens a new session, or resends refused
  * commands. Replies carry the round of their request, so a refusal of an older attempt is ignored.
- * For one thread, which passes the time to {@link #doWork}.
+ *
+ * <p><b>There is one timeout.</b> The client leaves a member that makes no <i>progress</i> for a
+ * response timeout while something waits. Progress is a reply to the oldest unanswered request, or
+ * to one that may have queued in front of its reply. Replies to much later requests are none: they
+ * show that the oldest is lost, or needs a leader that this member cannot reach.
+ *
+ * <p>For one thread, which passes the time to {@link #doWork}.
  */
 final class ClusterConnection {
     /** How long a member may take to connect before others are asked; far more than it needs. */
     private static final long HEAD_START_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    final MemberTable members;
     private final Channel channel;
-    private final IntPredicate isConnected;
     private final ClientSettings settings;
-    private final LastAnswerByMember asked;
     private final SessionlessCalls sessionless;
     private final BroadcastQueries broadcasts;
     private final ClientEffort effort = new ClientEffort();
@@ -36,40 +39,35 @@ final class ClusterConnection {
     private final CommandWindow window;
     private final RetryDelay retryDelay;
     private final Channel.ReplyHandler onReply = this::onReply;
-    private final MemberChooser members;
     private final ClientSession session;
-    private Map<Integer, String> addresses;      // as the channel last had them
     private Call newestUrgent;           // null before the first
     private int target;
     private boolean isAtFollower;        // the target answers reads, and does not lead
-    private boolean hasLostCommands;     // the target has, and has answered no command since
-    private boolean isBlocked;           // calls are due, and it has taken none since blockedNs
-    private long blockedNs;
+    private boolean isBlocked;           // calls were due in the last cycle, and it took none
     private int announced;               // a new leader that is still to be followed; else 0
     private long announcedTerm;
     private long nowNs;
-    private long heardNs;                // the target's last reply, or when it was chosen
-    private long arrivingNs;             // of its incomplete reply, as of the last cycle
+    private long progressNs;             // the target's last, or when something began to wait
+    private long oldestSentNs;           // of the unanswered requests, as of the last cycle
+    private long arrivingNs;             // of the target's incomplete reply, likewise
     private long targetRound = 1;        // the round in which the target was chosen
 
-    ClusterConnection(final Channel channel, final ClientSettings settings,
-            final LastAnswerByMember asked, final long nowNs) {
+    ClusterConnection(final Channel channel, final ClientSettings settings, final long nowNs) {
         this.channel = channel;
-        isConnected = this::connect;
-        this.asked = asked;
         this.settings = settings;
         this.nowNs = nowNs;
+        progressNs = nowNs;
         retryDelay = new RetryDelay(settings.pauseNs(), nowNs);
-        heardNs = nowNs;
-        addresses = channel.members();
-        members = new MemberChooser(settings.members().keySet(), settings.deadNsMin(),
-                settings.deadNsMax());
-        target = members.nextAfter(0, nowNs);
+        members = channel instanceof NetworkChannel network ? network.members
+                : new MemberTable(settings, channel, nowNs);
+        target = members.all.get(0).id;
+        members.onChosen(target);
         window = new CommandWindow(settings.window());
         session = new ClientSession(requestOf(settings), channel, window,
-                new CommandSender(requestOf(settings), channel, window, effort), nowNs);
-        sessionless = new SessionlessCalls(requestOf(settings), channel, settings, nowNs);
-        broadcasts = new BroadcastQueries(requestOf(settings), channel, settings.responseNs());
+                new CommandSender(requestOf(settings), channel, window, effort));
+        sessionless = new SessionlessCalls(requestOf(settings), channel, settings);
+        broadcasts =
+                new BroadcastQueries(requestOf(settings), channel, members, settings.responseNs());
     }
 
     private static ClientRequest requestOf(final ClientSettings settings) {
@@ -101,25 +99,26 @@ final class ClusterConnection {
     /** Runs one duty cycle: handles replies, checks timeouts, and sends what is due. */
     int doWork(final long now) {
         nowNs = now;
+        members.nowNs = now;
         int work = 0;
         try {
             work += channel.poll(onReply);
+            members.followChannel();
         } finally {
             work += sessionless.expire(now);       // calls end in time even if the channel fails
             waiting.expire(now);
             window.expire(now);
-            if (!broadcasts.isEmpty()) {
-                final Map<Integer, String> known = channel.members();
-                work += broadcasts.doWork((known.isEmpty() ? settings.members() : known).keySet(),
-                        target, now);
-            }
+            work += broadcasts.isEmpty() ? 0 : broadcasts.doWork(target);
         }
-        followMembers();
+        if (members.find(target) == null) {
+            switchTo(members.choose(0, target, 0));
+        }
         followNotice();
         checkTarget();
         if (session.isEnded && now - session.endedNs > settings.responseNs()) {
             leaveSession(true);
         }
+        isBlocked = false;
         if (retryDelay.isOver(now)) {
             work += sendOrMoveOn();
         }
@@ -138,86 +137,67 @@ final class ClusterConnection {
 
     private void onReply(final ClientReply reply) {
         final Outcome outcome = Outcome.ofCode(reply.outcome());
+        final long correlation = reply.correlation();
         if (outcome == null) {
             return;
         }
-        if (reply.correlation() == LeaderNotice.CORRELATION) {
+        if (correlation == LeaderNotice.CORRELATION) {
             announced = reply.index() >= announcedTerm ? reply.leaderId() : announced;
             announcedTerm = Math.max(announcedTerm, reply.index());
-            members.expectNoLateReply();
             return;
         }
-        if (BroadcastQueries.ownsCorrelation(reply.correlation())) {
+        if (BroadcastQueries.ownsCorrelation(correlation)) {
             broadcasts.onReply(outcome, reply);
             return;
         }
-        final long correlation = reply.correlation();
-        if (sessionless.takesProbeReply(correlation)) {
-            return;
-        }
-        asked.answered(nowNs);
-        heardNs = nowNs;
+        members.onAnyAnswer();
         if (SessionlessCalls.ownsCorrelation(correlation)) {
             onSessionless(outcome, reply);
             return;
         }
         final long round = CommandSender.round(correlation, window.round());
-        final boolean isOfTarget = round >= targetRound;
-        if (isOfTarget) {
-            members.answered(target);
+        if (round >= targetRound) {
+            members.onAlive(target);
         }
         if (!CommandSender.isOfSession(correlation)) {
-            session.repliedNs = nowNs;
-            hasLostCommands = false;
             onCommand(CommandSender.seq(correlation, window.first()), round, outcome, reply);
-        } else {
-            session.endProbe();
-            if (isOfTarget) {
-                onSession(outcome, reply);
-            }
+            return;
         }
-        if (outcome == Outcome.COMMITTED && members.forgivesSilence(reply.leaderId(), round)) {
-            returnTo(reply.leaderId(), !CommandSender.isOfSession(correlation));
+        session.endProbe();
+        if (round >= targetRound) {
+            noteProgress(session.requestedNs);
+            onSession(outcome, reply);
+        }
+    }
+
+    /** Counts the reply to a request of that time as progress, unless that is much later. */
+    private void noteProgress(final long sentNs) {
+        if (sentNs - oldestSentNs < settings.responseNs()) {
+            progressNs = nowNs;
         }
     }
 
     private void onSessionless(final Outcome outcome, final ClientReply reply) {
-        final CallKind kind = sessionless.awaiting(reply.correlation());
-        if (kind != null) {
-            members.answered(target);
-            isAtFollower = outcome == Outcome.ANSWERED && reply.leaderId() != target;
+        final Call call = sessionless.awaiting(reply.correlation());
+        if (call == null) {
+            return;
         }
-        if (kind == CallKind.LEADER) {
+        noteProgress(call.sentNs);
+        members.onAlive(target);
+        isAtFollower = outcome == Outcome.ANSWERED && reply.leaderId() != target;
+        if (call.kind == CallKind.LEADER) {
             channel.learnMembers(target);        // the next request may cost it its leadership
         }
-        if (kind == CallKind.LEADER && isAtFollower) {
-            sessionless.onReply(Outcome.NOT_LEADER, reply, nowNs);
-            retryAfter(Outcome.NOT_LEADER, reply);
-        } else if (!sessionless.onReply(outcome, reply, nowNs)) {
-            retryAfter(outcome, reply);
-            if (outcome == Outcome.BACK_PRESSURED && isOtherMember(reply.leaderId())) {
-                followLeader(reply.leaderId());  // a follower that is stuck never has room again
-            }
+        final Outcome counted =
+                call.kind == CallKind.LEADER && isAtFollower ? Outcome.NOT_LEADER : outcome;
+        if (!sessionless.onReply(counted, reply)) {
+            retryAfter(counted, reply);
         }
     }
 
-    /**
-     * Goes back to a leader that was only slow. After its reply to a command, the later ones may
-     * still wait there. After its reply to a keep-alive, they are lost and must be repeated.
-     */
-    private void returnTo(final int leader, final boolean mayHaveCommands) {
-        final long round = window.round();
-        followLeader(leader);
-        if (mayHaveCommands && window.round() != round) {
-            session.beginProbe();
-        }
-    }
-
-    /** Switches to {@code leader} after another member has named it. */
+    /** Leaves a follower for the leader that it names, if the client can reach that one. */
     private void followLeader(final int leader) {
-        members.onLeader(leader, nowNs);
-        if (isOtherMember(leader) && !members.isDead(leader, nowNs)
-                && sessionless.areAllQueries() && connect(leader)) {
+        if (leader != target && members.isWorthReturningTo(leader) && sessionless.areAllQueries()) {
             switchTo(leader);
         }
     }
@@ -233,20 +213,15 @@ final class ClusterConnection {
             return;
         }
         isAtFollower &= announced != target;
-        if (members.isMember(announced) && !(isReader && isAtFollower)) {
-            members.answered(announced);
+        if (members.find(announced) != null && !(isReader && isAtFollower)) {
+            members.onAlive(announced);
             if (announced != target) {
                 switchTo(announced);
             }
-            heardNs = nowNs;                     // its silence before it led does not count
-            hasLostCommands = false;
+            progressNs = nowNs;                  // its silence before it led does not count
             retryDelay.onLeader(nowNs);
         }
         announced = 0;
-    }
-
-    private boolean isOtherMember(final int id) {
-        return id != target && members.isMember(id);
     }
 
     private void onSession(final Outcome outcome, final ClientReply reply) {
@@ -276,6 +251,7 @@ final class ClusterConnection {
         }
         final Call call = window.call(seq);
         final boolean isNewest = call.round == round;
+        noteProgress(call.sentNs);
         if (outcome == Outcome.COMMITTED || outcome == Outcome.ANSWER_TOO_LONG) {
             retryDelay.reset();
             window.batchLimit.onAcknowledged(CommandRun.lengthOf(call.length));
@@ -317,48 +293,32 @@ final class ClusterConnection {
     /** Tries again after a refusal: at the named leader at once, or elsewhere after a delay. */
     private void retryAfter(final Outcome outcome, final ClientReply reply) {
         effort.refused(outcome);
-        asked.refused(target, outcome);
-        final int hint = reply.leaderId();
-        if (outcome == Outcome.NOT_LEADER && isOtherMember(hint)
-                && !members.hasJustFailed(hint, nowNs, settings.responseNs())) {
-            members.onRedirect(target);
-            switchTo(hint);
-            return;
-        }
-        if (outcome == Outcome.NOT_LEADER || outcome == Outcome.STOPPED) {
-            final long longNs = 5 * settings.responseNs();       // longer than an election
-            switchTo(retryDelay.refusedForNs(nowNs) > longNs
-                    ? members.nextAfterManyRefusals(target, nowNs, longNs)
-                    : members.nextAfterRefusal(target, nowNs));
-            avoidUnconnected();
+        members.onRefusal(target, outcome);
+        final int named = outcome == Outcome.STOPPED ? 0 : reply.leaderId();
+        if (outcome == Outcome.NOT_LEADER || outcome == Outcome.STOPPED
+                || outcome == Outcome.INDETERMINATE && named != target) {
+            final int left = target;
+            switchTo(members.choose(named, left, retryDelay.refusedForNs(nowNs)));
+            if (target == named && target != left) {
+                return;
+            }
             if (announcedTerm != 0) {
                 retryDelay.slowDown();           // a notice will end the delay
             }
+        } else if (outcome == Outcome.BACK_PRESSURED) {
+            followLeader(named);                 // a follower that is stuck never has room again
         }
         retryDelay.begin(nowNs, outcome);
     }
 
     private void switchTo(final int member) {
         isAtFollower &= member == target;
-        hasLostCommands &= member == target;
-        isBlocked = false;
         target = member;
+        progressNs = nowNs;
+        members.onChosen(member);
         channel.forgetRestart(member);
         resendCommands();
-        heardNs = nowNs;
         sessionless.resendAll();
-    }
-
-    /** Takes over the members that the channel has learned of; the target may have left. */
-    @SuppressWarnings("ReferenceEquality")       // the channel keeps the object until they change
-    private void followMembers() {
-        if (channel.members() != addresses) {
-            addresses = channel.members();
-            members.members(addresses.keySet());
-            if (!members.isMember(target)) {
-                switchTo(members.nextAfter(0, nowNs));
-            }
-        }
     }
 
     private void resendCommands() {
@@ -373,8 +333,7 @@ final class ClusterConnection {
      */
     void resume(final long now) {
         nowNs = now;
-        heardNs = now;
-        isBlocked = false;
+        progressNs = now;
         if (unanswered() > 0) {
             resendCommands();
             sessionless.resendRepeatable();
@@ -415,95 +374,71 @@ final class ClusterConnection {
 
     // ---- time -----------------------------------------------------------------------------------
 
-    /**
-     * Switches to another member if the target is gone or replies to nothing. If it replies to
-     * requests of one kind only, those of the other were lost, and are resent. Commands get one
-     * such chance, because a follower may serve reads although it cannot reach the leader. Reads
-     * at a follower get none, because it may serve only local ones.
-     */
+    /** Resends what the target has lost, and leaves it if it is gone or makes no progress. */
     private void checkTarget() {
         final boolean hasRestarted = channel.hasRestarted(target);
         if (channel.hasDisconnected(target) || hasRestarted) {
             resume(nowNs);
             sessionless.resendAll();
         }
-        final long limitNs = settings.responseNs();
-        waitForSlowReply(limitNs);
-        final boolean isSessionOverdue = session.isOverdue(nowNs, limitNs);
+        final boolean isWaiting = findOldestSent() || isBlocked;
+        if (isLongReplyArriving() || !isWaiting) {
+            progressNs = nowNs;
+        }
         if (channel.isGone(target) && unanswered() > 0) {
             leaveTarget();
-        } else if (isSessionOverdue || sessionless.isOverdue(nowNs, limitNs)) {
-            if (nowNs - heardNs > limitNs || isSessionOverdue && hasLostCommands
-                    || isAtFollower && sessionless.awaitsLeader()) {
-                leaveTarget();
-            } else {
-                hasLostCommands |= isSessionOverdue;
-                switchTo(target);
-            }
+        } else if (nowNs - progressNs > settings.responseNs()) {
+            leaveTarget();
             session.beginProbe();
         }
     }
 
+    /** Returns false if no reply is due. An operator's changes do not count, as they take long. */
+    private boolean findOldestSent() {
+        final Call command = window.oldestSent();
+        final Call other = sessionless.oldestRepeatable();
+        long waitedNs = session.awaitsReply ? nowNs - session.requestedNs : -1;
+        waitedNs = command == null ? waitedNs : Math.max(waitedNs, nowNs - command.sentNs);
+        waitedNs = other == null ? waitedNs : Math.max(waitedNs, nowNs - other.sentNs);
+        oldestSentNs = nowNs - waitedNs;
+        return waitedNs >= 0;
+    }
+
     /** Nothing is overdue while a long reply crosses a slow link: all others are behind it. */
-    private void waitForSlowReply(final long limitNs) {
+    private boolean isLongReplyArriving() {
         final long before = arrivingNs;
         arrivingNs = channel.arrivingNs(target);
-        if (arrivingNs > limitNs / 4 && arrivingNs != before) {
-            heardNs = nowNs;
-            session.repliedNs = nowNs;
-            sessionless.repliedNs = nowNs;
-        }
+        return arrivingNs > settings.responseNs() / 4 && arrivingNs != before;
     }
 
     private void leaveTarget() {
-        asked.silent(target);
         effort.rested();
         if (session.isEnded) {
             leaveSession(true);                  // the replies are lost with that member
         }
-        members.failed(target, nowNs);
-        members.owes(target, targetRound, window.round());
-        switchTo(members.nextAfter(target, nowNs));
-        avoidUnconnected();
-        if (members.isDead(target, nowNs)) {     // so all are
+        members.onFailure(target);
+        switchTo(members.choose(0, target, 0));
+        if (members.isDead(target)) {            // so all are
             retryDelay.begin(nowNs, Outcome.NOT_LEADER);
         } else {
             retryDelay.end(nowNs);
         }
     }
 
-    /**
-     * Sends what is due. If the target does not connect, the calls go to the first other member
-     * that does. One that is connected, but neither takes nor answers anything, is left as silent.
-     */
+    /** Sends what is due. If the target does not connect soon, another member gets the calls. */
     private int sendOrMoveOn() {
         final boolean hasDue = sessionless.hasDue() || session.hasDue(waiting);
-        final boolean isOpen = !hasDue || connect(target);
+        final boolean isOpen = !hasDue || members.connect(target);
         final int sent = isOpen ? sendDue() : 0;
-        blockedNs = isBlocked ? blockedNs : nowNs;
         isBlocked = hasDue && sent == 0;
-        if (isBlocked && nowNs - blockedNs > settings.responseNs()
-                && (!isOpen || nowNs - heardNs > settings.responseNs())) {
-            leaveTarget();
-        } else if (!isOpen && nowNs - blockedNs > HEAD_START_NS) {
-            asked.silent(target);
-            avoidUnconnected();
+        if (!isOpen && nowNs - progressNs > HEAD_START_NS) {
+            members.onSilence(target);
+            final int next = members.choose(0, target, 0);
+            if (next != target && members.connect(next)) {
+                switchTo(next);
+            }
         }
         return sent;
-    }
-
-    private boolean connect(final int member) {
-        final boolean isOpen = channel.connect(member);
-        asked.onConnection(member, isOpen);
-        return isOpen;
-    }
-
-    private void avoidUnconnected() {
-        final int next = connect(target) ? target
-                : members.otherThat(isConnected, target, nowNs);
-        if (next != target) {
-            switchTo(next);
-        }
     }
 
     /** Returns whether a retry becomes due within {@code waitNs}. */

@@ -144,9 +144,9 @@ final class CommandWindow {
         }
     }
 
-    /** Returns whether the first command has waited for its reply longer than {@code limitNs}. */
-    boolean isOverdue(final long nowNs, final long limitNs) {
-        return due > first && nowNs - call(first).sentNs > limitNs;
+    /** Returns the first command if it waits for its reply; else null. */
+    Call oldestSent() {
+        return due > first ? call(first) : null;
     }
 
     /**

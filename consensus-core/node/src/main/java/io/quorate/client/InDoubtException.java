@@ -9,7 +9,7 @@ import io.quorate.node.Outcome;
 public final class InDoubtException extends ClientException {
     private static final long serialVersionUID = 1L;
 
-    InDoubtException(final CallKind kind, final LastAnswerByMember asked) {
+    InDoubtException(final CallKind kind, final MemberTable asked) {
         super(Outcome.INDETERMINATE, "the " + kind + " may or may not have been executed; "
                 + kind.remedyInDoubt + "; " + asked);
     }

@@ -313,7 +313,8 @@ public final class LeaderSearch implements AutoCloseable {
     }
 
     private static String name(final Asked member) {
-        return "member " + member.peer.id() + " at " + member.peer.address();
+        return member.client != null ? member.client.agent.members.name(member.peer.id())
+                : "member " + member.peer.id() + " at " + member.peer.address();
     }
 
     private String words(final Asked member) {

@@ -9,12 +9,12 @@ import io.quorate.node.engine.Destination;
 import io.quorate.node.engine.MemberThread;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.Int2IntHashMap;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.LongArrayList;
 
@@ -30,10 +30,10 @@ final class LocalChannel implements Channel {
     private final Int2ObjectHashMap<Submitter> submitters = new Int2ObjectHashMap<>();
     private final Int2ObjectHashMap<Submitter> forQueries = new Int2ObjectHashMap<>();
     private final LocalLeaderNotices notices = new LocalLeaderNotices();
+    private final Int2IntHashMap answered = new Int2IntHashMap(0);       // by member
     private final List<MemberThread> threads;
     private final int[] ids;
     private final int window;
-    private final List<Submitter> all = new ArrayList<>();
     private final LongArrayList tooLarge = new LongArrayList();
     private final LocalReply reply = new LocalReply();
     private final ClientReply refusal =
@@ -46,10 +46,8 @@ final class LocalChannel implements Channel {
         threads = members.values().stream().map(RaftNode::thread).toList();
         ids = members.keySet().stream().mapToInt(Integer::intValue).toArray();
         members.forEach((id, node) -> {
-            final Submitter submitter = node.submitter(window);
             nodes.put(id.intValue(), node);
-            submitters.put(id.intValue(), submitter);
-            all.add(submitter);
+            submitters.put(id.intValue(), node.submitter(window));
         });
     }
 
@@ -70,7 +68,6 @@ final class LocalChannel implements Channel {
         }
         if (!forQueries.containsKey(member)) {
             forQueries.put(member, nodes.get(member).submitter(QUERY_WINDOW));
-            all.add(forQueries.get(member));
         }
         return forQueries.get(member);
     }
@@ -83,10 +80,13 @@ final class LocalChannel implements Channel {
             handler.onReply(refusal.correlation(tooLarge.getLong(i)));
         }
         tooLarge.clear();
-        for (int i = 0; i < all.size(); i++) {
-            answers += all.get(i).poll(onAnswer, LIMIT);
-        }
         for (final int id : ids) {
+            final int count = submitters.get(id).poll(onAnswer, LIMIT)
+                    + (forQueries.containsKey(id) ? forQueries.get(id).poll(onAnswer, LIMIT) : 0);
+            if (count > 0) {
+                answered.put(id, answered.get(id) + count);
+                answers += count;
+            }
             notices.poll(id, nodes.get(id).counters(), handler);
         }
         return answers;
@@ -101,7 +101,7 @@ final class LocalChannel implements Channel {
     public int voterCount() {
         return Arrays.stream(ids).mapToObj(id -> nodes.get(id).membership())
                 .max(Comparator.comparingLong(MembershipView::index))
-                .map(view -> KnownMembers.votersOf(view.configuration())).orElse(0);
+                .map(view -> MemberListPoller.votersOf(view.configuration())).orElse(0);
     }
 
     @Override
@@ -110,7 +110,13 @@ final class LocalChannel implements Channel {
     }
 
     @Override
+    public long messagesFrom(final int member) {
+        return answered.get(member);
+    }
+
+    @Override
     public void close() {
-        all.forEach(Submitter::close);
+        submitters.values().forEach(Submitter::close);
+        forQueries.values().forEach(Submitter::close);
     }
 }

@@ -1,131 +1,204 @@
 package io.quorate.client;
 
+import io.quorate.node.Outcome;
 import io.quorate.port.ClientTransport;
+import io.quorate.raft.Configuration;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.LeaderNotice;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
-import org.agrona.collections.IntHashSet;
-import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Asks each member for the members, every {@value #PERIOD_MS} ms and soon after another leader was
- * named. That keeps {@link KnownMembers} up to date, and shows at which address a member answers.
- * It also keeps every connection open: transports connect when something is sent, which takes
- * longer than an election. And it makes each member send {@linkplain LeaderNotice notices} of new
- * leaders. For one thread.
+ * Keeps a {@link MemberTable} up to date. It asks each member for the members, every
+ * {@value #PERIOD_MS} ms and soon after another leader was named, which also shows at which address
+ * a member answers. That keeps every connection open: transports connect when something is sent,
+ * which takes longer than an election. And it makes each member send {@linkplain LeaderNotice
+ * notices} of new leaders. For one thread.
  */
 final class MemberListPoller {
     private static final int PERIOD_MS = 2_000;
     private static final long PERIOD_NS = TimeUnit.MILLISECONDS.toNanos(PERIOD_MS);
     /** Short-lived clients, such as the command line, connect only to the members they need. */
     private static final long DELAY_NS = TimeUnit.MILLISECONDS.toNanos(100);
-    private static final int POLLS_PER_LOOK = 16;        // at the clock
+    private static final long CONNECTING_NS = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final int DOUBLINGS_MAX = 2;
     private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
 
+    /** See {@link Channel#voterCount} and {@link Channel#listOfEmptyMember}. */
+    volatile int voterCount;
+    volatile Configuration ofEmptyMember;
     private final ClientTransport transport;
-    private final KnownMembers members;
+    private final MemberTable members;
     private final long responseNs;
-    private final NanoClock clock;
+    private final Learning learning;
     private final ClientRequest request = ClientRequest.allocated();
-    private final IntHashSet due = new IntHashSet();     // members that are still to be asked
-    private int polls;
-    private boolean isBegun;
-    private boolean hasPolled;
-    private boolean isRoundWanted = true;
-    private long roundAtNs;
-    private long lookedNs;
+    private long configurationIndex;
+    private long tendedNs;
 
-    /**
-     * Creates it; nothing is sent before {@link #tend}.
-     *
-     * @param responseNs the silence after which a member's other address is tried
-     */
-    MemberListPoller(final ClientTransport transport, final long clusterId,
-            final KnownMembers members, final long responseNs, final NanoClock clock) {
+    /** What a client may learn of the members. */
+    enum Learning {
+        /** It stays with the members and addresses that it was given. */
+        NOTHING,
+        FROM_LOG,
+        /** It enters by a tunnel or a balancer, and may know no member at all. */
+        FROM_LOG_OR_FILE
+    }
+
+    MemberListPoller(final ClientTransport transport, final ClientSettings settings,
+            final MemberTable members, final Learning learning) {
         this.transport = transport;
         this.members = members;
-        this.responseNs = responseNs;
-        this.clock = clock;
-        request.speaker(clusterId, 0, 0);
+        this.learning = learning;
+        responseNs = settings.responseNs();
+        request.speaker(settings.clusterId(), 0, 0);
         request.kind(ClientRequest.MEMBERS, 0).correlation(LeaderNotice.POLL).session(0).seq(0, 0)
                 .body(NOTHING, 0, 0);
     }
 
-    /** Returns whether {@code reply} answers this poller's request for the member list. */
-    static boolean isReply(final ClientReply reply) {
-        return reply.correlation() == LeaderNotice.POLL;
+    // ---- asking ---------------------------------------------------------------------------------
+
+    /** Puts off the first polls, which become possible with the first answer. */
+    void begin() {
+        members.all.forEach(member -> member.pollDueNs = members.nowNs + DELAY_NS);
     }
 
-    /** Polls a member at once, as its new process knows nothing of this client. */
-    void askNow(final int member) {
-        due.add(member);
+    void askNow(final KnownMember member) {
+        member.pollDueNs = members.nowNs;
     }
 
-    /** Schedules a poll of all members after a short delay, which leaves a failover undisturbed. */
+    /** Polls all members after a short delay, which leaves a failover undisturbed. */
     void askSoon() {
-        isRoundWanted = true;
+        for (int i = 0; i < members.all.size(); i++) {
+            final KnownMember member = members.all.get(i);
+            if (member.pollDueNs - members.nowNs > DELAY_NS) {
+                member.pollDueNs = members.nowNs + DELAY_NS;
+            }
+        }
     }
 
     /**
-     * Sends the requests for the member list that are due. Call it after every poll, once a
-     * member has answered.
+     * Sends the polls that are due. Call it in each cycle, once a member has answered.
      *
      * @param cluster its identity; 0 while a new cluster has none, and then only members that have
      *                answered are asked, as another cluster must not be the first to name its own
      */
     void tend(final long cluster) {
-        if (++polls % POLLS_PER_LOOK != 0) {
-            return;
-        }
-        final long nowNs = clock.nanoTime();
-        final long pauseNs = isBegun && nowNs - lookedNs > responseNs / 2 ? nowNs - lookedNs : 0;
-        lookedNs = nowNs;
-        final boolean isRound = beginsRound(nowNs);
-        request.cluster(cluster, cluster != 0);
+        final long cycleNs = members.nowNs - tendedNs;
+        tendedNs = members.nowNs;
         for (int i = 0; i < members.all.size(); i++) {
             final KnownMember member = members.all.get(i);
-            if (cluster == 0 && !member.hasEverAnswered()) {
-                due.add(member.id);
-                continue;
-            }
-            member.onPause(pauseNs);
-            final boolean hasMoved = member.tryOtherAddress(nowNs, responseNs);
-            if (hasMoved) {
+            member.askedNs += cycleNs > responseNs / 2 ? cycleNs : 0;    // this client was paused
+            if (isAddressOverdue(member)) {
+                member.tryOtherAddress();
                 members.publish();
-            }
-            if (hasMoved || isRound) {
-                due.add(member.id);              // at the next look, when the transport knows
-            } else if (hasPolled && !transport.connect(member.id)) {
-                member.onAsked(nowNs);
-                due.add(member.id);              // a new connection gets no notice without a poll
-            } else if (due.contains(member.id) || member.isPollOverdue(nowNs, DELAY_NS)) {
-                ask(member, nowNs);
+                askNow(member);                  // in the next cycle, when the transport knows
+            } else if (members.nowNs - member.pollDueNs >= 0
+                    && (cluster != 0 || member.incarnation != 0)) {
+                request.cluster(cluster, cluster != 0);
+                poll(member);
             }
         }
     }
 
-    private boolean beginsRound(final long nowNs) {
-        if (isRoundWanted && (!isBegun || roundAtNs - nowNs > DELAY_NS)) {
-            roundAtNs = nowNs + DELAY_NS;
-        }
-        isBegun = true;
-        isRoundWanted = false;
-        if (nowNs - roundAtNs < 0) {
-            return false;
-        }
-        roundAtNs = nowNs + PERIOD_NS;
-        hasPolled = true;
-        return true;
+    /** The timeout doubles after both were tried, as a connection may be slow to open. */
+    private boolean isAddressOverdue(final KnownMember member) {
+        return member.isAsked && member.hasTwoAddresses() && members.nowNs - member.askedNs
+                > responseNs << Math.min(member.failedTries / 2, DOUBLINGS_MAX);
     }
 
-    private void ask(final KnownMember member, final long nowNs) {
-        member.onAsked(nowNs);
-        if (transport.send(member.id, request, NOTHING, 0, 0)) {
-            due.remove(member.id);
-            member.onPolled(nowNs);
+    /** A poll without an answer is repeated, ever more seldom. */
+    private void poll(final KnownMember member) {
+        if (!member.isAsked) {
+            member.isAsked = true;
+            member.isAnswering = false;
+            member.askedNs = members.nowNs;
         }
+        final boolean isSent =
+                transport.connect(member.id) && transport.send(member.id, request, NOTHING, 0, 0);
+        member.pollDueNs = members.nowNs + (isSent
+                ? Math.min(PERIOD_NS, DELAY_NS + members.nowNs - member.askedNs) : CONNECTING_NS);
+    }
+
+    // ---- learning -------------------------------------------------------------------------------
+
+    /**
+     * Handles the reply to a poll. A follower's list counts only if it is newer. The leader's list
+     * also counts if it is older, as the newer entry may have been truncated.
+     */
+    void onMembers(final KnownMember from, final ClientReply reply) {
+        from.pollDueNs = members.nowNs + PERIOD_NS;
+        final boolean isNews = reply.index() > configurationIndex
+                || reply.index() != configurationIndex && reply.leaderId() == from.id;
+        if (reply.outcome() == Outcome.NOT_LEADER.code()) {
+            onEmptyMember(reply);
+        } else if (isNews && reply.index() > 0 && reply.outcome() == Outcome.ANSWERED.code()) {
+            configurationIndex = reply.index();
+            final Configuration configuration = configurationIn(reply);
+            voterCount = votersOf(configuration);
+            if (learning != Learning.NOTHING) {
+                follow(configuration);
+            }
+        }
+    }
+
+    private void follow(final Configuration configuration) {
+        members.all.removeIf(
+                known -> known.given == null && configuration.member(known.id) == null);
+        for (final Configuration.Member member : configuration.members()) {
+            if (member.isVoter() || members.find(member.id()) != null) {
+                members.learn(member.id(), member.address());
+            }
+        }
+        members.publish();
+    }
+
+    /** The members of a file are better than a guess, until a log replaces them. */
+    private void onEmptyMember(final ClientReply refusal) {
+        if (learning == Learning.FROM_LOG_OR_FILE && !isComplete() && refusal.leaderId() == 0
+                && refusal.bodyLength() > 0) {
+            ofEmptyMember = configurationIn(refusal);
+            ofEmptyMember.members().forEach(member -> members.learn(member.id(), member.address()));
+            members.publish();
+        }
+    }
+
+    private static Configuration configurationIn(final ClientReply reply) {
+        return Configuration.decode(reply.buffer(), ClientReply.bodyOffset(), reply.bodyLength());
+    }
+
+    static int votersOf(final Configuration configuration) {
+        return (int) configuration.members().stream().filter(Configuration.Member::isVoter).count();
+    }
+
+    /** Learns the leader's address from a refusal, unless it is already known from the log. */
+    void onRefusal(final ClientReply reply) {
+        final KnownMember leader = members.find(reply.leaderId());
+        if (learning != Learning.NOTHING && reply.leaderId() > 0 && reply.bodyLength() > 0
+                && (leader == null || leader.inLog == null)) {
+            members.learn(reply.leaderId(), reply.buffer().getStringWithoutLengthUtf8(
+                    ClientReply.bodyOffset(), reply.bodyLength()));
+            members.publish();
+        }
+    }
+
+    /** Learns of a member that the transport reaches without an address; 0 for none. */
+    void onUnlisted(final int id) {
+        if (id != 0 && learning != Learning.NOTHING && members.find(id) == null) {
+            members.learn(id, "");
+            members.publish();
+        }
+    }
+
+    /** Lets the next list count, however old it is, because the last one was another cluster's. */
+    void onOtherCluster() {
+        configurationIndex = 0;
+        askSoon();
+    }
+
+    /** Whether a member has sent its list, or none is wanted. */
+    boolean isComplete() {
+        return learning == Learning.NOTHING || configurationIndex > 0;
     }
 }

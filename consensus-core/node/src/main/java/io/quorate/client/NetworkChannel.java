@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import io.quorate.client.MemberListPoller.Learning;
 import io.quorate.node.Outcome;
 import io.quorate.node.engine.Destination;
 import io.quorate.port.ClientTransport;
@@ -19,56 +20,49 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.agrona.DirectBuffer;
-import org.agrona.collections.IntHashSet;
-import org.agrona.concurrent.NanoClock;
 
 /**
- * Connects a client to the members over a network. It drops what is not a valid reply of this
- * cluster. The first cluster that answers stays the client's: two clusters may by mistake have the
- * same {@code cluster.id} and share an address. It learns of new and moved members from replies.
+ * Connects a client to the members over a network, and writes what it sees of them into the
+ * client's {@link MemberTable}. It drops what is not a valid reply of this cluster.
+ *
+ * <p>Two clusters may by mistake have the same {@code cluster.id} and share an address. The first
+ * that answers is the client's, and stays so once it has named a leader. Until then nothing was
+ * executed, so the client changes to a cluster for which most of the members answer.
  */
 final class NetworkChannel implements Channel {
     private static final int LIMIT = 256;
     private static final int RUN_MAX = 64 << 10;
 
+    final MemberTable members;
     private final ClientTransport transport;
     private final Liveness links;
     private final Runnable endKeyWatch;
-    private final Liveness.LostHandler onLost;
-    private final IntHashSet lost = new IntHashSet();    // members whose process has ended
-    private final IntHashSet restarted = new IntHashSet();
+    private final Liveness.LostHandler onLost = this::onLost;
     private final long clusterId;
-    private final IntHashSet disconnected = new IntHashSet();
-    private final KnownMembers members;
-    private final MemberListPoller standby;
+    private final MemberListPoller poller;
     private final ClientReplies replies = new ClientReplies();
     private final ClientReply reply = new ClientReply();
     private final Transport.FrameHandler onFrame = this::onFrame;
     private Map<Integer, String> connected;      // the members that the transport knows
     private ReplyHandler handler;
     private volatile long cluster;               // its identity; 0 until a member has told it
-    private int leader;                  // as the newest reply named it
+    private int leader;                          // the newest that was named; 0 before the first
     private long change = LeaderNotice.POLL;     // the correlation of the newest change of members
     private boolean hasAnswer;
-    private int foreignMember;
-    private boolean isForeignReported;
 
     /**
      * Creates a channel that keeps a connection to each member.
      *
-     * @param keyring    its list of keys is kept up to date until the channel is closed
-     * @param responseNs the silence after which a member's other address is tried
+     * @param keyring its list of keys is kept up to date until the channel is closed
      */
     NetworkChannel(final ClientTransport transport, final Liveness links, final Keyring keyring,
-            final long clusterId, final KnownMembers members, final long responseNs,
-            final NanoClock clock) {
+            final ClientSettings settings, final Learning learning, final long nowNs) {
         this.transport = transport;
         this.links = links;
-        this.clusterId = clusterId;
-        this.members = members;
+        clusterId = settings.clusterId();
+        members = new MemberTable(settings, this, nowNs);
         connected = members.addresses();
-        standby = new MemberListPoller(transport, clusterId, members, responseNs, clock);
-        onLost = lost::add;
+        poller = new MemberListPoller(transport, settings, members, learning);
         links.wakeBy(transport::wake);
         endKeyWatch = keyring.watch(KeyListChangeGuard.NONE);
     }
@@ -80,7 +74,8 @@ final class NetworkChannel implements Channel {
     @Override
     public boolean send(final int member, final ClientRequest request, final DirectBuffer body,
             final int offset, final int length) {
-        if (isSentOnce(request.kind()) && members.find(member).isInDoubt()) {
+        if (isSentOnce(request.kind()) && members.find(member).hasTwoAddresses()
+                && !isAnswering(member)) {
             return false;
         }
         if (request.kind() == ClientRequest.CHANGE) {
@@ -88,11 +83,6 @@ final class NetworkChannel implements Channel {
         }
         request.cluster(cluster, cluster != 0);
         return transport.send(member, request, body, offset, length);
-    }
-
-    @Override
-    public boolean connect(final int member) {
-        return transport.connect(member);
     }
 
     private static boolean isSentOnce(final int kind) {
@@ -105,43 +95,193 @@ final class NetworkChannel implements Channel {
         handler = replyHandler;
         final int work = transport.poll(onFrame, LIMIT) + links.poll(onLost);
         noticeBreaks();
-        members.onUnlisted(transport.unlistedMember());
+        poller.onUnlisted(transport.unlistedMember());
         followMembers();
         if (hasAnswer) {
-            standby.tend(cluster);
+            poller.tend(cluster);
             followMembers();
         }
         return work;
     }
 
-    /** A member forgets a client with its connection, just as it does when it restarts. */
+    private void onLost(final int id) {
+        final KnownMember member = members.find(id);
+        if (member != null) {
+            member.hasEnded = true;
+        }
+    }
+
     private void noticeBreaks() {
         for (int i = 0; i < members.all.size(); i++) {
             final KnownMember member = members.all.get(i);
-            if (member.onBreaks(transport.breaksOf(member.id))) {
-                disconnected.add(member.id);
-                standby.askNow(member.id);
+            final int breaks = transport.breaksOf(member.id);
+            if (breaks != member.breaks) {
+                member.breaks = breaks;
+                member.isAnswering = false;
+                onForgottenBy(member);
             }
         }
+    }
+
+    /** A member forgets a client with its connection, just as it does when it restarts. */
+    private void onForgottenBy(final KnownMember member) {
+        member.hasLostRequests = true;
+        poller.askNow(member);
     }
 
     /** Tells transport and links of members that are new, have moved or have left. */
     @SuppressWarnings("ReferenceEquality")
     private void followMembers() {
-        if (members.addresses() == connected) {
+        if (members.addresses() != connected) {
+            connected = members.addresses();
+            final List<Peer> peers = new ArrayList<>();
+            connected.forEach((id, address) -> peers.add(new Peer(id, address)));
+            transport.members(peers);
+            links.peers(peers);
+            poller.askSoon();
+        }
+    }
+
+    // ---- replies --------------------------------------------------------------------------------
+
+    private void onFrame(final DirectBuffer buffer, final int offset, final int length) {
+        if (Message.validate(buffer, offset, length, clusterId) != Message.Validity.SOUND
+                || Message.typeOf(buffer, offset) != MessageType.CLIENT_REPLIES) {
             return;
         }
-        final List<Peer> peers = new ArrayList<>();
-        members.addresses().forEach((id, address) -> {
-            peers.add(new Peer(id, address));
-            if (!address.equals(connected.get(id))) {
-                lost.remove(id);                 // that was the process at the other address
+        replies.wrap(buffer, offset, length);
+        final KnownMember known = members.find(replies.from());
+        // A member that has left, or that answers in another's place, has no row to keep.
+        final KnownMember sender = known != null ? known : new KnownMember(replies.from(), "", "");
+        if (!replies.isSound() || !isOwn(sender)) {
+            return;
+        }
+        onMessage(sender);
+        for (int at = replies.first(); replies.has(at); at = replies.next(at)) {
+            for (int nth = 0; nth < replies.count(at); nth++) {
+                replies.read(at, nth, reply);
+                onReply(sender);
             }
-        });
-        connected = members.addresses();
-        transport.members(peers);
-        links.peers(peers);
-        standby.askSoon();
+        }
+    }
+
+    /** Whether the message comes from this client's cluster, which it may decide. */
+    private boolean isOwn(final KnownMember sender) {
+        if (!replies.isIdentityCommitted()) {
+            return true;
+        }
+        sender.cluster = replies.clusterIdentity();
+        if (cluster == 0) {
+            cluster = sender.cluster;
+        } else if (sender.cluster != cluster && leader == 0 && isOfMostMembers(sender.cluster)) {
+            cluster = sender.cluster;
+            poller.onOtherCluster();
+            for (final KnownMember member : members.all) {
+                member.hasTurnedAway = false;
+                members.onAlive(member.id);
+            }
+        }
+        sender.hasTurnedAway = sender.cluster != cluster;
+        return !sender.hasTurnedAway;
+    }
+
+    private boolean isOfMostMembers(final long identity) {
+        return 2 * members.all.stream().filter(member -> member.cluster == identity).count()
+                > members.all.size();
+    }
+
+    private void onMessage(final KnownMember sender) {
+        if (!hasAnswer) {
+            hasAnswer = true;
+            poller.begin();
+        }
+        sender.onMessage();
+        if (links.onHeard(sender.id)) {
+            sender.hasEnded = false;
+        }
+        if (sender.incarnation != 0 && sender.incarnation != replies.incarnation()) {
+            onForgottenBy(sender);
+        }
+        sender.incarnation = replies.incarnation();
+    }
+
+    private void onReply(final KnownMember sender) {
+        if (reply.leaderId() != leader && reply.leaderId() != 0) {
+            leader = reply.leaderId();
+            poller.askSoon();
+        }
+        if (reply.correlation() == LeaderNotice.POLL) {
+            poller.onMembers(sender, reply);
+            return;
+        }
+        if (reply.correlation() == change) {
+            poller.askNow(sender);               // it may be stopped next, as the only one known
+        }
+        if (reply.correlation() == LeaderNotice.CORRELATION && !isAnswering(reply.leaderId())) {
+            reply.outcome(reply.outcome(), sender.id);           // which forwards, or refers to it
+        }
+        if (reply.outcome() == Outcome.NOT_LEADER.code()) {
+            poller.onRefusal(reply);
+        }
+        handler.onReply(reply);
+    }
+
+    private boolean isAnswering(final int id) {
+        final KnownMember member = members.find(id);
+        return member != null && member.isAnswering;
+    }
+
+    // ---- what the client asks -------------------------------------------------------------------
+
+    /**
+     * Returns whether the member's process has ended. After a restart it still returns true once,
+     * as requests to the old process are lost. It also does once for each reply of another cluster.
+     */
+    @Override
+    public boolean isGone(final int id) {
+        final KnownMember member = members.find(id);
+        final boolean isGone = member.hasEnded || member.hasTurnedAway;
+        member.hasTurnedAway = false;
+        member.hasEnded = member.hasEnded && !links.isWatching(id);
+        return isGone;
+    }
+
+    /** Also reports a restart, which means the same to a client. */
+    @Override
+    public boolean hasDisconnected(final int id) {
+        final KnownMember member = members.find(id);
+        final boolean hasLost = member.hasLostRequests;
+        member.hasLostRequests = false;
+        return hasLost;
+    }
+
+    @Override
+    public void forgetRestart(final int id) {
+        final KnownMember member = members.find(id);
+        member.hasLostRequests = false;
+        member.hasEnded = member.hasEnded && !links.isWatching(id);
+    }
+
+    @Override
+    public int foreignMember() {
+        return members.all.stream()
+                .filter(member -> member.cluster != 0 && member.cluster != cluster)
+                .mapToInt(member -> member.id).findFirst().orElse(0);
+    }
+
+    @Override
+    public boolean learnMembers(final int from) {
+        final KnownMember member = members.find(from);
+        if (!poller.isComplete() && member != null && !member.isAsked) {
+            poller.askNow(member);
+        }
+        return poller.isComplete();
+    }
+
+    @Override
+    public long messagesFrom(final int id) {
+        final KnownMember member = members.find(id);
+        return member == null ? 0 : member.messages;
     }
 
     @Override
@@ -151,12 +291,24 @@ final class NetworkChannel implements Channel {
 
     @Override
     public int voterCount() {
-        return members.voterCount();
+        return poller.voterCount;
     }
 
     @Override
     public Configuration listOfEmptyMember() {
-        return members.listOfEmptyMember();
+        return poller.ofEmptyMember;
+    }
+
+    /** Any thread: the members to which calls can go. */
+    Destination destination() {
+        return new Destination(clusterId, cluster, members());
+    }
+
+    // ---- the transport --------------------------------------------------------------------------
+
+    @Override
+    public boolean connect(final int member) {
+        return transport.connect(member);
     }
 
     @Override
@@ -165,17 +317,13 @@ final class NetworkChannel implements Channel {
     }
 
     @Override
-    public boolean learnMembers(final int from) {
-        if (!members.isComplete()) {
-            standby.askNow(from);
-        }
-        return members.isComplete();
+    public String routeTo(final String address) {
+        return transport.routeTo(address);
     }
 
     @Override
-    public long messagesFrom(final int member) {
-        final KnownMember known = members.find(member);
-        return known == null ? 0 : known.answers;
+    public int runCapacity() {
+        return Math.min(transport.frameCapacity(), RUN_MAX) - ClientRequest.bodyOffset();
     }
 
     @Override
@@ -191,130 +339,6 @@ final class NetworkChannel implements Channel {
     @Override
     public void wake() {
         transport.wake();
-    }
-
-    /**
-     * Returns whether the member's process has ended. After a restart it still returns true once,
-     * as requests to the old process are lost.
-     */
-    @Override
-    public boolean isGone(final int member) {
-        if (member == foreignMember && !isForeignReported) {
-            isForeignReported = true;
-            return true;
-        }
-        final boolean isLost = lost.contains(member);
-        if (isLost && links.isWatching(member)) {
-            lost.remove(member);
-        }
-        return isLost;
-    }
-
-    @Override
-    public boolean hasDisconnected(final int member) {
-        return !disconnected.isEmpty() && disconnected.remove(member);
-    }
-
-    @Override
-    public boolean hasRestarted(final int member) {
-        return !restarted.isEmpty() && restarted.remove(member);
-    }
-
-    @Override
-    public void forgetRestart(final int member) {
-        restarted.remove(member);
-        disconnected.remove(member);
-        if (lost.contains(member) && links.isWatching(member)) {
-            lost.remove(member);
-        }
-    }
-
-    private void onFrame(final DirectBuffer buffer, final int offset, final int length) {
-        if (Message.validate(buffer, offset, length, clusterId) != Message.Validity.SOUND
-                || Message.typeOf(buffer, offset) != MessageType.CLIENT_REPLIES) {
-            return;
-        }
-        replies.wrap(buffer, offset, length);
-        if (replies.isSound() && isOwn()) {
-            if (links.onHeard(replies.from())) {
-                lost.remove(replies.from());
-            }
-            final KnownMember sender = members.find(replies.from());
-            if (sender != null) {
-                hasAnswer = true;
-                sender.onAnswer();
-                if (sender.onProcess(replies.incarnation())) {
-                    restarted.add(sender.id);
-                    standby.askNow(sender.id);
-                }
-            }
-            for (int at = replies.first(); replies.has(at); at = replies.next(at)) {
-                for (int nth = 0; nth < replies.count(at); nth++) {
-                    replies.read(at, nth, reply);
-                    onReply();
-                }
-            }
-        }
-    }
-
-    private void onReply() {
-        if (MemberListPoller.isReply(reply)) {
-            members.onMembers(replies.from(), reply);
-            return;
-        }
-        if (reply.correlation() == change) {
-            standby.askNow(replies.from());      // it may be stopped next, as the only one known
-        }
-        if (reply.leaderId() != leader && reply.leaderId() != 0) {
-            leader = reply.leaderId();
-            standby.askSoon();
-        }
-        if (reply.correlation() == LeaderNotice.CORRELATION && !isConnected(reply.leaderId())) {
-            reply.outcome(reply.outcome(), replies.from());      // which forwards, or refers to it
-        }
-        if (reply.outcome() == Outcome.NOT_LEADER.code()) {
-            members.onRefusal(reply);
-        }
-        handler.onReply(reply);
-    }
-
-    /** Whether that member has answered since it was last polled. */
-    private boolean isConnected(final int member) {
-        final KnownMember known = members.find(member);
-        return known != null && known.isAnswering();
-    }
-
-    /** Whether the reply comes from the right cluster: the first one that ever replied. */
-    private boolean isOwn() {
-        if (!replies.isIdentityCommitted()) {
-            return true;
-        }
-        if (cluster == 0) {
-            cluster = replies.clusterIdentity();
-        }
-        final boolean isOwn = cluster == replies.clusterIdentity();
-        if (!isOwn) {
-            foreignMember = replies.from();
-            isForeignReported = false;
-        } else if (foreignMember == replies.from()) {
-            foreignMember = 0;
-        }
-        return isOwn;
-    }
-
-    /** Any thread: the members to which calls can go. */
-    Destination destination() {
-        return new Destination(clusterId, cluster, members());
-    }
-
-    @Override
-    public int foreignMember() {
-        return foreignMember;
-    }
-
-    @Override
-    public int runCapacity() {
-        return Math.min(transport.frameCapacity(), RUN_MAX) - ClientRequest.bodyOffset();
     }
 
     @Override

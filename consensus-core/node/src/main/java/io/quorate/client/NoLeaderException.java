@@ -9,7 +9,7 @@ import io.quorate.node.Outcome;
 public final class NoLeaderException extends ClientException {
     private static final long serialVersionUID = 1L;
 
-    NoLeaderException(final CallKind kind, final LastAnswerByMember asked) {
+    NoLeaderException(final CallKind kind, final MemberTable asked) {
         super(Outcome.NOT_LEADER, "no leader was found in time for the " + kind
                 + ", and nothing was executed; " + asked
                 + ". Check the members' status: a majority of them must be running");

@@ -336,13 +336,13 @@ public final class QuorateClient implements AutoCloseable {
      */
     @Internal
     public boolean hearsOnlyAnotherCluster() {
-        return agent.asked.hearsOnlyAnotherCluster();
+        return agent.members.hearsOnlyAnotherCluster();
     }
 
     /** Returns how many voters the cluster has, or until that is known, the given members. */
     @Internal
     public int voterCount() {
-        return agent.asked.voterCount();
+        return agent.members.voterCount();
     }
 
     /** Returns the executor that completes this client's futures. */

@@ -1,7 +1,6 @@
 package io.quorate.client;
 
 import io.quorate.node.Outcome;
-import io.quorate.node.ReadLevel;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
 import java.util.ArrayDeque;
@@ -9,36 +8,41 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.stream.Stream;
-import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Calls that need no session. Reads and status requests are resent after a refusal or a loss, as
  * executing them twice does no harm. An operator's requests to change something are never resent.
+ *
+ * <p>The application's reads that are under way are limited, also by the length of recent replies.
+ * Otherwise the keep-alive of a lock could wait behind gigabytes, and older members drop what they
+ * cannot send.
  */
 final class SessionlessCalls {
     private static final long MARK = 1L << 62;
-    private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
+    private static final int READS_MAX = 1024;
+    /** What the smallest member holds for one client. */
+    private static final long REPLY_BYTES_MAX = 4 << 20;
+    private static final int FIRST_REPLY_BYTES = 16 << 10;
+    private static final int DECAY = 16;
 
     private final ClientRequest request;
     private final Channel channel;
     private final boolean retriesOverload;
-    private final ReadWindow window;
+    private final int readsMax;
     private final Deque<Call> dueReads = new ArrayDeque<>();     // the application's own
     private final Deque<Call> due = new ArrayDeque<>();          // all other calls
     private final Long2ObjectHashMap<Call> unanswered = new Long2ObjectHashMap<>();
     private boolean isReadsTurn;
     private long number = MARK;
     private long oldest = MARK + 1;      // no repeatable call with a lower number is unanswered
-    /** The time of the newest reply that overtook no repeatable call. */
-    long repliedNs;
+    private int reads;                   // the application's own, among the unanswered
+    private long replyBytes = FIRST_REPLY_BYTES; // the longest recent answer to those
 
     SessionlessCalls(final ClientRequest request, final Channel channel,
-            final ClientSettings settings, final long nowNs) {
-        repliedNs = nowNs;
+            final ClientSettings settings) {
         retriesOverload = settings.retriesOverload();
-        window = new ReadWindow(settings.window(), MARK);
+        readsMax = Math.max(READS_MAX, settings.window());
         this.request = request;
         this.channel = channel;
     }
@@ -52,10 +56,9 @@ final class SessionlessCalls {
         (call.kind == CallKind.READ ? dueReads : due).add(call);
     }
 
-    /** Returns the kind of the call that waits for that reply; null if none does any more. */
-    CallKind awaiting(final long correlation) {
-        final Call call = unanswered.get(correlation);
-        return call == null ? null : call.kind;
+    /** Returns the call that waits for that reply; null if none does any more. */
+    Call awaiting(final long correlation) {
+        return unanswered.get(correlation);
     }
 
     /** Calls without an answer, sent or not. */
@@ -63,9 +66,13 @@ final class SessionlessCalls {
         return due.size() + dueReads.size() + unanswered.size();
     }
 
-    /** Whether a call waits to be sent. */
+    /** Whether a call waits to be sent, and may be. */
     boolean hasDue() {
-        return !due.isEmpty() || !dueReads.isEmpty();
+        return !due.isEmpty() || isReadDue();
+    }
+
+    private boolean isReadDue() {
+        return !dueReads.isEmpty() && reads < readsMax && reads * replyBytes < REPLY_BYTES_MAX;
     }
 
     /** Whether all unanswered calls are reads, which any member can answer. */
@@ -79,59 +86,29 @@ final class SessionlessCalls {
      * The two queues take turns, so that a backlog in one does not hold up the other.
      */
     int sendDue(final int target, final long nowNs) {
-        if (unanswered.isEmpty()) {
-            window.clear();
-        }
         int sent = 0;
-        while (hasDue()) {
-            final Deque<Call> queue =
-                    due.isEmpty() || !dueReads.isEmpty() && isReadsTurn ? dueReads : due;
+        for (; hasDue(); sent++) {
+            final Deque<Call> queue = due.isEmpty() || isReadsTurn && isReadDue() ? dueReads : due;
             final Call call = queue.peek();
-            if (!window.hasRoom(call.kind)) {
+            request.kind(call.kind.code, call.level).correlation(number + 1).session(0).seq(0, 0)
+                    .body(call.body, 0, call.length);
+            if (!channel.send(target, request, call.body, 0, call.length)) {
                 break;
             }
-            if (!send(target, call.kind, call.level, call.body, call.length)) {
-                return sent;
-            }
             call.sent(nowNs);
-            unanswered.put(number, queue.remove());
-            window.onSent(number, call.level == ReadLevel.LINEARIZABLE.code()
-                    || call.level == ReadLevel.LEASE.code(), nowNs);
+            unanswered.put(++number, queue.remove());
+            reads += call.kind == CallKind.READ ? 1 : 0;
             isReadsTurn = !isReadsTurn;
-            sent++;
-        }
-        if (hasDue() && window.needsProbe(nowNs) && send(target, CallKind.MEMBERS, 0, NOTHING, 0)) {
-            window.onProbeSent(number);
         }
         return sent;
     }
 
-    private boolean send(final int target, final CallKind kind, final int level,
-            final DirectBuffer body, final int length) {
-        request.kind(kind.code, level).correlation(number + 1).session(0).seq(0, 0)
-                .body(body, 0, length);
-        final boolean isTaken = channel.send(target, request, body, 0, length);
-        number += isTaken ? 1 : 0;
-        return isTaken;
-    }
-
-    /** Takes the reply to a probe, which does not show that the member can answer reads. */
-    boolean takesProbeReply(final long correlation) {
-        return ownsCorrelation(correlation) && window.takesProbeReply(correlation);
-    }
-
-    /** Completes the call that the reply answers. Returns false if it will be resent instead. */
-    boolean onReply(final Outcome outcome, final ClientReply reply, final long nowNs) {
-        window.onReply(reply.correlation());
-        if (oldestRepeatable() == null || reply.correlation() <= oldest) {
-            repliedNs = nowNs;
-        }
+    /** Completes the call that awaits the reply. Returns false if it will be resent instead. */
+    boolean onReply(final Outcome outcome, final ClientReply reply) {
         final Call call = unanswered.remove(reply.correlation());
-        if (call == null) {
-            return true;
-        }
-        if (outcome == Outcome.ANSWERED) {
-            window.onAnswer(call.kind, reply.bodyLength());
+        reads -= call.kind == CallKind.READ ? 1 : 0;
+        if (call.kind == CallKind.READ && outcome == Outcome.ANSWERED) {     // refusals are short
+            replyBytes = Math.max(reply.bodyLength(), replyBytes - replyBytes / DECAY);
         }
         final boolean isFailed = outcome == Outcome.OVERLOADED && !retriesOverload;
         if (isFailed || !isRetried(call, outcome)) {
@@ -180,7 +157,7 @@ final class SessionlessCalls {
 
     /** Queues again the sent calls that are safe to execute twice. */
     void resendRepeatable() {
-        window.clear();
+        reads = 0;
         if (unanswered.isEmpty()) {
             return;                      // most often, and a failover waits for what follows
         }
@@ -189,24 +166,8 @@ final class SessionlessCalls {
         unanswered.values().removeIf(call -> call.kind.isRepeatable);
     }
 
-    /**
-     * Whether a read or status request has waited longer than {@code limitNs}, and no earlier call
-     * has had a reply meanwhile. Replies to later ones do not count, as it may be lost. Changes
-     * have no such limit.
-     */
-    boolean isOverdue(final long nowNs, final long limitNs) {
-        final Call call = oldestRepeatable();
-        return call != null && nowNs - call.sentNs > limitNs && nowNs - repliedNs > limitNs;
-    }
-
-    /** Whether a read is unanswered that a follower cannot serve without its leader. */
-    boolean awaitsLeader() {
-        return unanswered.values().stream().anyMatch(call -> call.kind.code == ClientRequest.READ
-                && call.level != ReadLevel.LOCAL.code());
-    }
-
     /** Returns the unanswered repeatable call that was sent first; null if there is none. */
-    private Call oldestRepeatable() {
+    Call oldestRepeatable() {
         for (; oldest <= number; oldest++) {
             final Call call = unanswered.get(oldest);
             if (call != null && call.kind.isRepeatable) {
@@ -222,7 +183,11 @@ final class SessionlessCalls {
             return 0;
         }
         final int before = size();
-        unanswered.values().removeIf(call -> hasExpired(call, nowNs));
+        unanswered.values().removeIf(call -> {
+            final boolean isOver = hasExpired(call, nowNs);
+            reads -= isOver && call.kind == CallKind.READ ? 1 : 0;
+            return isOver;
+        });
         dueReads.removeIf(call -> hasExpired(call, nowNs));
         due.removeIf(call -> hasExpired(call, nowNs));
         return before - size();

@@ -7,17 +7,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.node.Outcome;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 class BroadcastQueriesTest {
     private static final long RESPONSE_NS = 100;
 
     private final ScriptedChannel channel = new ScriptedChannel();
+    private final MemberTable members = new MemberTable(new ClientSettings(7, Map.of(1, "", 2, ""),
+            1, 1, RESPONSE_NS, 1, 20 * RESPONSE_NS, 20 * RESPONSE_NS, true), channel, 0);
     private final BroadcastQueries queries =
-            new BroadcastQueries(ClientRequest.allocated(), channel, RESPONSE_NS);
+            new BroadcastQueries(ClientRequest.allocated(), channel, members, RESPONSE_NS);
 
     private Call begin(final long nowNs) {
         final Call call = new Call(CallKind.CHECK, 0, new byte[1], Long.MAX_VALUE,
@@ -29,7 +31,8 @@ class BroadcastQueriesTest {
     }
 
     private void work(final long nowNs) {
-        queries.doWork(new TreeSet<>(Set.of(1, 2)), 1, nowNs);
+        members.nowNs = nowNs;
+        queries.doWork(1);
     }
 
     private void answer(final int request, final long nowNs) {

@@ -42,7 +42,7 @@ class CallErrorsTest {
     private ClientException exception(final CallKind kind, final Outcome outcome) {
         final ClientSettings settings = ScriptedClient.settings(true);
         return new CallExceptionFactory(kind, Reply.of(outcome, 0, 0, new byte[0]),
-                new LastAnswerByMember(settings, silence, () -> nowNs), 2).exception(false);
+                new MemberTable(settings, silence, nowNs), 2).exception(false);
     }
 
     @ParameterizedTest

@@ -51,18 +51,13 @@ class ClusterConnectionTest extends ScriptedClient {
     }
 
     @Test
-    void aDeadMemberThatHasTakenOverFromAnotherLeaderIsAskedAtOnce() {
+    void aFollowerThatLeavesACommandInDoubtIsLeftForItsLeader() {
         open(2);
-        timeOutAndProbe(3);                         // 2 is restarted
-        reply(4, Outcome.COMMITTED, 3, 18);
         said();
         submit();
         run();
-        reply(0, Outcome.COMMITTED, 2, 20);         // 3 has forwarded it to 2, which leads again
-        said();
-        submit();
-        run();
-        assertEquals(List.of("2: 3/3 of 17"), said());
+        reply(0, Outcome.INDETERMINATE, 3, 0);
+        assertEquals(List.of("2: 2/1 of 17", "3: 1/1 of 17", "3: 2/1 of 17"), said());
     }
 
     @Test

@@ -48,11 +48,18 @@ class CongestedClusterTest extends ScriptedClient {
 
     @Test
     void aLeaderThatWasOnlySlowGetsItsClientBackAndNoCommandTwice() {
+        script.messagesOfEach++;
         reply(FIRST_COMMAND, Outcome.COMMITTED, 2, 18);
-        submit();
+        pass(900);
         reply(SECOND_COMMAND, Outcome.COMMITTED, 2, 19);
-        assertEquals(List.of("2" + KEEP_ALIVE, "2: 3/3 of 17"), from(PROBE + 1));
-        assertEquals(List.of("1 COMMITTED", "2 COMMITTED"), outcomes);
+        reply(PROBE, Outcome.COMMITTED, 2, 20);
+        pass(100);
+        submit();
+        run();
+        reply(PROBE + 1, Outcome.COMMITTED, 2, 21);
+
+        assertEquals(List.of("3: 3/3 of 17"), from(PROBE + 1));
+        assertEquals(2, client.target());
     }
 
     @Test
@@ -60,18 +67,6 @@ class CongestedClusterTest extends ScriptedClient {
         reply(PROBE, Outcome.COMMITTED, 2, 18);
         reply(PROBE + 1, Outcome.COMMITTED, 2, 19);
         assertEquals(3, client.target());
-    }
-
-    @Test
-    void aLeaderWhoseEveryReplyIsLateStillGetsTheLostCommands() {
-        pass(1_001);
-        pass(1_001);
-        pass(10);
-        pass(1_001);
-        pass(10);
-        final int sent = soFar().size();
-        reply(soFar().lastIndexOf("2" + KEEP_ALIVE), Outcome.COMMITTED, 2, 18);
-        assertEquals(List.of("2: 1/1 of 17", "2: 2/1 of 17"), from(sent));
     }
 
     @Test

@@ -127,7 +127,8 @@ class FindingTheLeaderTest extends ScriptedClient {
         pass(1);
 
         assertEquals(List.of("1: kind 1", "3: kind 1"), said());
-        assertTrue(asked.toString().contains("member 2, which was not connected"), asked::toString);
+        assertTrue(client.members.toString().contains("member 2, which was not connected"),
+                client.members::toString);
     }
 
     /** Members 1 and 2 were removed together, so 2 does not learn that 1 has stopped leading. */

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.client.MemberListPoller.Learning;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
 import io.quorate.port.ClientTransport;
 import io.quorate.port.Liveness;
 import io.quorate.port.Transport;
-import io.quorate.port.TransportFactory.Peer;
 import io.quorate.security.Keyring;
 import io.quorate.wire.ClientReplies;
 import io.quorate.wire.ClientRequest;
@@ -34,9 +34,8 @@ class ForeignClusterTest {
     private final List<Long> named = new ArrayList<>();
     private final List<Integer> heard = new ArrayList<>();
     private final NetworkChannel channel = new NetworkChannel(new Wire(), Liveness.NONE,
-            Keyring.OFF, CLUSTER, new KnownMembers(List.of(new Peer(1, "a:1"), new Peer(2, "b:2"),
-                    new Peer(3, "c:3")),
-                    true, false), 1, () -> 0);
+            Keyring.OFF, ScriptedClient.settings(Map.of(1, "a:1", 2, "b:2", 3, "c:3")),
+            Learning.FROM_LOG, 0);
 
     /** Records the cluster identity of requests, and delivers the frames of the test. */
     private final class Wire implements ClientTransport {
@@ -67,8 +66,13 @@ class ForeignClusterTest {
     }
 
     private void answers(final int member, final long identity, final boolean isCommitted) {
+        answers(member, identity, isCommitted, member);
+    }
+
+    private void answers(final int member, final long identity, final boolean isCommitted,
+            final int leader) {
         final UnsafeBuffer body = new UnsafeBuffer(new byte[ClientReplies.lengthOf(0)]);
-        ClientReplies.write(body, 0, Outcome.COMMITTED.code(), member, 1, 1, NOTHING, 0);
+        ClientReplies.write(body, 0, Outcome.COMMITTED.code(), leader, 1, 1, NOTHING, 0);
         final ClientReplies message = ClientReplies.allocated();
         message.speaker(CLUSTER, member, 1);
         message.cluster(identity, isCommitted);
@@ -103,6 +107,29 @@ class ForeignClusterTest {
     }
 
     @Test
+    void aLoneMemberWithoutALeaderGivesWayToTheClusterOfMostMembers() {
+        answers(1, OTHER, true, 0);
+        answers(2, OWN, true, 3);
+        assertEquals(OTHER, asks(), "one member against one decides nothing");
+        answers(3, OWN, true, 3);
+
+        assertEquals(OWN, asks());
+        assertEquals(List.of(0, 3), heard);
+        assertEquals(1, channel.foreignMember());
+        assertFalse(channel.isGone(2));
+    }
+
+    @Test
+    void aClusterThatHasNamedALeaderStaysTheClientsBecauseItMayHaveItsSession() {
+        answers(1, OWN, true, 1);
+        answers(2, OTHER, true, 3);
+        answers(3, OTHER, true, 3);
+
+        assertEquals(OWN, asks());
+        assertEquals(List.of(1), heard);
+    }
+
+    @Test
     void aReplyWithoutAClusterIdentityDecidesNothing() {
         answers(1, OTHER, false);
         assertEquals(0, asks());
@@ -120,11 +147,9 @@ class ForeignClusterTest {
     }
 
     private String failure() {
-        final ClientSettings settings = new ClientSettings(CLUSTER,
-                Map.of(1, "a:1", 2, "b:2", 3, "c:3"), 1, 1, 1, 1, 1, 1, true);
         return new CallExceptionFactory(CallKind.COMMAND,
                 Reply.of(Outcome.INDETERMINATE, 0, 0, new byte[0]),
-                new LastAnswerByMember(settings, channel, () -> 0), 1).exception(false)
+                channel.members, 1).exception(false)
                 .getMessage();
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.client.MemberListPoller.Learning;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
 import io.quorate.port.ClientTransport;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -116,8 +118,9 @@ class LearningClientTest {
         final ClientBuilder builder = QuorateClient.builder(CLUSTER);
         connected.forEach(member -> builder.member(member.id(), member.address()));
         client = builder.connect(new NetworkChannel(new Members(), Liveness.NONE,
-                Keyring.OFF, CLUSTER, new KnownMembers(connected, isLearning, false), 1000 * MS,
-                () -> nowNs), () -> nowNs);
+                Keyring.OFF, ScriptedClient.settings(connected.stream()
+                        .collect(Collectors.toMap(Peer::id, Peer::address))),
+                isLearning ? Learning.FROM_LOG : Learning.NOTHING, nowNs), () -> nowNs);
     }
 
     private void connectToBoth() {

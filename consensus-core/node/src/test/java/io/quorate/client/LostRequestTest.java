@@ -30,14 +30,16 @@ class LostRequestTest extends ScriptedClient {
     }
 
     @Test
-    void aLostCommandIsSentAgainWhileReadsAreAnswered() {
+    void aMemberThatAnswersReadsButLosesCommandsIsLeftAfterTwoTimeouts() {
         open(2);
         said();
 
-        answerOnlyReads(1_500);
-        reply(script.said.lastIndexOf("2: kind 4"), Outcome.COMMITTED, 2, 18);
+        answerOnlyReads(1_900);
+        assertEquals(2, client.target());
+        answerOnlyReads(100);
+        reply(script.said.lastIndexOf("3: kind 4"), Outcome.COMMITTED, 2, 18);
 
-        assertTrue(script.said.contains("2: 1/1 of 17"), () -> "not sent again: " + script.said);
+        assertTrue(script.said.contains("3: 1/1 of 17"), () -> "not sent again: " + script.said);
     }
 
     @Test
@@ -46,29 +48,27 @@ class LostRequestTest extends ScriptedClient {
         open(2);
         said();
 
-        for (int ms = 0; ms < WAIT_MS && !script.said.contains("2: 1/1 of 17"); ms += EVERY_MS) {
+        for (int ms = 0; ms < WAIT_MS && !script.said.contains("3: 1/1 of 17"); ms += EVERY_MS) {
             said();
             pass(EVERY_MS);
-            if (script.said.contains("2: kind 4")) {
+            if (!script.said.isEmpty()) {
                 reply(0, Outcome.COMMITTED, 2, 18);
             }
         }
 
-        assertTrue(script.said.contains("2: 1/1 of 17"), "not sent again");
+        assertTrue(script.said.contains("3: 1/1 of 17"), "not sent again");
     }
 
     @Test
-    void aMemberThatLostACommandAndThenBecameLeaderIsNotLeft() {
+    void aMemberThatHasJustBecomeLeaderGetsAWholeTimeout() {
         open(2);
         pass(990);
         script.correlations.add(LeaderNotice.CORRELATION);
         reply(script.said.size(), Outcome.ANSWERED, 2, 5);
-        said();
 
-        pass(11);
-        reply(0, Outcome.COMMITTED, 2, 18);
+        pass(1_000);
 
-        assertEquals(List.of("2: kind 4", "2: 1/1 of 17"), said());
+        assertEquals(2, client.target());
     }
 
     @Test
@@ -78,14 +78,14 @@ class LostRequestTest extends ScriptedClient {
         read();
         said();
 
-        for (int ms = 0; ms < WAIT_MS; ms += EVERY_MS) {
+        for (int ms = 0; ms < 2_000; ms += EVERY_MS) {
             submit();
             run();
             reply(script.said.size() - 1, Outcome.COMMITTED, 2, 18);
             pass(EVERY_MS);
         }
 
-        assertTrue(script.said.contains("2: kind " + ClientRequest.READ),
+        assertTrue(script.said.contains("3: kind " + ClientRequest.READ),
                 () -> "not sent again: " + script.said);
     }
 
@@ -93,15 +93,26 @@ class LostRequestTest extends ScriptedClient {
     void aLostReadIsSentAgainWhileLaterReadsAreAnswered() {
         read();
 
-        for (int ms = 0; ms < 1_000; ms += EVERY_MS) {
-            read();
-            reply(script.said.size() - 1, Outcome.ANSWERED, 1, 17);
-            pass(EVERY_MS);
-        }
-        said();
-        pass(1);
+        answerOnlyReads(2_000);
 
-        assertEquals(List.of("1: kind " + ClientRequest.READ), said());
+        assertTrue(script.said.contains("2: kind " + ClientRequest.READ), script.said::toString);
+    }
+
+    /** They were confirmed sooner than the command was committed. */
+    @Test
+    void aCommandWaitsBehindTheSlowRepliesToReadsThatWereSentSoonAfterIt() {
+        open(2);
+        pass(100);
+        for (int i = 0; i < 10; i++) {
+            read();
+        }
+
+        for (int i = 0; i < 10; i++) {
+            pass(800);
+            reply(3 + i, Outcome.ANSWERED, 2, 17);
+        }
+
+        assertEquals(13, said().size());
     }
 
     @Test
@@ -131,17 +142,6 @@ class LostRequestTest extends ScriptedClient {
 
         pass(1_001);
         assertEquals(List.of("2: kind " + ClientRequest.READ), said());
-    }
-
-    @Test
-    void aMemberThatAnswersReadsButLosesCommandsTwiceIsLeft() {
-        open(2);
-        said();
-
-        answerOnlyReads(2_300);
-
-        assertEquals(List.of("2: kind 4", "3: kind 4"),
-                said().stream().filter(request -> request.endsWith("kind 4")).toList());
     }
 
     private void answerOnlyReads(final int forMs) {

@@ -2,14 +2,16 @@ package io.quorate.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.quorate.client.MemberListPoller.Learning;
 import io.quorate.port.ClientTransport;
 import io.quorate.port.Transport;
-import io.quorate.port.TransportFactory.Peer;
+import io.quorate.wire.ClientReply;
 import io.quorate.wire.Message;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class MemberListPollerTest {
@@ -19,11 +21,10 @@ class MemberListPollerTest {
     private int silent;
     private int unconnected;
     private long cluster = 11;
-    private final KnownMembers known =
-            new KnownMembers(List.of(new Peer(1, ""), new Peer(2, ""), new Peer(3, "")), true,
-                    false);
-    private final MemberListPoller standby = new MemberListPoller(new Members(), 7, known,
-            TimeUnit.SECONDS.toNanos(1), () -> nowNs);
+    private final ClientSettings settings = ScriptedClient.settings(true);
+    private final MemberTable known = new MemberTable(settings, new ScriptedChannel(), 0);
+    private final MemberListPoller standby =
+            new MemberListPoller(new Members(), settings, known, Learning.FROM_LOG);
 
     /** Records which members get requests. */
     private final class Members implements ClientTransport {
@@ -54,13 +55,22 @@ class MemberListPollerTest {
         }
     }
 
+    @BeforeEach
+    void begin() {
+        standby.begin();
+    }
+
     private void pass(final int milliseconds) {
         for (int ms = 0; ms < milliseconds; ms++) {
             nowNs += TimeUnit.MILLISECONDS.toNanos(1);
             final int before = asked.size();
+            known.nowNs = nowNs;
             standby.tend(cluster);
-            asked.stream().skip(before).filter(id -> id != silent)
-                    .forEach(id -> known.find(id).onAnswer());
+            asked.stream().skip(before).filter(id -> id != silent).map(known::find)
+                    .forEach(member -> {
+                        member.onMessage();
+                        standby.onMembers(member, ClientReply.allocated());
+                    });
         }
     }
 
@@ -95,6 +105,7 @@ class MemberListPollerTest {
     void aMemberIsPolledAsSoonAsItIsConnectedAgain() {
         pass(300);
         unconnected = 3;
+        standby.askNow(known.find(3));           // as the channel does after a break
         pass(100);
         unconnected = 0;
         pass(20);
@@ -104,7 +115,7 @@ class MemberListPollerTest {
     @Test
     void untilTheClusterHasAnIdentityOnlyMembersThatHaveAnsweredAreAsked() {
         cluster = 0;
-        known.find(2).onProcess(5);
+        known.find(2).incarnation = 5;
         pass(300);
         assertEquals(List.of(2), asked);
         cluster = 11;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.client.MemberListPoller.Learning;
 import io.quorate.node.Outcome;
 import io.quorate.port.ClientTransport;
 import io.quorate.port.Liveness;
@@ -17,6 +18,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -29,9 +31,7 @@ class NetworkChannelTest {
     private boolean isBack;
     private boolean isLossDisproved;
     private final NetworkChannel channel = new NetworkChannel(new Replies(), new Links(),
-            Keyring.OFF, 7,
-            new KnownMembers(List.of(new Peer(1, ""), new Peer(2, "")), true, false), 1,
-            () -> 0);
+            Keyring.OFF, ScriptedClient.settings(Map.of(1, "", 2, "")), Learning.FROM_LOG, 0);
 
     private void lose(final int member) {
         losses.add(member);

@@ -158,8 +158,7 @@ class ResendingTest {
             final ClientSettings settings = new ClientSettings(7, Map.of(1, ""),
                     WINDOW, 30_000 * MS, 1_000 * MS, MS, Duration.ofMinutes(1).toNanos(),
                     Duration.ofMinutes(30).toNanos(), true);
-            final ClusterConnection client = new ClusterConnection(member, settings,
-                    new LastAnswerByMember(settings, member, () -> nowNs), nowNs);
+            final ClusterConnection client = new ClusterConnection(member, settings, nowNs);
             run(client);
             assertEquals(runCapacity > 0, member.together > 0);
             assertEquals(IntStream.rangeClosed(1, COMMANDS).boxed().toList(), member.executed);

@@ -20,20 +20,23 @@ abstract class ScriptedClient {
     final List<String> outcomes = new ArrayList<>();
     long nowNs;
     long sessionTimeoutMs = 60_000;
-    LastAnswerByMember asked;
     ClusterConnection client = connect(true);
     private int submitted;
 
     ClusterConnection connect(final boolean retriesOverload) {
-        final ClientSettings settings = settings(retriesOverload);
-        asked = new LastAnswerByMember(settings, script, () -> nowNs);
-        return new ClusterConnection(script, settings, asked, nowNs);
+        return new ClusterConnection(script, settings(retriesOverload), nowNs);
     }
 
     static ClientSettings settings(final boolean retriesOverload) {
         return new ClientSettings(7, Map.of(1, "", 2, "", 3, ""), 4, 30_000 * MS,
                 1_000 * MS, 10 * MS, Duration.ofMinutes(1).toNanos(),
                 Duration.ofMinutes(30).toNanos(), retriesOverload);
+    }
+
+    /** The usual settings, for a client that is given those members. */
+    static ClientSettings settings(final Map<Integer, String> members) {
+        return new ClientSettings(7, members, 4, 30_000 * MS, 1_000 * MS, 10 * MS,
+                Duration.ofMinutes(1).toNanos(), Duration.ofMinutes(30).toNanos(), true);
     }
 
     void submit() {

@@ -115,7 +115,6 @@ class StaleRedirectsTest {
         }
         final ClientSettings settings = new ClientSettings(7, members, 4, 30_000 * MS, RESPONSE_NS,
                 10 * MS, 60_000 * MS, 1_800_000 * MS, true);
-        return new ClusterConnection(channel, settings,
-                new LastAnswerByMember(settings, channel, () -> 0), 0);
+        return new ClusterConnection(channel, settings, 0);
     }
 }

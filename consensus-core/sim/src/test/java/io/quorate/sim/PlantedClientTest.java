@@ -65,7 +65,52 @@ class PlantedClientTest {
     @Test
     void aClientThatSendsNoReadIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("I15 .*", inClient(
-                connection -> PlantedFields.set(connection, "sessionless.window.readsMax", 0)));
+                connection -> PlantedFields.set(connection, "sessionless.readsMax", 0)));
+    }
+
+    /** Two members that are cut off then pass the client back and forth. */
+    @Test
+    void aSearchThatBeginsAnewAfterEachRefusalIsFound(final TestInfo test) {
+        new BugHunt(test).assertFound("I15 .* working majority.*", seed -> Simulation.of(seed)
+                .nodes(5).minutes(1).plant(inClient(
+                        connection -> PlantedFields.set(connection, "members.turns", -1L))));
+    }
+
+    @Test
+    void aClientThatStaysWhereOnlyOtherReadsAreAnsweredIsFound(final TestInfo test) {
+        new BugHunt(test).assertFound("I15 .* no read .*", inClient(connection -> {
+            if (!hasCommands(connection)) {
+                countAnyReplyAsProgress(connection);
+            }
+        }));
+    }
+
+    @Test
+    void aClientThatStaysWhereItsCommandsAreLostIsFound(final TestInfo test) {
+        new BugHunt(test).assertFound("I15 .* no command .*", inClient(connection -> {
+            if (hasCommands(connection)) {
+                countAnyReplyAsProgress(connection);
+            }
+        }));
+    }
+
+    private static boolean hasCommands(final Object connection) {
+        return !PlantedFields.get(connection, "window.first")
+                .equals(PlantedFields.get(connection, "window.next"));
+    }
+
+    private static void countAnyReplyAsProgress(final Object connection) {
+        PlantedFields.set(connection, "oldestSentNs", PlantedFields.get(connection, "nowNs"));
+    }
+
+    @Test
+    void anOperatorWhoNeverLooksAfterARequestIsFound(final TestInfo test) {
+        new BugHunt(test).assertFound("I15 .* an operator still waits.*", new PlantedBug() {
+            @Override
+            public void onClientCycle(final QuorateClient client) {
+                PlantedFields.set(client, "agent.responseNs", Long.MAX_VALUE / 16);
+            }
+        });
     }
 
     private static void trustSilence(final Object[] calls) {

@@ -79,6 +79,12 @@ public final class ClusterAccess {
         return cluster.hasKeys();
     }
 
+    /** Returns the members' TCP ports for clients, as far as the file says that there are any. */
+    public List<String> tcpPorts() {
+        return cluster.members().stream().flatMap(member -> cluster.tcpPortOf(member).stream())
+                .toList();
+    }
+
     /** Returns the number of shards; 1 for an unsharded cluster. */
     public int shards() {
         return cluster.shards();

@@ -19,9 +19,10 @@ import picocli.CommandLine.Command;
         A sharded cluster has one line for each shard. GREEN means that all voters have every
         committed entry, YELLOW that a copy is missing or behind, and RED that there is no leader.
 
-        Standard error shows which members keep the cluster from being GREEN and why, and the
-        progress of a member that is loading a snapshot. For each shard without a leader, it names
-        the member with the most complete log, and the recover command for that member.
+        Standard error shows the members' TCP ports for clients, which members keep the cluster from
+        being GREEN and why, and the progress of a member that is loading a snapshot. For each shard
+        without a leader, it names the member with the most complete log, and the recover command
+        for that member.
 
         Exits with code 1 if there is no leader, a member does not answer, or a member refuses its
         list of keys. With --json or --exit-codes, these cases have the codes 5, 6 and 11.
@@ -39,6 +40,10 @@ public final class StatusCommand extends ClientVerb {
     protected void run(final ClusterAccess cluster, final CommandOutput out) {
         final ClusterStatus status = ClusterStatus.of(cluster);
         status.print(out);
+        out.set("tcpPorts", cluster.tcpPorts());
+        if (!cluster.tcpPorts().isEmpty()) {
+            out.note("clients connect to TCP " + String.join(",", cluster.tcpPorts()));
+        }
         if (cluster.hasKeys() && !status.silent().isEmpty()) {
             out.note("a running member also shows as unreachable unless it and this client list"
                     + " each other's keys; check its log");

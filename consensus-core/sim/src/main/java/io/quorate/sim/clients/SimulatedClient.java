@@ -13,9 +13,12 @@ import io.quorate.sim.events.RuleViolation;
 import io.quorate.sim.faults.ObservedStateMachine;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
+import io.quorate.wire.ClientRequest;
+import io.quorate.wire.LeaderNotice;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /**
@@ -43,6 +46,9 @@ public final class SimulatedClient {
     private final Workload workload;
     private final ClientProcess process;
     private final long responseNs;
+    /** Its polls are lost, so it gets no notice of a new leader, as from the oldest members. */
+    private final boolean isUnnotified;
+    private Predicate<ClientRequest> nextLoss = request -> false;
     private int submitted;
     private int open;
     private long newestSeen;                             // the index of its newest command
@@ -61,6 +67,16 @@ public final class SimulatedClient {
         responseNs = 2 * sim.cluster.electionNsMax();
         process = new ClientProcess(sim, random.fork(), responseNs,
                 random.logUniform(2 * responseNs, 60 * responseNs));
+        isUnnotified = random.chance(0.3);
+        process.transport.swallow(this::isLost);
+    }
+
+    private boolean isLost(final ClientRequest request) {
+        if (nextLoss.test(request)) {
+            nextLoss = next -> false;
+            return true;
+        }
+        return isUnnotified && request.correlation() == LeaderNotice.POLL;
     }
 
     // ---- during the faults ----------------------------------------------------------------------
@@ -185,15 +201,29 @@ public final class SimulatedClient {
 
     /**
      * Requires that new calls succeed, while the client surely reaches only this working majority.
-     * Each other member may be silent, or answer although it is cut off.
+     * Each other member may be silent, or answer although it is cut off. The first attempt of a
+     * call may be lost, while local reads are answered all the time.
      */
     public void requireService(final List<SimulatedNode> majority) {
         process.heal();
         sim.nodes.stream().filter(node -> !majority.contains(node) && random.chance(0.5))
                 .forEach(node -> process.transport.stall(node.id(), FOR_EVER_NS));
+        final boolean isLossy = random.chance(0.3);
+        final boolean[] isOver = {!isLossy};
+        readLocallyUntil(() -> isOver[0]);
+        nextLoss = request -> isLossy && request.level() == ReadLevel.LINEARIZABLE.code();
         requireSuccess("read", onEnd -> read(process, ReadLevel.LINEARIZABLE, onEnd));
+        nextLoss = request -> isLossy && request.kind() == ClientRequest.COMMAND;
         requireSuccess("command", this::submit);
+        isOver[0] = true;
         process.heal();
+    }
+
+    private void readLocallyUntil(final BooleanSupplier isOver) {
+        if (!isOver.getAsBoolean()) {
+            read(process, ReadLevel.LOCAL, outcome -> {});
+            sim.time.after(responseNs / 4, () -> readLocallyUntil(isOver));
+        }
     }
 
     /** Repeats a call until the cluster itself has ended it. Waits for room for a session too. */
@@ -220,11 +250,51 @@ public final class SimulatedClient {
     }
 
     /**
-     * Requires that a client leaves a silent leader for the next one without a response timeout.
+     * Requires that a new client gets over the loss of a leader that falls silent.
      *
      * @param failover cuts that leader off, and returns when the others work without it
      */
     public void requireFailover(final Consumer<SimulatedNode> failover) {
+        if (random.chance(0.7)) {
+            requireNotice(failover);
+        } else {
+            requireEndOfTransfer(failover);
+        }
+    }
+
+    /** The leader falls silent with an operator's request, which must not take its timeout. */
+    private void requireEndOfTransfer(final Consumer<SimulatedNode> failover) {
+        final ClientProcess operator =
+                new ClientProcess(sim, random.fork(), responseNs, FOR_EVER_NS);
+        final boolean[] isLostAndSent = {true, false};
+        operator.transport.swallow(request -> {
+            isLostAndSent[1] |= request.kind() == ClientRequest.TRANSFER;
+            return isLostAndSent[0] && request.kind() == ClientRequest.TRANSFER;
+        });
+        final long limitNs = (RESPONSES_MAX + 2L * sim.nodes.size()) * responseNs;
+        final long[] deadlineNs = {sim.time.nowNs() + limitNs};
+        final AdminClient admin = new AdminClient(operator.client, () -> {
+            final SimulatedNode leader = sim.leader();
+            if (isLostAndSent[0] && isLostAndSent[1] && leader != null) {
+                isLostAndSent[0] = false;
+                operator.transport.stall(leader.id(), FOR_EVER_NS);
+                failover.accept(leader);
+                deadlineNs[0] = sim.time.nowNs() + limitNs;
+            } else if (!sim.time.next(deadlineNs[0])) {
+                throw new RuleViolation("I15 calls: an operator still waits for a silent leader,"
+                        + " although the others have a new one: {}", sim.describe());
+            }
+        });
+        try {
+            admin.transfer(0);
+        } catch (final ClientException | IllegalStateException refusedOrInDoubt) {
+            sim.announce(0, "an operator's request has failed", 0);
+        }
+        operator.close();
+    }
+
+    /** A read goes to the next leader without a response timeout. */
+    private void requireNotice(final Consumer<SimulatedNode> failover) {
         final ClientProcess patient =
                 new ClientProcess(sim, random.fork(), FOR_EVER_NS, 2 * FOR_EVER_NS);
         final long deadlineNs = sim.time.nowNs() + RESPONSES_MAX * responseNs;

@@ -6,8 +6,10 @@ import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory;
 import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
+import io.quorate.wire.ClientRequest;
 import io.quorate.wire.Message;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 
@@ -27,6 +29,7 @@ public final class SimulatedClientTransport implements ClientTransport, Transpor
     private final List<Route> routes;
     private final int capacity;
     private double loss;
+    private Predicate<ClientRequest> isSwallowed = request -> false;
 
     /** Calls {@code wakeClient} when something has arrived, or there is room again. */
     public SimulatedClientTransport(final SimulationContext sim, final SeededRandom random,
@@ -61,6 +64,11 @@ public final class SimulatedClientTransport implements ClientTransport, Transpor
         loss = share;
     }
 
+    /** Loses the requests that match, from now on, without a sign to either end. */
+    public void swallow(final Predicate<ClientRequest> requests) {
+        isSwallowed = requests;
+    }
+
     @Override
     public boolean connect(final int member) {
         return routes.get(member - 1).connect();
@@ -69,8 +77,8 @@ public final class SimulatedClientTransport implements ClientTransport, Transpor
     @Override
     public boolean send(final int member, final Message message, final DirectBuffer body,
             final int offset, final int length) {
-        return connect(member)
-                && routes.get(member - 1).connection.requests.send(message, body, offset, length);
+        return connect(member) && (isSwallowed.test((ClientRequest) message)
+                || routes.get(member - 1).connection.requests.send(message, body, offset, length));
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
+import io.quorate.node.Reply;
 import io.quorate.wire.ClientRequest;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A backlog of reads waits in the client, and not at the member. */
-class ReadWindowTest extends ScriptedClient {
+class ReadLimitTest extends ScriptedClient {
     private ReadLevel level = ReadLevel.BOUNDED;
 
     private void read(final CallKind kind, final int times) {
@@ -34,32 +35,13 @@ class ReadWindowTest extends ScriptedClient {
     }
 
     @Test
-    void queriesThatTheMemberHoldsDelayAnotherOnlyByOneProbe() {
-        read(CallKind.READ, 257);
+    void watchesThatTheMemberHoldsTakeNoRoomFromReads() {
+        read(CallKind.BACKGROUND_READ, 5_000);
         said();
 
-        pass(5);
-        pass(5);
-        reply(0, Outcome.ANSWERED, 1, 1);
+        read(CallKind.READ, 1);
 
-        assertEquals(List.of("1: kind " + ClientRequest.MEMBERS, "1: kind " + ClientRequest.READ),
-                said());
-    }
-
-    @Test
-    void aProbeLeavesTimeForAMajorityAndItsReplyKeepsNobodyAtAMember() {
-        level = ReadLevel.LINEARIZABLE;
-        read(CallKind.READ, 257);
-        said();
-        pass(199);
-        assertEquals(List.of(), said());
-        pass(1);
-        reply(0, Outcome.ANSWERED, 2, 1);
-        said();
-
-        pass(801);
-
-        assertEquals("2: kind " + ClientRequest.READ, said().get(0));
+        assertEquals(1, said().size());
     }
 
     @Test
@@ -78,7 +60,7 @@ class ReadWindowTest extends ScriptedClient {
         read(CallKind.READ, 1);
         level = ReadLevel.LOCAL;
 
-        for (int ms = 0; ms < 1_400; ms += 200) {
+        for (int ms = 0; ms < 2_400; ms += 200) {
             read(CallKind.READ, 1);
             reply(script.said.size() - 1, Outcome.ANSWERED, 2, 1);
             pass(200);
@@ -92,10 +74,9 @@ class ReadWindowTest extends ScriptedClient {
         read(CallKind.READ, 5_000);
         read(CallKind.BACKGROUND_READ, 1);
 
-        reply(0, Outcome.ANSWERED, 1, 1);
         reply(256, Outcome.ANSWERED, 1, 1);
 
-        assertEquals(List.of("READ", "BACKGROUND_READ"), outcomes);
+        assertEquals(List.of("BACKGROUND_READ"), outcomes);
     }
 
     @ParameterizedTest
@@ -115,16 +96,12 @@ class ReadWindowTest extends ScriptedClient {
     @ParameterizedTest
     @CsvSource({"200000, 21", "100, 1024"})
     void theLengthOfRepliesDecidesHowManyReadsAreUnderWay(final int bytes, final int reads) {
-        final ReadWindow window = new ReadWindow(4, 0);
-        for (int i = 0; i < 100; i++) {
-            window.onAnswer(CallKind.READ, bytes);
-        }
+        read(CallKind.READ, 100);
+        script.answerAll(request -> Reply.of(Outcome.ANSWERED, 1, 1, new byte[bytes]));
+        run();
 
-        int sent = 0;
-        while (window.hasRoom(CallKind.READ)) {
-            window.onSent(++sent, false, 0);
-        }
+        read(CallKind.READ, 5_000);
 
-        assertEquals(reads, sent);
+        assertEquals(reads, said().size());
     }
 }
