@@ -5,7 +5,7 @@
  * {@link io.quorate.client.ClientBuilder}, and the exceptions. Behind it a
  * {@link io.quorate.client.ClusterConnection} runs on one thread: it finds the leader, keeps a
  * session, and resends what was lost, so that each command is executed once. It sends and receives
- * through a {@link io.quorate.client.Channel}; simulations bring one of their own.
+ * through a {@link io.quorate.client.Channel}, and {@code MemberTable} chooses whom it asks.
  *
  * <p>Internal: {@link io.quorate.client.LocalReply}.
  *
