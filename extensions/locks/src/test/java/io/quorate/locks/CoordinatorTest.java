@@ -1,5 +1,6 @@
 package io.quorate.locks;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -7,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
+import io.quorate.kv.KeyPage;
 import io.quorate.kv.KeyValue;
 import io.quorate.kv.KeyValueStore;
 import io.quorate.locks.protocol.CoordinatorRequest;
@@ -78,6 +80,29 @@ class CoordinatorTest {
         assertEquals("bert", member.holder("l").text());
         assertEquals(ResponseStatus.NO_SESSION, member.apply(Opcode.KEEP_ALIVE, anna,
                 0, "").status());
+    }
+
+    @Test
+    void keysGoWithTheirSessionOrAfterTheirTimeUnlessTheyArePutAgain() {
+        member.apply(put("anna's").withSession(anna));
+        member.apply(put("kept").withSession(anna));
+        member.apply(put("kept"));
+        member.apply(put("renewed").withMs(300));
+        member.apply(put("renewed").withMs(60_000));
+        member.apply(put("brief").withMs(300));
+
+        member.pass(299);
+        assertEquals(List.of("anna's", "brief", "kept", "renewed"), keys());
+        member.pass(2);
+        assertEquals(List.of("anna's", "kept", "renewed"), keys());
+        member.pass(1_000);
+        assertEquals(List.of("kept", "renewed"), keys());
+    }
+
+    private List<String> keys() {
+        return KeyPage.of(member.query(CoordinatorRequest.of(Opcode.READ)
+                .withBody(KeyValue.list(new byte[0], new byte[0]))).body()).keys().stream()
+                .map(key -> new String(key, UTF_8)).toList();
     }
 
     @Test

@@ -46,8 +46,12 @@ final class DirectConnection extends CoordinatorConnection {
     }
 
     Registration watch(final String prefix, final Watcher watcher) {
+        return watch(prefix, 0, watcher);
+    }
+
+    Registration watch(final String prefix, final long version, final Watcher watcher) {
         final KeyChangePoller watch =
-                new KeyChangePoller(this, new WatchedKeys(prefix, true), 0, watcher);
+                new KeyChangePoller(this, new WatchedKeys(prefix, true), version, watcher);
         watch.start();
         return watch;
     }

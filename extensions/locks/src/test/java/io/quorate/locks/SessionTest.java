@@ -243,20 +243,13 @@ class SessionTest {
     }
 
     @Test
-    void keysGoWithTheirSessionOrAfterTheirTimeUnlessTheyArePutAgain() {
+    void aKeyGoesWithItsSession() {
         anna.put("here/anna", "10.0.0.1");
-        anna.put("here/kept", "for now");
-        store.put("here/kept", "for good");
-        store.put("here/renewed", "1", Duration.ofMillis(300));
-        store.put("here/renewed", "2", Duration.ofHours(1));
-        store.put("here/brief", "1", Duration.ofMillis(300));
+        assertEquals(Optional.of("10.0.0.1"), store.get("here/anna"));
 
         anna.close();
 
         assertEquals(Optional.empty(), store.get("here/anna"));
-        Await.until("the brief key to go", () -> store.get("here/brief").isEmpty());
-        assertEquals(Optional.of("for good"), store.get("here/kept"));
-        assertEquals(Optional.of("2"), store.get("here/renewed"));
     }
 
     @Test

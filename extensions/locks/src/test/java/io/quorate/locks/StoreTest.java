@@ -69,7 +69,7 @@ class StoreTest {
 
     @Test
     void onlyAKeyThatWasAbsentGetsTheTimeToLive() {
-        store.put("c/stays", "");
+        store.put("c/stays", "", Duration.ofHours(1));
 
         assertFalse(store.putIfAbsent("c/stays", "", Duration.ofMillis(1)));
         assertTrue(store.putIfAbsent("c/goes", "", Duration.ofMillis(2)));

@@ -58,6 +58,26 @@ class WatchProgressTest {
     }
 
     @Test
+    void aWatchGoesOnFromAKeptVersionAndTellsTheStateForAnUnknownOne() {
+        final Registration first = connection.watch("c/", watcher);
+        connection.passSeconds(1);
+        member.apply(KeyValue.put("c/1", "seen"));
+        connection.passSeconds(1);
+        first.close();
+        member.apply(KeyValue.put("c/1", "missed"));
+        member.apply(KeyValue.put("c/1", "last"));
+        final RecordingWatcher resumed = new RecordingWatcher();
+        final RecordingWatcher ofLostHistory = new RecordingWatcher();
+
+        connection.watch("c/", watcher.changes.get(0).version(), resumed);
+        connection.watch("c/", Long.MAX_VALUE, ofLostHistory);
+        connection.passSeconds(1);
+
+        assertEquals("[] [c/1 = missed, c/1 = last]", resumed.states + " " + resumed.changes);
+        assertEquals("[c/1 = last]", ofLostHistory.states.get(0).entries().toString());
+    }
+
+    @Test
     void aWatchThatCannotBeginFailsWithTheReason() {
         IntStream.range(0, 9).forEach(i -> putNextOf(9));
         flood();

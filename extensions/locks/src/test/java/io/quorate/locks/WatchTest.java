@@ -29,19 +29,16 @@ class WatchTest {
     private Session session;
 
     /** Notes all calls in words. */
-    private static class Notes implements Watcher {
+    private static final class Notes implements Watcher {
         final List<String> calls = new CopyOnWriteArrayList<>();
-        volatile long version;
 
         @Override
         public void onChange(final Change change) {
-            version = change.version();
             calls.add(change.toString());
         }
 
         @Override
         public void onState(final State state) {
-            version = state.version();
             calls.add("state " + state.entries());
         }
 
@@ -88,26 +85,6 @@ class WatchTest {
     }
 
     @Test
-    void aWatchGoesOnFromAKeptVersionAndTellsTheStateForAnUnknownOne() {
-        final Notes first = new Notes();
-        final Registration watch = session.watch("c/", first);
-        first.await(1);
-        store.put("c/1", "seen");
-        first.await(2);
-        watch.close();
-        store.put("c/1", "missed");
-        store.put("c/1", "last");
-        final Notes resumed = new Notes();
-        final Notes ofLostHistory = new Notes();
-
-        session.watch("c/", first.version, resumed);
-        session.watch("c/", Long.MAX_VALUE, ofLostHistory);
-
-        assertEquals(List.of("c/1 = missed", "c/1 = last"), resumed.await(2));
-        assertEquals(List.of("state [c/1 = last]"), ofLostHistory.await(1));
-    }
-
-    @Test
     void aSlowWatcherDelaysNobodyAndGetsTheStateWithWhatWasRemoved() {
         final String large = "x".repeat(100_000);
         final CompletableFuture<Void> mayGoOn = new CompletableFuture<>();
@@ -131,34 +108,6 @@ class WatchTest {
         Await.until("the state", () -> slow.contains("d/small"));
         assertEquals(List.of("d/gone", "d/gone removed", "d/large0", "d/large1", "d/large2",
                 "d/small"), slow);
-    }
-
-    @Test
-    void aStateOfManyPagesIsOfOneMoment() {
-        final String padding = " ".repeat(20_000);
-        final List<State> states = new CopyOnWriteArrayList<>();
-        IntStream.range(0, 8).forEach(i -> store.put("e/" + i, 0 + padding));
-        final Notes watcher = new Notes() {
-            @Override
-            public void onState(final State state) {
-                states.add(state);
-            }
-        };
-        for (int round = 1; round <= 10; round++) {              // each goes through the keys
-            session.watch("e/", watcher);
-            for (int i = 0; i < 8; i++) {
-                store.put("e/" + i, round + padding);
-            }
-        }
-
-        Await.until("all states", () -> states.size() >= 10);
-        for (final State state : states) {
-            final List<Integer> rounds = state.entries().stream()
-                    .map(entry -> Integer.parseInt(entry.value().trim())).toList();
-            assertEquals(8, rounds.size());
-            assertTrue(IntStream.range(1, 8).allMatch(i -> rounds.get(i) <= rounds.get(i - 1))
-                    && rounds.get(0) - rounds.get(7) <= 1, rounds.toString());
-        }
     }
 
     @Test

@@ -34,6 +34,8 @@ final class OutgoingLink implements Connection.Owner {
     private static final long RETRY_NS_MAX = TimeUnit.SECONDS.toNanos(1);
     /** A connection that lasts this long ends an outage, so the next one is retried at once. */
     private static final long STABLE_NS = TimeUnit.SECONDS.toNanos(1);
+    /** Members that are started together have all started by then. */
+    private static final long ABSENT_NS = TimeUnit.SECONDS.toNanos(10);
     private static final byte[] NO_PAYLOAD = {};
 
     /** The member that is called; 0 for whichever answers, until one has. */
@@ -321,6 +323,11 @@ final class OutgoingLink implements Connection.Owner {
         if (end == End.FOREIGN && welcome == null) {
             warn("what answers there is not the TCP port of a member; check the address and"
                     + " transport.tcp.port-offset");
+        }
+        if (end == End.BROKEN && lane == Lane.CONTROL && !wasEverWelcome
+                && nowNs - outageNs > ABSENT_NS) {
+            warn("nothing has accepted a connection there yet; if that member runs, check that it"
+                    + " has the same transport and transport.tcp.port-offset as this one");
         }
         final boolean wasStable = isOpen && nowNs - openedNs > STABLE_NS;
         outageNs = wasStable ? nowNs : outageNs;

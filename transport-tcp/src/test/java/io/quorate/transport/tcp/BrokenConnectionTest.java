@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.LogLines;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.transport.tcp.EchoNetwork.Client;
 import io.quorate.transport.tcp.EchoNetwork.Member;
@@ -93,6 +94,16 @@ class BrokenConnectionTest {
         network.pass(Duration.ofSeconds(2));
 
         assertEquals(1, client.transport.breaksOf(1));
+    }
+
+    @Test
+    void aMemberThatNeverReachesAnotherNamesThePortAndTheLikelyCause() {
+        try (LogLines log = LogLines.of("io.quorate.transport.tcp")) {
+            network.member(1);
+
+            network.passUntil("a warning", () -> log.lines().stream().anyMatch(line ->
+                    line.contains("member 2 at TCP") && line.contains("same transport and")));
+        }
     }
 
     @Test
