@@ -1,5 +1,7 @@
 package io.quorate;
 
+import java.util.function.BooleanSupplier;
+
 /** Waits until a thread that was told to stop has ended. */
 @Internal
 public class ThreadJoiner {
@@ -13,7 +15,7 @@ public class ThreadJoiner {
      * is set again afterwards.
      */
     public static void awaitEnd(final Thread thread) {
-        await(thread, false);
+        await(thread, false, () -> false);
     }
 
     /**
@@ -21,12 +23,18 @@ public class ThreadJoiner {
      * so will never end. Returns whether the thread has ended.
      */
     public static boolean awaitEndOrExit(final Thread thread) {
-        return await(thread, true);
+        return await(thread, true, () -> false);
     }
 
-    private static boolean await(final Thread thread, final boolean mayExit) {
+    /** Waits like {@link #awaitEndOrExit(Thread)}, but returns true once {@code isGivenUp}. */
+    public static boolean awaitEndOrExit(final Thread thread, final BooleanSupplier isGivenUp) {
+        return await(thread, true, isGivenUp) || !isExiting(thread);
+    }
+
+    private static boolean await(final Thread thread, final boolean mayExit,
+            final BooleanSupplier isGivenUp) {
         boolean isInterrupted = false;
-        while (thread.isAlive() && !(mayExit && isExiting(thread))) {
+        while (thread.isAlive() && !(mayExit && isExiting(thread)) && !isGivenUp.getAsBoolean()) {
             try {
                 thread.join(mayExit ? LOOK_MS : 0);
             } catch (final InterruptedException e) {

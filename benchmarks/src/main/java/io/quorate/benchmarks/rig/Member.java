@@ -95,6 +95,7 @@ public final class Member implements Agent {
         node = new NodeAgent(config, limits, snapshots(), storage, transport,
                 parts.customizer.machine(id(), machine),
                 hasFaults ? faults.clocks() : Clocks.system(), counters);
+        node.loan().standIn().useThread(node.roleName(), config.heartbeatNs(), false);
         node.watchHealth(health);
         node.watchHeap(HeapGauge.ofJvm(limits.admission().heapPercent()));
         node.watchDisk(parts.probe(id(), health, faults));

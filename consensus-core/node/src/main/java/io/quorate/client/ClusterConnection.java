@@ -21,7 +21,8 @@ import java.util.concurrent.TimeUnit;
  * <p><b>There is one timeout.</b> The client leaves a member that makes no <i>progress</i> for a
  * response timeout while something waits. Progress is a reply to the oldest unanswered request, or
  * to one that may have queued in front of its reply. Replies to much later requests are none: they
- * show that the oldest is lost, or needs a leader that this member cannot reach.
+ * show that the oldest is lost, or needs a leader that this member cannot reach. A leader's notice
+ * that it is busy is progress too, because no other member could do better.
  *
  * <p>For one thread, which passes the time to {@link #doWork}.
  */
@@ -146,6 +147,11 @@ final class ClusterConnection {
             announcedTerm = Math.max(announcedTerm, reply.index());
             return;
         }
+        if (correlation == LeaderNotice.BUSY) {
+            progressNs = reply.leaderId() == target ? nowNs : progressNs;
+            sessionless.onRunning(reply.index(), nowNs + settings.responseNs());
+            return;
+        }
         if (BroadcastQueries.ownsCorrelation(correlation)) {
             broadcasts.onReply(outcome, reply);
             return;
@@ -180,6 +186,8 @@ final class ClusterConnection {
     private void onSessionless(final Outcome outcome, final ClientReply reply) {
         final Call call = sessionless.awaiting(reply.correlation());
         if (call == null) {
+            progressNs = nowNs;                  // newer replies may have queued behind this one
+            sessionless.onLateReply(outcome, reply);
             return;
         }
         noteProgress(call.sentNs);

@@ -6,6 +6,7 @@ import io.quorate.node.Outcome;
 import io.quorate.node.RaftNode;
 import io.quorate.node.Submitter;
 import io.quorate.node.engine.Destination;
+import io.quorate.node.engine.LocalSubmitters.Busy;
 import io.quorate.node.engine.MemberThread;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
@@ -30,6 +31,7 @@ final class LocalChannel implements Channel {
     private final Int2ObjectHashMap<Submitter> submitters = new Int2ObjectHashMap<>();
     private final Int2ObjectHashMap<Submitter> forQueries = new Int2ObjectHashMap<>();
     private final LocalLeaderNotices notices = new LocalLeaderNotices();
+    private final Int2ObjectHashMap<Busy> busy = new Int2ObjectHashMap<>();      // as last seen
     private final Int2IntHashMap answered = new Int2IntHashMap(0);       // by member
     private final List<MemberThread> threads;
     private final int[] ids;
@@ -88,8 +90,19 @@ final class LocalChannel implements Channel {
                 answers += count;
             }
             notices.poll(id, nodes.get(id).counters(), handler);
+            pollBusy(id);
         }
         return answers;
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    private void pollBusy(final int id) {
+        final Busy notice = submitters.get(id).busy();
+        if (notice != null && busy.put(id, notice) != notice) {
+            final long query = submitters.get(id).runningIn(notice)
+                    + (forQueries.containsKey(id) ? forQueries.get(id).runningIn(notice) : 0);
+            reply.keepBusy(notice.isLeader() ? id : 0, query).tell(handler);
+        }
     }
 
     /** Any thread: the members to which calls can go. */

@@ -33,6 +33,12 @@ public final class LocalReply {
         return this;
     }
 
+    /** Makes this the notice that a member is busy; {@code leaderId} is 0 unless it leads. */
+    LocalReply keepBusy(final int leaderId, final long query) {
+        reply.fill(Outcome.ANSWERED.code(), leaderId, LeaderNotice.BUSY, query, NOTHING, 0, 0);
+        return this;
+    }
+
     /** Hands the copied answer to the handler; it is valid only during the call. */
     public void tell(final Channel.ReplyHandler to) {
         to.onReply(reply);

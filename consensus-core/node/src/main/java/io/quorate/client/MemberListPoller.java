@@ -53,7 +53,8 @@ final class MemberListPoller {
         this.learning = learning;
         responseNs = settings.responseNs();
         request.speaker(settings.clusterId(), 0, 0);
-        request.kind(ClientRequest.MEMBERS, 0).correlation(LeaderNotice.POLL).session(0).seq(0, 0)
+        request.kind(ClientRequest.MEMBERS, LeaderNotice.ALSO_BUSY).correlation(LeaderNotice.POLL)
+                .session(0).seq(0, 0)
                 .body(NOTHING, 0, 0);
     }
 
@@ -164,7 +165,7 @@ final class MemberListPoller {
         }
     }
 
-    private static Configuration configurationIn(final ClientReply reply) {
+    static Configuration configurationIn(final ClientReply reply) {
         return Configuration.decode(reply.buffer(), ClientReply.bodyOffset(), reply.bodyLength());
     }
 

@@ -40,6 +40,7 @@ final class NetworkChannel implements Channel {
     private final Liveness.LostHandler onLost = this::onLost;
     private final long clusterId;
     private final MemberListPoller poller;
+    private final FirstAnswerCheck check;
     private final ClientReplies replies = new ClientReplies();
     private final ClientReply reply = new ClientReply();
     private final Transport.FrameHandler onFrame = this::onFrame;
@@ -63,6 +64,7 @@ final class NetworkChannel implements Channel {
         members = new MemberTable(settings, this, nowNs);
         connected = members.addresses();
         poller = new MemberListPoller(transport, settings, members, learning);
+        check = new FirstAnswerCheck(transport, settings);
         links.wakeBy(transport::wake);
         endKeyWatch = keyring.watch(KeyListChangeGuard.NONE);
     }
@@ -75,7 +77,7 @@ final class NetworkChannel implements Channel {
     public boolean send(final int member, final ClientRequest request, final DirectBuffer body,
             final int offset, final int length) {
         if (isSentOnce(request.kind()) && members.find(member).hasTwoAddresses()
-                && !isAnswering(member)) {
+                && !isAnswering(member) || !check.allows(member, !isSentOnce(request.kind()))) {
             return false;
         }
         if (request.kind() == ClientRequest.CHANGE) {
@@ -95,6 +97,9 @@ final class NetworkChannel implements Channel {
         handler = replyHandler;
         final int work = transport.poll(onFrame, LIMIT) + links.poll(onLost);
         noticeBreaks();
+        if (check.isInDoubt() && check.endsDoubt(isOfMostMembers(cluster), members.nowNs)) {
+            members.all.forEach(member -> member.hasLostRequests = true);
+        }
         poller.onUnlisted(transport.unlistedMember());
         followMembers();
         if (hasAnswer) {
@@ -127,6 +132,7 @@ final class NetworkChannel implements Channel {
     private void onForgottenBy(final KnownMember member) {
         member.hasLostRequests = true;
         poller.askNow(member);
+        check.forget(member.id);
     }
 
     /** Tells transport and links of members that are new, have moved or have left. */
@@ -206,6 +212,12 @@ final class NetworkChannel implements Channel {
     }
 
     private void onReply(final KnownMember sender) {
+        if (check.beginsDoubt(reply, members.nowNs)) {
+            members.all.forEach(poller::askNow);
+        }
+        if (check.isInDoubt() || reply.correlation() == FirstAnswerCheck.CORRELATION) {
+            return;
+        }
         if (reply.leaderId() != leader && reply.leaderId() != 0) {
             leader = reply.leaderId();
             poller.askSoon();
@@ -219,6 +231,9 @@ final class NetworkChannel implements Channel {
         }
         if (reply.correlation() == LeaderNotice.CORRELATION && !isAnswering(reply.leaderId())) {
             reply.outcome(reply.outcome(), sender.id);           // which forwards, or refers to it
+        }
+        if (reply.correlation() == LeaderNotice.BUSY && reply.leaderId() != sender.id) {
+            reply.outcome(reply.outcome(), 0);                   // so it names only a busy leader
         }
         if (reply.outcome() == Outcome.NOT_LEADER.code()) {
             poller.onRefusal(reply);
@@ -258,6 +273,7 @@ final class NetworkChannel implements Channel {
     @Override
     public void forgetRestart(final int id) {
         final KnownMember member = members.find(id);
+        check.forget(id);
         member.hasLostRequests = false;
         member.hasEnded = member.hasEnded && !links.isWatching(id);
     }

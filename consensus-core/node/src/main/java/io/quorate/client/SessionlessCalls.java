@@ -6,7 +6,9 @@ import io.quorate.wire.ClientRequest;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.agrona.collections.Long2ObjectHashMap;
 
@@ -17,6 +19,9 @@ import org.agrona.collections.Long2ObjectHashMap;
  * <p>The application's reads that are under way are limited, also by the length of recent replies.
  * Otherwise the keep-alive of a lock could wait behind gigabytes, and older members drop what they
  * cannot send.
+ *
+ * <p>A read is not resent while a member says that it is running it, wherever the client goes
+ * meanwhile. And the late answer to an earlier attempt is as good as any.
  */
 final class SessionlessCalls {
     private static final long MARK = 1L << 62;
@@ -33,6 +38,8 @@ final class SessionlessCalls {
     private final Deque<Call> dueReads = new ArrayDeque<>();     // the application's own
     private final Deque<Call> due = new ArrayDeque<>();          // all other calls
     private final Long2ObjectHashMap<Call> unanswered = new Long2ObjectHashMap<>();
+    private final Long2ObjectHashMap<Call> earlier = new Long2ObjectHashMap<>();  // of reads
+    private final Map<Call, Long> runningUntilNs = new LinkedHashMap<>();
     private boolean isReadsTurn;
     private long number = MARK;
     private long oldest = MARK + 1;      // no repeatable call with a lower number is unanswered
@@ -63,7 +70,7 @@ final class SessionlessCalls {
 
     /** Calls without an answer, sent or not. */
     int size() {
-        return due.size() + dueReads.size() + unanswered.size();
+        return due.size() + dueReads.size() + unanswered.size() + runningUntilNs.size();
     }
 
     /** Whether a call waits to be sent, and may be. */
@@ -110,6 +117,9 @@ final class SessionlessCalls {
         if (call.kind == CallKind.READ && outcome == Outcome.ANSWERED) {     // refusals are short
             replyBytes = Math.max(reply.bodyLength(), replyBytes - replyBytes / DECAY);
         }
+        if (call.isDone) {
+            return true;
+        }
         final boolean isFailed = outcome == Outcome.OVERLOADED && !retriesOverload;
         if (isFailed || !isRetried(call, outcome)) {
             call.done(outcome == Outcome.STOPPED ? Outcome.INDETERMINATE : outcome, reply);
@@ -121,6 +131,27 @@ final class SessionlessCalls {
         }
         requeue(call);
         return false;
+    }
+
+    /** Leaves the read with that id, if there is one, to the member that is running it. */
+    void onRunning(final long correlation, final long untilNs) {
+        final Call sent = unanswered.get(correlation);
+        if (sent != null && sent.kind.code == ClientRequest.READ) {
+            earlier.put(correlation, unanswered.remove(correlation));
+            reads -= sent.kind == CallKind.READ ? 1 : 0;
+            runningUntilNs.put(sent, untilNs);
+        } else {
+            runningUntilNs.replace(earlier.get(correlation), untilNs);
+        }
+    }
+
+    /** Handles the reply to an earlier attempt. */
+    void onLateReply(final Outcome outcome, final ClientReply reply) {
+        final Call call = earlier.remove(reply.correlation());
+        if (call != null && !call.isDone && !isRetried(call, outcome)) {
+            runningUntilNs.remove(call);
+            call.done(outcome, reply);           // the next expire() takes it out of the queues
+        }
     }
 
     /**
@@ -161,6 +192,11 @@ final class SessionlessCalls {
         if (unanswered.isEmpty()) {
             return;                      // most often, and a failover waits for what follows
         }
+        unanswered.forEachLong((correlation, call) -> {
+            if (call.kind.code == ClientRequest.READ) {
+                earlier.put(correlation, call);
+            }
+        });
         unanswered.values().stream().filter(call -> call.kind.isRepeatable).toList()
                 .forEach(this::requeue);
         unanswered.values().removeIf(call -> call.kind.isRepeatable);
@@ -179,10 +215,13 @@ final class SessionlessCalls {
 
     /** Fails the calls whose deadline has passed; returns how many. */
     int expire(final long nowNs) {
-        if (size() == 0) {
+        if (size() == 0 && earlier.isEmpty()) {
             return 0;
         }
         final int before = size();
+        if (!earlier.isEmpty() || !runningUntilNs.isEmpty()) {
+            expireAttempts(nowNs);
+        }
         unanswered.values().removeIf(call -> {
             final boolean isOver = hasExpired(call, nowNs);
             reads -= isOver && call.kind == CallKind.READ ? 1 : 0;
@@ -193,9 +232,20 @@ final class SessionlessCalls {
         return before - size();
     }
 
+    private void expireAttempts(final long nowNs) {
+        earlier.values().removeIf(call -> call.isDone);
+        runningUntilNs.entrySet().removeIf(running -> {
+            final boolean isSilent = nowNs - running.getValue() >= 0;
+            if (isSilent) {
+                requeue(running.getKey());
+            }
+            return isSilent || hasExpired(running.getKey(), nowNs);
+        });
+    }
+
     private static boolean hasExpired(final Call call, final long nowNs) {
-        final boolean isOver = nowNs - call.deadlineNs >= 0;
-        if (isOver) {
+        final boolean isOver = call.isDone || nowNs - call.deadlineNs >= 0;
+        if (isOver && !call.isDone) {
             call.giveUp(Outcome.NOT_LEADER);
         }
         return isOver;
@@ -206,6 +256,10 @@ final class SessionlessCalls {
         final List<Call> all = new ArrayList<>(due);
         all.addAll(unanswered.values());
         all.addAll(dueReads);
+        all.addAll(runningUntilNs.keySet());
+        all.removeIf(call -> call.isDone);
+        runningUntilNs.clear();
+        earlier.clear();
         due.clear();
         dueReads.clear();
         unanswered.clear();

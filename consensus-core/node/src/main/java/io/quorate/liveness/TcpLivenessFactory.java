@@ -1,5 +1,6 @@
 package io.quorate.liveness;
 
+import io.quorate.port.Lendable;
 import io.quorate.port.Liveness;
 import io.quorate.port.LivenessFactory;
 import io.quorate.port.TransportException;
@@ -8,7 +9,7 @@ import io.quorate.sockets.AddressResolver;
 import io.quorate.sockets.ListenAddress;
 
 /** Opens links over TCP, at the port of each member's own address. */
-public final class TcpLivenessFactory implements LivenessFactory {
+public final class TcpLivenessFactory implements LivenessFactory, Lendable {
     @Override
     public String name() {
         return "tcp";

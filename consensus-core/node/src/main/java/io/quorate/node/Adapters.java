@@ -2,6 +2,7 @@ package io.quorate.node;
 
 import io.quorate.Internal;
 import io.quorate.port.ClientTransport;
+import io.quorate.port.Lendable;
 import io.quorate.port.LivenessFactory;
 import io.quorate.port.StorageFactory;
 import io.quorate.port.Transport;
@@ -52,6 +53,11 @@ public final class Adapters {
             @Override
             public List<String> names() {
                 return factory.names();
+            }
+
+            @Override
+            public boolean isLendable() {
+                return Lendable.is(factory);
             }
 
             @Override

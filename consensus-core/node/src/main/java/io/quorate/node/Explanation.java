@@ -67,6 +67,13 @@ public record Explanation(String node, ClusterHealth cluster, List<Finding> find
                         : "it failed: " + failure, List.of())));
     }
 
+    /** Explains a node that is in a slow call, and has no stand-in. */
+    static Explanation ofSilent(final String call) {
+        return new Explanation("silent, as one of its parts allows no second thread",
+                ClusterHealth.RED,
+                List.of(new Finding(Subject.APPLYING, "this member " + call, List.of())));
+    }
+
     /** One line for the node, one for the cluster, one for each finding and each detail. */
     @Override
     public String toString() {

@@ -2,6 +2,7 @@ package io.quorate.node;
 
 import io.quorate.Internal;
 import io.quorate.node.engine.DutyCycle;
+import io.quorate.node.engine.Loan;
 import io.quorate.node.engine.LocalSubmitters;
 import io.quorate.node.engine.MemberSecurity;
 import io.quorate.node.engine.NodeDescription;
@@ -60,7 +61,7 @@ public final class NodeAgent implements Agent {
             final StateMachine stateMachine, final Clocks clocks, final NodeCounters counters) {
         this.config = config;
         cycle = new DutyCycle(new NodeDescription(config, limits, policy, storage, transport,
-                stateMachine, clocks, counters));
+                stateMachine, clocks, counters), this::noteFailure);
         submitters = cycle.submitters();
     }
 
@@ -129,6 +130,8 @@ public final class NodeAgent implements Agent {
         }
         try {
             return cycle.run();
+        } catch (final Loan.Stopped duringCall) {
+            throw new AgentTerminationException(failure);
         } catch (final Throwable reason) {
             fail(reason);
             throw new AgentTerminationException(reason);
@@ -140,19 +143,45 @@ public final class NodeAgent implements Agent {
         return cycle.explain();
     }
 
-    /**
-     * Asks the node's thread for an explanation and waits; returns null if the node has stopped.
-     * For any other thread.
-     */
-    Explanation askForExplanation() {
+    /** Any other thread: asks for an explanation, which is null if the node has stopped. */
+    CompletableFuture<Explanation> askForExplanation() {
         return cycle.askForExplanation();
     }
 
     /** Stops the node permanently, and records {@code reason} unless it has failed before. */
     public void fail(final Throwable reason) {
-        failure = failure == null ? reason : failure;
+        noteFailure(reason);
         stop();
         cycle.endLeadership(reason);
+    }
+
+    private void noteFailure(final Throwable reason) {
+        failure = failure == null ? reason : failure;
+    }
+
+    /** Returns what lends the node during calls of its state machine. */
+    public Loan loan() {
+        return cycle.loan();
+    }
+
+    /** Sets what a stand-in does after each of its cycles. */
+    public void afterLentCycle(final Runnable action) {
+        cycle.afterLentCycle(action);
+    }
+
+    /** Lets the node find out when it {@link #hasCaughtUp}. Call it before the first cycle. */
+    public void watchCatchUp() {
+        cycle.watchCatchUp(config.electionTimeoutNsMax());
+    }
+
+    /** Any thread: whether the state has been up to date since it was last loaded. */
+    public boolean hasCaughtUp() {
+        return cycle.hasCaughtUp();
+    }
+
+    /** Any thread: see {@link RaftNode#whenReadable}. */
+    public CompletableFuture<Long> whenReadable(final ReadLevel level) {
+        return cycle.whenReadable(level);
     }
 
     /** Stops the node permanently and silently, as a crash would. All files stay open. */

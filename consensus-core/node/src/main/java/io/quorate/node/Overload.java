@@ -2,6 +2,7 @@ package io.quorate.node;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.quorate.Internal;
 import io.quorate.node.config.Settings;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -19,11 +20,14 @@ import org.agrona.MutableDirectBuffer;
  * @param breaker the breaker that tripped
  * @param used    bytes in use
  * @param asked   bytes that the request would have added
- * @param limit   bytes that may be in use
+ * @param limit   bytes that may be in use; 0 if the backlog would take too long to execute
  */
 public record Overload(Breaker breaker, long used, long asked, long limit) {
     /** Bytes of the body. */
     public static final int LENGTH = 32;
+    /** How long the commands that wait may take to execute. */
+    @Internal
+    public static final int BACKLOG_SECONDS = 2;
     private static final int BREAKER = 0;
     private static final int USED = 8;
     private static final int ASKED = 16;
@@ -51,6 +55,10 @@ public record Overload(Breaker breaker, long used, long asked, long limit) {
     /** Returns a text such as {@code breaker.in-flight: 1000 bytes used, 48 asked, limit 1024}. */
     @Override
     public String toString() {
+        if (breaker == Breaker.BACKLOG && limit == 0) {
+            return Settings.BREAKER + breaker.label() + ": the commands that wait would take more"
+                    + " than " + BACKLOG_SECONDS + " s to execute";
+        }
         return Settings.BREAKER + breaker.label() + ": " + used + " bytes used, " + asked
                 + " asked, limit " + limit;
     }

@@ -2,6 +2,7 @@ package io.quorate.node;
 
 import io.quorate.Internal;
 import io.quorate.Uninterrupted;
+import io.quorate.node.engine.Loan;
 import io.quorate.node.engine.MemberThread;
 import io.quorate.node.engine.NodeRunner;
 import io.quorate.port.StateMachine;
@@ -10,6 +11,9 @@ import io.quorate.raft.Role;
 import io.quorate.raft.TransferOutcome;
 import io.quorate.waits.GuardedFuture;
 import java.lang.System.Logger.Level;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
@@ -23,21 +27,27 @@ import org.agrona.ErrorHandler;
  *
  * <p>The thread that runs the node also calls its state machine and completes its futures. If that
  * thread waits for a call that needs this member, the wait throws an {@link IllegalStateException}.
+ * During a slow call of the state machine, a second thread keeps the member in its cluster.
  */
 public final class RaftNode implements AutoCloseable {
     private static final long HURRIED_TRANSFER_NS = 500_000_000;
+    private static final long LOOK_AGAIN_MS = 50;
 
     private final NodeAgent agent;
     private final NodeCounters counters;
     private final NodeRunner runner;
     private final NodeMetrics metrics;
     private final long transferNsMax;
+    private final long electionNs;
+    private final boolean hasSystemClock;
 
-    private RaftNode(final NodeConfig config, final String group, final NodeRunner runner) {
+    private RaftNode(final NodeConfig config, final NodeParts parts, final NodeRunner runner) {
+        electionNs = config.timing().electionTimeoutNsMax();
+        hasSystemClock = parts.clocks().monotonic().equals(Clocks.system().monotonic());
         this.runner = runner;
         agent = runner.agent();
         counters = runner.counters();
-        metrics = new NodeMetrics(group, config.memberId(), counters, agent.sampler());
+        metrics = new NodeMetrics(parts.groupOf(config), config.memberId(), counters, agent.sampler());
         transferNsMax = 2 * config.timing().electionTimeoutNsMin();
     }
 
@@ -79,7 +89,7 @@ public final class RaftNode implements AutoCloseable {
             final NodeParts parts, final ErrorHandler onFailure) {
         final RaftNode node;
         try {
-            node = Uninterrupted.get(() -> new RaftNode(config, parts.groupOf(config),
+            node = Uninterrupted.get(() -> new RaftNode(config, parts,
                     NodeRunner.launch(config, parts, stateMachine, onFailure)));
         } catch (final RuntimeException | Error e) {
             NodeRunner.closeAfterFailure(stateMachine, e);
@@ -167,6 +177,51 @@ public final class RaftNode implements AutoCloseable {
         return runner.thread();
     }
 
+    /** Returns what lends this node during calls of its state machine. */
+    @Internal
+    public Loan loan() {
+        return agent.loan();
+    }
+
+    /**
+     * Returns a future that completes when this member's state may be read at that level. Other
+     * threads can then query the state machine's own database, and hold up no command. For a
+     * {@link io.quorate.port.PersistentStateMachine} it completes only after the checkpoint of that
+     * state was offered. A change of leader only delays it.
+     *
+     * @return the last entry that the state includes. The node's thread completes it, so wait for
+     *         it on your own thread, or continue with {@code thenApplyAsync}. It fails with an
+     *         {@link IllegalStateException} if the node stops, or has no leader for 30 seconds
+     */
+    public CompletableFuture<Long> whenReadable(final ReadLevel level) {
+        return GuardedFuture.of(agent.whenReadable(Objects.requireNonNull(level)), thread());
+    }
+
+    /** Whether this member can serve requests; {@link #whyNotReady} has the conditions. */
+    public boolean isReady() {
+        return whyNotReady().isEmpty();
+    }
+
+    /**
+     * Returns why this member cannot serve requests, or nothing if it can. It is ready if its own
+     * thread has run within the election timeout, it knows a leader, and it has applied what the
+     * cluster had committed when it started or loaded a snapshot. This call never waits.
+     */
+    public Optional<String> whyNotReady() {
+        final long cycleNs = lastCycleNs();
+        final long ageNs = hasSystemClock ? System.nanoTime() - cycleNs : loan().standIn().lateNs();
+        return Optional.ofNullable(!isRunning() ? "the member has stopped"
+                : ageNs > electionNs ? "the member's loop has not run for "
+                        + TimeUnit.NANOSECONDS.toMillis(ageNs) + " ms"
+                : leaderId() == 0 ? "no leader is known"
+                : agent.hasCaughtUp() ? null : "the member has not caught up since it started");
+    }
+
+    /** Whether the node hangs in a call, and no thread may stand in and keep its counters true. */
+    private boolean isSilent() {
+        return !loan().standIn().mayTake() && loan().standIn().lateNs() > electionNs;
+    }
+
     /** Requests a snapshot of the applied state as soon as possible. */
     public void takeSnapshot() {
         agent.takeSnapshot();
@@ -230,12 +285,12 @@ public final class RaftNode implements AutoCloseable {
 
     /** The role of this node; {@link Role#FOLLOWER} once it has stopped. */
     public Role role() {
-        return counters.role();
+        return isSilent() ? Role.FOLLOWER : counters.role();
     }
 
     /** The leader as far as this node knows; 0 if it knows none, or has stopped. */
     public int leaderId() {
-        return (int) counters.get(NodeCounter.LEADER);
+        return isSilent() ? 0 : (int) counters.get(NodeCounter.LEADER);
     }
 
     /**
@@ -243,20 +298,36 @@ public final class RaftNode implements AutoCloseable {
      * failed or was closed.
      */
     public ClusterHealth clusterHealth() {
-        return counters.clusterHealth();
+        return isSilent() ? ClusterHealth.RED : counters.clusterHealth();
     }
 
     /**
      * Explains why there is no leader, or what delays commits, reads or a change of members. For an
      * inline node, call it on the thread that runs the node. Otherwise any thread may call it, and
-     * waits for one duty cycle. Allocates, also on the node's thread.
+     * waits for one duty cycle. It also names a slow call that the state machine is in. Allocates, also on the node's thread.
      */
     public Explanation explain() {
         final Explanation explanation = agent.isStopped() ? null
-                : runner.isInline() || thread().isCurrent() ? agent.explain()
-                : agent.askForExplanation();
+                : runner.isInline() || thread().isCurrent() ? explainHere() : awaitExplanation();
         return explanation != null ? explanation
                 : Explanation.ofStopped(agent.raft().role(), failure());
+    }
+
+    private Explanation explainHere() {
+        final Explanation duringCall = loan().duringCall(agent::explain);
+        return duringCall != null ? duringCall : agent.explain();
+    }
+
+    private Explanation awaitExplanation() {
+        final CompletableFuture<Explanation> asked = agent.askForExplanation();
+        while (!asked.isDone()) {
+            final String call = isSilent() ? loan().duringCall(() -> loan().describeCall(0)) : null;
+            if (call != null) {
+                return Explanation.ofSilent(call);
+            }
+            asked.copy().completeOnTimeout(null, LOOK_AGAIN_MS, TimeUnit.MILLISECONDS).join();
+        }
+        return asked.join();
     }
 
     /** The node's counters: role, positions, refused requests, dropped messages. */
@@ -308,7 +379,8 @@ public final class RaftNode implements AutoCloseable {
      * thread that runs it. A shutdown hook may call this, even if the node's thread has called
      * {@link System#exit}. If the caller is interrupted, the interrupt stays set and the transfer
      * gets only half a second. Called from within a duty cycle, as by the state machine, it returns
-     * at once, and the node closes after that cycle.
+     * at once, and the node closes after that cycle. If a call of the state machine goes on for
+     * five more seconds, it stops the node and returns; the files close when that call returns.
      */
     @Override
     public void close() {

@@ -235,6 +235,19 @@ public final class Submitter implements AutoCloseable {
         isClosed = true;
     }
 
+    /** Returns the node's newest notice that it is busy; null before the first. */
+    @Internal
+    public LocalSubmitters.Busy busy() {
+        return submitters.busy();
+    }
+
+    /** Returns the correlation id of this submitter's query that the notice names; else 0. */
+    @Internal
+    public long runningIn(final LocalSubmitters.Busy notice) {
+        return notice.submitter() == number && notice.slot() < isTaken.length
+                && isTaken[notice.slot()] ? correlationIds[notice.slot()] : 0;
+    }
+
     int number() {
         return number;
     }

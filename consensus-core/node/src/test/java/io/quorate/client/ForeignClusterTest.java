@@ -10,6 +10,7 @@ import io.quorate.node.Reply;
 import io.quorate.port.ClientTransport;
 import io.quorate.port.Liveness;
 import io.quorate.port.Transport;
+import io.quorate.raft.Configuration;
 import io.quorate.security.Keyring;
 import io.quorate.wire.ClientReplies;
 import io.quorate.wire.ClientRequest;
@@ -19,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -73,6 +75,20 @@ class ForeignClusterTest {
             final int leader) {
         final UnsafeBuffer body = new UnsafeBuffer(new byte[ClientReplies.lengthOf(0)]);
         ClientReplies.write(body, 0, Outcome.COMMITTED.code(), leader, 1, 1, NOTHING, 0);
+        deliver(member, identity, isCommitted, body);
+    }
+
+    /** Member 1 answers the client's first question with a list that has only itself. */
+    private void leadsAlone() {
+        final DirectBuffer list = Configuration.ofVoters(List.of(1)).encode();
+        final UnsafeBuffer body = new UnsafeBuffer(new byte[ClientReplies.lengthOf(list.capacity())]);
+        ClientReplies.write(body, 0, Outcome.ANSWERED.code(), 1, FirstAnswerCheck.CORRELATION, 1,
+                list, list.capacity());
+        deliver(1, OTHER, true, body);
+    }
+
+    private void deliver(final int member, final long identity, final boolean isCommitted,
+            final UnsafeBuffer body) {
         final ClientReplies message = ClientReplies.allocated();
         message.speaker(CLUSTER, member, 1);
         message.cluster(identity, isCommitted);
@@ -117,6 +133,32 @@ class ForeignClusterTest {
         assertEquals(List.of(0, 3), heard);
         assertEquals(1, channel.foreignMember());
         assertFalse(channel.isGone(2));
+    }
+
+    @Test
+    void aLoneMemberThatLeadsItselfIsNotBelievedAndGivesWayToMostMembers() {
+        asks();
+        leadsAlone();
+        answers(1, OTHER, true, 1);
+        assertFalse(channel.send(1, ClientRequest.allocated(), NOTHING, 0, 0));
+
+        answers(2, OWN, true, 3);
+        answers(3, OWN, true, 3);
+
+        assertEquals(OWN, asks());
+        assertEquals(List.of(), heard);
+        assertTrue(channel.hasDisconnected(1), "its calls are sent again");
+    }
+
+    @Test
+    void aLoneMemberIsBelievedIfNoOtherAnswers() {
+        asks();
+        leadsAlone();
+
+        channel.members.nowNs += TimeUnit.MINUTES.toNanos(1);
+        channel.poll(reply -> {});
+
+        assertEquals(OTHER, asks());
     }
 
     @Test

@@ -79,6 +79,9 @@ class NetworkChannelTest {
     void theMemberThatAnswersAChangeIsAskedForTheNewMembersAtOnce() {
         final ClientRequest change = ClientRequest.allocated();
         change.kind(ClientRequest.CHANGE, 0).correlation(1);
+        assertFalse(channel.send(2, change, new UnsafeBuffer(), 0, 0), "the cluster is not known");
+        receiveReplyOf(2);
+        sentKinds.clear();
         channel.send(2, change, new UnsafeBuffer(), 0, 0);
 
         receiveReplyOf(2);

@@ -130,8 +130,8 @@ class ForwardingTest {
             final UnsafeBuffer large = new UnsafeBuffer(new byte[InlineCluster.MAX_COMMAND + 1]);
             request.speaker(77, 0, 0);
             transport.hearClient(7, request.body(large, 0, large.capacity()), large);
-            cluster.runUntil(() -> heard.size() == 2);
-            assertEquals(List.of("7: 9 TOO_LARGE", "5: 9 COMMITTED"), heard);
+            cluster.runUntil(() -> heard.size() == 3);
+            assertEquals(List.of("6: 9 UNSUPPORTED", "7: 9 TOO_LARGE", "5: 9 COMMITTED"), heard);
             assertEquals(2, cluster.countersOf(leader).get(NodeCounter.MALFORMED));
             assertEquals(1, cluster.countersOf(leader).get(NodeCounter.WRONG_CLUSTER));
         }

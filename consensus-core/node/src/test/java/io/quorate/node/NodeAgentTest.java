@@ -203,8 +203,8 @@ class NodeAgentTest {
             final long applied = cluster.node(1).appliedIndex();
             IntStream.range(0, MAX_UNCOMMITTED).forEach(i -> client.submit(i, "x"));
             cluster.runUntil(() -> cluster.node(1).appliedIndex() > applied);
-            assertTrue(cluster.node(1).appliedIndex() <= applied + quick + 8 + quick,
-                    "of slow ones a cycle takes eight more than were quick at most");
+            assertTrue(cluster.node(1).appliedIndex() <= applied + quick + 3,
+                    "of slow ones a cycle takes a quarter of a heartbeat");
             cluster.runUntil(() -> client.answers().size() == MAX_UNCOMMITTED);
             cluster.runUntil(() -> cluster.node(1).appliedIndex() >= applied + MAX_UNCOMMITTED);
         }

@@ -181,7 +181,8 @@ class SubmitterTest {
                 client[0].submit(i, "x");
             }
             cluster.runUntil(() -> client[0].answers().size() == 12);
-            assertEquals(List.of(0, 0, 0, 0, 0, 0, 0, 0, 8, 9, 10, 11), heard);
+            assertEquals(List.of(0, 0, 0, 3, 3, 3, 6, 6, 6, 9, 9, 9), heard,
+                    "a batch takes a quarter of a heartbeat");
         }
     }
 

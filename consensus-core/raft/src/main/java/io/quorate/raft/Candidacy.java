@@ -68,7 +68,7 @@ final class Candidacy {
             return Obstacle.LOG_ELSEWHERE;
         } else if (stall.forbidsLeading() && hasOtherVoter() && !haveAllOthersTried()) {
             return Obstacle.GAVE_WAY;
-        } else if (state.fitness() == Fitness.UNFIT && hasOtherVoter()) {
+        } else if ((state.fitness() == Fitness.UNFIT || state.isStalled) && hasOtherVoter()) {
             return Obstacle.UNHEALTHY;
         } else if (!ElectionPriority.mayStartElection(state.configuration(), state.id)
                 && timer.leaderlessNs() < lastResortNs) {

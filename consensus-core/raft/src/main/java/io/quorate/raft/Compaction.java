@@ -74,6 +74,11 @@ public final class Compaction {
         follower.watchRestore(isRestoring);
     }
 
+    /** Sets whether a snapshot that has arrived must wait before it replaces the log. */
+    public void keepLog(final boolean isInUse) {
+        receiver.isLogInUse = isInUse;
+    }
+
     /** Returns the highest index that is durable on all members; 0 unless this member leads. */
     public long matchedByAll() {
         long lowest = state.durableIndex();

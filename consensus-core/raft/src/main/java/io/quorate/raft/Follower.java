@@ -173,9 +173,10 @@ final class Follower {
         }
         reply.term(state.term()).match(match, agreedIndex).round(round)
                 .identity(state.identity()).receiving(isReceiving)
-                .unfit(state.fitness() != Fitness.FIT || majority.isMissing())
+                .unfit(state.fitness() != Fitness.FIT || state.isStalled || majority.isMissing())
                 .restoring(isRestoring.getAsBoolean())
-                .accepted().stateLimit(state.stateLimits.own());
+                .accepted().stateLimit(state.stateLimits.own())
+                .appliedIndex(state.isStalled ? 0 : state.appliedIndex);   // it can serve nothing
         if (rejectedPrev != NONE) {
             final long hint = state.log.newestAtMost(rejectedPrev, hintTerm);
             reply.rejected(rejectedPrev, hint, state.log.termAt(hint));

@@ -104,8 +104,8 @@ final class ProgressTracker {
 
     /**
      * Checks whether a voter has been silent or has received no entries for the shortest election
-     * timeout, or lacks entries that were committed that long ago. Called at the start of a
-     * heartbeat round.
+     * timeout, or has not applied entries that were committed that long ago. Called at the start of
+     * a heartbeat round.
      */
     void updateDegraded(final long nowNs) {
         final long spanNs = state.config.electionTimeoutNsMin();
@@ -114,7 +114,7 @@ final class ProgressTracker {
             sampledCommit = state.commitIndex();
             sampledNs = nowNs;
         }
-        isDegraded = false;
+        isDegraded = isSelfBehind();
         for (final ReplicationProgress peer : peers) {
             final boolean isVoter = state.membership.quorum().includes(peer.slot);
             final boolean isSilent = nowNs - peer.contactNs() > spanNs;
@@ -123,6 +123,10 @@ final class ProgressTracker {
             isDegraded |= isVoter && troubles[peer.slot] != MemberProblem.NONE;
         }
         nameNextTroubled();
+    }
+
+    private boolean isSelfBehind() {
+        return state.isStalled || state.appliedIndex >= 0 && state.appliedIndex < earlierCommit;
     }
 
     /**
@@ -156,7 +160,7 @@ final class ProgressTracker {
         if (peer.delivery.starvedNs(state.nowNs()) > state.config.electionTimeoutNsMin()) {
             return MemberProblem.STARVED;
         }
-        return isVoter && peer.matchIndex() < earlierCommit ? MemberProblem.BEHIND
+        return isVoter && peer.appliedIndex() < earlierCommit ? MemberProblem.BEHIND
                 : MemberProblem.NONE;
     }
 
@@ -170,7 +174,8 @@ final class ProgressTracker {
                 return;
             }
         }
-        message.trouble(0, MemberProblem.NONE);
+        message.trouble(isDegraded ? state.id : 0,
+                isDegraded ? MemberProblem.BEHIND : MemberProblem.NONE);
     }
 
     /** What was wrong with that member at the last {@link #updateDegraded}. */
@@ -180,7 +185,7 @@ final class ProgressTracker {
                 return troubles[peer.slot];
             }
         }
-        return MemberProblem.NONE;
+        return id == state.id && isSelfBehind() ? MemberProblem.BEHIND : MemberProblem.NONE;
     }
 
     /** Whether a voter was silent or behind at the last {@link #updateDegraded}. */

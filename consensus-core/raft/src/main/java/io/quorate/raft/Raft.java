@@ -36,6 +36,7 @@ public final class Raft {
     private final UnhealthyMemberTracker troubles;
     private final ClusterFounding founding;
     private final RaftStatusView status;
+    private final Execution execution;
     private final MessageRouter router;
 
     /**
@@ -54,6 +55,7 @@ public final class Raft {
         troubles = new UnhealthyMemberTracker(state, leader.tracker);
         founding = new ClusterFounding(state, election);
         status = new RaftStatusView(this);
+        execution = new Execution(this);
         router = new MessageRouter(this);
         follower.begin();
     }
@@ -157,6 +159,11 @@ public final class Raft {
     /** Returns the tracker of members that are silent, behind or otherwise unhealthy. */
     public UnhealthyMemberTracker troubles() {
         return troubles;
+    }
+
+    /** Returns how far the members' state machines have come. */
+    public Execution execution() {
+        return execution;
     }
 
     /** Returns whether this member has given way, because no quorum received its entries. */

@@ -22,6 +22,10 @@ final class RaftState {
     final ReceivedDamage receivedDamage = new ReceivedDamage(this);
     /** Messages ignored as their entries or snapshot chunks were damaged or impossible. */
     long malformed;
+    /** The last entry that the node has applied; -1 if it does not say. */
+    long appliedIndex = -1;
+    /** Whether the node's state machine has been in one call for an election timeout. */
+    boolean isStalled;
     /** Replies ignored as their sender has since reopened its storage. */
     long staleReplies;
     /** The entries that were last replaced by a leader's; both 0 if none were. */

@@ -184,6 +184,7 @@ final class Reconfiguration {
         boolean isReady = true;
         for (final LearnerCatchUp catchUp : catchUps) {
             catchUp.onTime(state.lastIndex(), nowNs);
+            catchUp.onApplied(state.appliedIndex, nowNs);
             if (catchUp.hasFailed(nowNs)) {
                 finish(ChangeState.ABORTED);
                 return;
@@ -248,6 +249,9 @@ final class Reconfiguration {
      * <p>A member that restores a snapshot makes progress for as long as it is heard. Its rounds
      * begin when it has restored it, because its state machine may keep it from answering until
      * then.
+     *
+     * <p>It must also have applied what the leader had applied a moment ago. It may take any time
+     * for that, as long as it keeps gaining on the leader.
      */
     private static final class LearnerCatchUp {
         private static final int ROUNDS_MAX = 10;
@@ -273,6 +277,11 @@ final class Reconfiguration {
         private boolean isLoading;        // it receives or restores a snapshot
         private int rounds;
         private boolean wasFast;
+        private long appliedGoal = Long.MAX_VALUE;       // the leader's, at goalNs
+        private long goalNs;
+        private boolean hasApplied;
+        private long smallestLag = Long.MAX_VALUE;
+        private long gainedNs;
 
         LearnerCatchUp(final ReplicationProgress member, final long lastIndex, final long nowNs,
                 final long timeoutNs) {
@@ -281,6 +290,8 @@ final class Reconfiguration {
             goalIndex = lastIndex;
             roundBeganNs = nowNs;
             progressNs = nowNs;
+            goalNs = nowNs - timeoutNs;
+            gainedNs = nowNs;
             matchIndex = member.matchIndex();
         }
 
@@ -307,6 +318,20 @@ final class Reconfiguration {
             }
         }
 
+        /** Compares what the member has applied with what the leader has. */
+        void onApplied(final long ofLeader, final long nowNs) {
+            final long lag = ofLeader - member.appliedIndex();
+            if (nowNs - goalNs >= timeoutNs) {
+                appliedGoal = ofLeader;
+                goalNs = nowNs;
+            }
+            hasApplied = member.appliedIndex() >= appliedGoal;
+            if (lag < smallestLag || hasApplied || !wasFast) {
+                smallestLag = lag;
+                gainedNs = nowNs;
+            }
+        }
+
         private void beginRound(final long lastIndex, final long nowNs) {
             goalIndex = lastIndex;
             roundBeganNs = nowNs;
@@ -316,14 +341,16 @@ final class Reconfiguration {
          * Whether the learner is alive, its last catch-up round was fast, and its storage is known.
          */
         boolean isReady(final long nowNs) {
-            return wasFast && isHeard(nowNs) && member.identity() != Configuration.UNBOUND;
+            return wasFast && hasApplied && isHeard(nowNs)
+                    && member.identity() != Configuration.UNBOUND;
         }
 
         /** Whether the member has used up its rounds, or made no progress for too long. */
         boolean hasFailed(final long nowNs) {
             final boolean hasBegun = matchIndex > 0 || snapshotBytes > 0;
             final int timeouts = isLoading ? TIMEOUTS_TO_LOAD : hasBegun ? 1 : TIMEOUTS_TO_COME_UP;
-            return !wasFast && rounds >= ROUNDS_MAX || nowNs - progressNs > timeouts * timeoutNs;
+            return !wasFast && rounds >= ROUNDS_MAX || nowNs - progressNs > timeouts * timeoutNs
+                    || nowNs - gainedNs > TIMEOUTS_TO_LOAD * timeoutNs;
         }
 
         private boolean isHeard(final long nowNs) {

@@ -56,6 +56,7 @@ final class ReplicationProgress {
     private long identity;            // of the peer's storage; 0 while unknown
     private boolean isUnhealthy;      // as the peer itself reports
     private boolean isRestoring;      // likewise
+    private long appliedIndex;        // likewise; -1 if it does not say
 
     ReplicationProgress(final int id, final int slot, final RaftConfig config) {
         this.id = id;
@@ -82,6 +83,7 @@ final class ReplicationProgress {
         identity = Configuration.UNBOUND;
         isUnhealthy = false;
         isRestoring = false;
+        appliedIndex = -1;
         isHeartbeatDue = false;
         delivery.begin();
         becomeProbe(nextIndex);
@@ -355,6 +357,15 @@ final class ReplicationProgress {
     /** Whether the peer reports that its state machine has a snapshot to restore. */
     boolean isRestoring() {
         return isRestoring;
+    }
+
+    void onApplied(final long index) {
+        appliedIndex = index;
+    }
+
+    /** The last entry that the peer has stored and applied. Older builds report only the former. */
+    long appliedIndex() {
+        return appliedIndex < 0 ? matchIndex : Math.min(appliedIndex, matchIndex);
     }
 
     State state() {

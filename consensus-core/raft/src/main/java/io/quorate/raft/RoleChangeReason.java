@@ -38,6 +38,8 @@ public enum RoleChangeReason {
     QUORUM_LOST,
     /** A quorum answers the leader's heartbeats, but receives none of its entries. */
     REPLICATION_STALLED,
+    /** The leader's state machine hangs, and no transfer to a member that is ahead has worked. */
+    STATE_MACHINE_HANGS,
     /** The leader has found damage in an entry that is not committed. */
     LOG_DAMAGED,
     /** The committed configuration does not list the member as a voter (thesis §4.2.2). */

@@ -16,6 +16,8 @@ import io.quorate.wire.SnapshotReply;
 final class SnapshotReceiver {
     private static final long NOTHING_REPORTED = -1;
 
+    /** Whether the state machine may be reading the log, which must then not be replaced. */
+    boolean isLogInUse;
     private final RaftState state;
     private final Follower follower;
     private final SnapshotStore store;
@@ -121,7 +123,7 @@ final class SnapshotReceiver {
         if (writerState == State.DURABLE) {
             final Snapshot snapshot = store.newest();
             if (isNeeded(snapshot.lastIndex(), snapshot.lastTerm())) {
-                if (!state.log.storage.isReadyToReset()) {
+                if (isLogInUse || !state.log.storage.isReadyToReset()) {
                     return 0;                // tries again in the next cycle, without waiting
                 }
                 state.install(snapshot);

@@ -37,11 +37,12 @@ public final class UnhealthyMemberTracker {
     }
 
     /**
-     * Whether a voter has been silent for the shortest election timeout, or lacks entries that were
-     * committed that long ago. Followers return what their leader reported last.
+     * Whether a voter has been silent for the shortest election timeout, or has not applied entries
+     * that were committed that long ago. Followers return what their leader reported last.
      */
     public boolean isDegraded() {
-        return state.role() == Role.LEADER ? tracker.isDegraded() : isLeaderDegraded;
+        return state.isStalled
+                || (state.role() == Role.LEADER ? tracker.isDegraded() : isLeaderDegraded);
     }
 
     /** Returns what is wrong with member {@code id}, as far as this member knows. */

@@ -16,7 +16,8 @@ import io.quorate.Internal;
  * {@code agreedIndex} can be higher while the disk is writing. A rejection names the
  * {@code prevIndex} that the follower lacks, and as a hint its newest entry that may match: at most
  * that index, at most that entry's term. An acceptance may have a reading of the follower's wall
- * clock in place of {@code hintIndex}, which older builds ignore.
+ * clock in place of {@code hintIndex}, and its applied index in place of {@code rejectedPrev}.
+ * Older builds ignore both.
  */
 @Internal
 public final class AppendReply extends Message {
@@ -30,6 +31,7 @@ public final class AppendReply extends Message {
     private static final int AGREED_INDEX = 56;
     private static final int ROUND = 64;
     private static final int REJECTED_PREV = 72;
+    private static final int AFTER_APPLIED = REJECTED_PREV;
     private static final int HINT_INDEX = 80;
     private static final int WALL_CLOCK_MS = HINT_INDEX;
     private static final int HINT_TERM = 88;
@@ -120,6 +122,17 @@ public final class AppendReply extends Message {
     /** Sets {@link #stateLimit}; call it after {@link #accepted}. */
     public AppendReply stateLimit(final long bytes) {
         putLong(STATE_LIMIT, bytes);
+        return this;
+    }
+
+    /** In an acceptance: the last entry that the follower has applied; -1 if it does not say. */
+    public long appliedIndex() {
+        return getLong(AFTER_APPLIED) - 1;
+    }
+
+    /** Sets {@link #appliedIndex}; call it after {@link #accepted}. */
+    public AppendReply appliedIndex(final long index) {
+        putLong(AFTER_APPLIED, index + 1);
         return this;
     }
 

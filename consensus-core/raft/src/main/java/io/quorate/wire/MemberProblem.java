@@ -9,7 +9,7 @@ public enum MemberProblem {
     NONE,
     /** A voter has not answered for the shortest election timeout. */
     SILENT,
-    /** A voter lacks entries that were committed that long ago. */
+    /** A voter has not applied entries that were committed that long ago, or hangs in a call. */
     BEHIND,
     /** A member answers with another storage than the one that the log names. */
     DISPLACED,

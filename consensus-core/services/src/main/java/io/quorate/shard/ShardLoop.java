@@ -3,18 +3,22 @@ package io.quorate.shard;
 import io.quorate.Idle;
 import io.quorate.ThreadJoiner;
 import io.quorate.WaitingIdleStrategy;
+import io.quorate.node.NodeConfig;
 import io.quorate.node.RaftNode;
+import io.quorate.node.engine.StandIn;
 import io.quorate.raft.Role;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongConsumer;
+import java.util.stream.Stream;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
  * Runs the groups of some shards on one thread. It ends them when it is closed: those that lead
- * transfer leadership first.
+ * transfer leadership first. During a slow call of one group's state machine, one {@link StandIn}
+ * serves them all.
  */
 final class ShardLoop implements AutoCloseable {
     private static final long UPKEEP_NS = 100_000_000;
@@ -26,8 +30,9 @@ final class ShardLoop implements AutoCloseable {
     private final LongConsumer[] upkeep;
     private final IdleLoops.Loop place;
     private final IdleStrategy idle;
-    private final long transferNs;
+    private final long transferNs;                       // for leaders that are closed
     private final Thread thread;
+    private final StandIn standIn;
     private long upkeepDueNs = System.nanoTime();
     private volatile boolean isClosed;
 
@@ -50,16 +55,19 @@ final class ShardLoop implements AutoCloseable {
      * Starts the thread.
      *
      * @param idleLoops  where all loops of the transport wait
-     * @param transferNs how long leaders that are closed may take to transfer leadership
      */
     ShardLoop(final String name, final SharedTransport transport, final List<Group> groups,
-            final Idle idle, final IdleLoops idleLoops, final long transferNs) {
+            final NodeConfig config, final IdleLoops idleLoops) {
+        final Idle idle = config.idle();
         this.transport = transport;
         nodes = groups.stream().map(Group::node).toArray(RaftNode[]::new);
         runners = groups.stream().map(Group::runner).toArray(ShardRunner[]::new);
         inputs = groups.stream().map(Group::hasInput).toArray(BooleanSupplier[]::new);
         upkeep = groups.stream().map(Group::upkeep).toArray(LongConsumer[]::new);
-        this.transferNs = transferNs;
+        transferNs = 2 * config.timing().electionTimeoutNsMin();
+        standIn = new StandIn(transport::receive, this::afterStandIn);
+        standIn.useThread(name, config.raft().heartbeatNs(), nodes[0].loan().standIn().mayTake());
+        Stream.of(nodes).forEach(node -> node.loan().share(standIn));
         thread = new Thread(this::run, name);
         place = idleLoops.add(thread);
         this.idle = idle == Idle.BACKOFF ? waiting(groups, idle.strategy()) : idle.strategy();
@@ -77,6 +85,14 @@ final class ShardLoop implements AutoCloseable {
             });
         }
         return waiting;
+    }
+
+    /** The stand-in has taken the groups' input, so none may rest because it sees none. */
+    private void afterStandIn() {
+        transport.flush();
+        for (final ShardRunner runner : runners) {
+            runner.wake();
+        }
     }
 
     private long idleNs() {
@@ -110,6 +126,7 @@ final class ShardLoop implements AutoCloseable {
     }
 
     private int runAll() {
+        standIn.onTurn();
         int work = transport.receive();
         final long nowNs = System.nanoTime();
         for (final ShardRunner runner : runners) {
@@ -151,6 +168,6 @@ final class ShardLoop implements AutoCloseable {
     @Override
     public void close() {
         beginClose();
-        ThreadJoiner.awaitEndOrExit(thread);
+        standIn.awaitEnd(thread);
     }
 }

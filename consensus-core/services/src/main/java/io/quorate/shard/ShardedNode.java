@@ -119,8 +119,7 @@ public final class ShardedNode implements AutoCloseable {
                 own.add(group(config, transport, nodes.get(shard), shard));
             }
             loops.add(new ShardLoop("quorate-" + config.clusterId() + "-" + config.memberId()
-                    + "-shards-" + i, transport, own, config.idle(), idleLoops,
-                    2 * config.timing().electionTimeoutNsMin()));
+                    + "-shards-" + i, transport, own, config, idleLoops));
         }
         return List.copyOf(loops);
     }
@@ -163,6 +162,11 @@ public final class ShardedNode implements AutoCloseable {
             worst = health.compareTo(worst) > 0 ? health : worst;
         }
         return worst;
+    }
+
+    /** Whether each shard {@linkplain RaftNode#isReady is ready}. */
+    public boolean isReady() {
+        return nodes.stream().allMatch(RaftNode::isReady);
     }
 
     /** Whether the group of any shard is still running. */

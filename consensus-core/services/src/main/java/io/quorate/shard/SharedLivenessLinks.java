@@ -1,5 +1,6 @@
 package io.quorate.shard;
 
+import io.quorate.port.Lendable;
 import io.quorate.port.Liveness;
 import io.quorate.port.LivenessFactory;
 import io.quorate.port.TransportFactory.Peer;
@@ -16,7 +17,7 @@ import org.agrona.concurrent.ManyToOneConcurrentArrayQueue;
  * One set of links between processes for all groups of a node or client. The first group opens the
  * links, the last one that closes ends them. Each group is told of each lost process.
  */
-final class SharedLivenessLinks implements LivenessFactory {
+final class SharedLivenessLinks implements LivenessFactory, Lendable {
     private static final int QUEUE = 64;
 
     private final LivenessFactory source;
@@ -36,6 +37,11 @@ final class SharedLivenessLinks implements LivenessFactory {
     @Override
     public String name() {
         return source.name();
+    }
+
+    @Override
+    public boolean isLendable() {
+        return Lendable.is(source);
     }
 
     @Override

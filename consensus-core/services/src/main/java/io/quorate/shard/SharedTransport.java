@@ -1,6 +1,7 @@
 package io.quorate.shard;
 
 import io.quorate.port.ClientHandler;
+import io.quorate.port.Lendable;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory;
 import io.quorate.port.Wakeable;
@@ -82,6 +83,11 @@ final class SharedTransport implements OpensTcpPort, Wakeable {
     @Override
     public List<String> names() {
         return source.names();
+    }
+
+    @Override
+    public boolean isLendable() {
+        return Lendable.is(source);
     }
 
     @Override

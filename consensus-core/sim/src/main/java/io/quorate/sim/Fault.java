@@ -146,7 +146,9 @@ public enum Fault {
     /** Some members reached each other only through a third one, for a long time. */
     PARTIAL_PARTITION(0.15),
     /** A founder that was ordered to give up a lost log ended before it had sent its own. */
-    FAILED_FOUNDER(0.1);
+    FAILED_FOUNDER(0.1),
+    /** A call of a state machine took up to several timeouts, while a second thread stood in. */
+    SLOW_CALL(0.3);
 
     private final double share;
     private final boolean hasSwitch;

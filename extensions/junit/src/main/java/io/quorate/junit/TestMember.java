@@ -6,6 +6,7 @@ import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeParts;
 import io.quorate.node.RaftNode;
 import io.quorate.port.ForwardingTransport;
+import io.quorate.port.Lendable;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportException;
@@ -89,12 +90,17 @@ final class TestMember<M extends StateMachine> {
     }
 
     /** Opens the configured transport, with faults. */
-    private final class Transports implements TransportFactory {
+    private final class Transports implements TransportFactory, Lendable {
         private final TransportFactory real = Adapters.transport(config.wire().transport());
 
         @Override
         public List<String> names() {
             return real.names();
+        }
+
+        @Override
+        public boolean isLendable() {
+            return Lendable.is(real);
         }
 
         @Override

@@ -31,6 +31,7 @@ import io.quorate.port.TimedStateMachine;
 import io.quorate.port.TimerStateMachine;
 import io.quorate.port.Timers;
 import io.quorate.port.UpgradeListener;
+import io.quorate.port.UrgentCommands;
 import io.quorate.port.WaitingStateMachine;
 import io.quorate.session.HistoryState;
 import java.util.function.Consumer;
@@ -277,6 +278,9 @@ public final class Coordinator extends ForwardingStateMachine
         if (type == OperatorCommands.class) {
             return type.cast((OperatorCommands) Coordinator::orderIn);
         }
+        if (type == UrgentCommands.class) {
+            return type.cast((UrgentCommands) Coordinator::isSignOfLife);
+        }
         if (type == RecordOwner.class) {
             return type.cast(new CoordinatorRecords(tables));
         }
@@ -290,6 +294,12 @@ public final class Coordinator extends ForwardingStateMachine
         return type == PersistentStateMachine.class && found != null
                 ? type.cast(new CoordinatorCheckpointer((PersistentStateMachine) found, snapshots))
                 : found;
+    }
+
+    private static boolean isSignOfLife(final DirectBuffer command, final int offset,
+            final int length) {
+        return CoordinatorRequest.isOne(Opcode.KEEP_ALIVE, command, offset, length)
+                || CoordinatorRequest.isOne(Opcode.OPEN, command, offset, length);
     }
 
     private static String orderIn(final DirectBuffer command, final int offset, final int length) {

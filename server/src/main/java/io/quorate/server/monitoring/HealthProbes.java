@@ -14,11 +14,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Tells whether a member is live and ready, from any thread and without waiting for it. */
 final class HealthProbes {
-    private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(10);
-
     private final List<RaftNode> groups;
     private final long electionTimeoutNs;
-    private volatile boolean hasCaughtUp;
 
     HealthProbes(final List<RaftNode> groups, final long electionTimeoutNs) {
         this.groups = groups;
@@ -44,40 +41,8 @@ final class HealthProbes {
                 + " not run for " + TimeUnit.NANOSECONDS.toMillis(ageNs) + " ms");
     }
 
-    /**
-     * Returns why the member is not ready; empty if it is live, and each group has a leader and has
-     * caught up since its start.
-     */
+    /** Returns why the member is not ready; empty if each of its groups is. */
     Optional<String> whyNotReady() {
-        return whyNotLive().or(() -> {
-            if (groups.stream().anyMatch(group -> group.leaderId() == 0)) {
-                return Optional.of("no leader is known");
-            }
-            return hasCaughtUp ? Optional.empty()
-                    : Optional.of("the member has not caught up since it started");
-        });
-    }
-
-    /**
-     * Waits until each group has caught up with its leader, or has stopped. It uses a linearizable
-     * read, because a follower's own commit index may be far behind the leader's.
-     */
-    void awaitCatchUp() {
-        hasCaughtUp = groups.stream().allMatch(HealthProbes::isReadAnswered);
-    }
-
-    private static boolean isReadAnswered(final RaftNode group) {
-        final DirectBuffer query = new UnsafeBuffer(KeyValue.get("ready"));
-        final boolean[] isAnswered = {false};
-        try (Submitter reads = group.submitter(1)) {
-            while (!isAnswered[0] && group.isRunning()) {
-                if (reads.unanswered() == 0 && group.leaderId() != 0) {
-                    reads.read(ReadLevel.LINEARIZABLE, 0, query, 0, query.capacity());
-                }
-                LockSupport.parkNanos(POLL_NS);
-                reads.poll(answer -> isAnswered[0] = answer.outcome() == Outcome.ANSWERED, 1);
-            }
-        }
-        return isAnswered[0];
+        return groups.stream().flatMap(group -> group.whyNotReady().stream()).findFirst();
     }
 }

@@ -64,7 +64,6 @@ public final class MonitoringServer implements AutoCloseable {
     public void watch(final NodeConfig config, final List<RaftNode> groups) {
         final HealthProbes probes = new HealthProbes(groups, config.timing()
                 .electionTimeoutNsMax());
-        daemon(probes::awaitCatchUp).start();
         member = new Member(probes, new MemberMetrics(config, groups, threads));
     }
 

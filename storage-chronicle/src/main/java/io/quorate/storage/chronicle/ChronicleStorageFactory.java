@@ -1,6 +1,7 @@
 package io.quorate.storage.chronicle;
 
 import io.quorate.JvmFlags;
+import io.quorate.port.Lendable;
 import io.quorate.port.Storage;
 import io.quorate.port.StorageFactory;
 import io.quorate.port.StorageInspection;
@@ -8,7 +9,7 @@ import io.quorate.storage.segment.SegmentedStorage;
 import java.util.List;
 
 /** Opens {@code storage = chronicle}: a log in Chronicle queues, and the hard state beside it. */
-public final class ChronicleStorageFactory implements StorageFactory {
+public final class ChronicleStorageFactory implements StorageFactory, Lendable {
     /** Its name in configuration. */
     public static final String NAME = "chronicle";
 

@@ -2,6 +2,7 @@ package io.quorate.transport.aeron;
 
 import io.quorate.JvmFlags;
 import io.quorate.port.ClientTransport;
+import io.quorate.port.Lendable;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportException;
@@ -41,7 +42,7 @@ import org.agrona.concurrent.SystemNanoClock;
  * which any Ethernet carries. More suits a network with jumbo frames.
  * </ul>
  */
-public final class AeronTransportFactory implements TransportFactory {
+public final class AeronTransportFactory implements TransportFactory, Lendable {
     /** The transport for members on any hosts. */
     public static final String UDP = MemberAddresses.UDP;
     /** The transport for members that share a media driver. */

@@ -406,6 +406,10 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
         sockets.toWrite(this);
     }
 
+    boolean isEnding() {
+        return isEnding;
+    }
+
     /** Hands the socket what it takes at once, and closes it. */
     void finish() {
         write();

@@ -378,7 +378,11 @@ final class MemberPort {
 
     void disconnectClient(final long client) {
         final IncomingLink link = clientByNumber.get(client & ~1L);
-        if (link != null) {
+        if (link != null && !link.connection.isEnding()) {
+            endpoint.counters.onExpelled();
+            warn("closes the TCP connection from " + link.connection.remoteAddress() + ", as there"
+                    + " is no memory left for what it has not read; let clients read sooner, or"
+                    + " raise -Xmx");
             link.connection.endBehindUnsent();
         }
     }

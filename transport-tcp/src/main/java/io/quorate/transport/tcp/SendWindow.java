@@ -69,7 +69,9 @@ final class SendWindow {
         final boolean isFirst = shortestNs == Long.MAX_VALUE;
         shortestNs = Math.min(shortestNs, nowNs - timedNs);
         final long delayNs = nowNs - timedNs - shortestNs;
-        if (delayNs > LONG_NS) {
+        if (delayNs > LONG_NS && bytes == BYTES_MIN) {
+            shortestNs += delayNs;               // so little makes no queue: the path is longer now
+        } else if (delayNs > LONG_NS) {
             bytes = Math.max(BYTES_MIN, bytes / 2);
         } else if (delayNs < SHORT_NS && wasFull && !isFirst) {
             bytes = Math.min(BYTES_MAX, 2 * bytes);

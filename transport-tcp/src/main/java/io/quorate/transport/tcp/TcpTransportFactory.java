@@ -22,6 +22,11 @@ public final class TcpTransportFactory implements TcpAdapter {
     }
 
     @Override
+    public boolean isLendable() {
+        return true;
+    }
+
+    @Override
     public Transport open(final Settings settings) {
         JvmFlags.requireCore(List.of());
         for (final String key : settings.options().keySet()) {

@@ -15,8 +15,9 @@ class SendWindowTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, 1", "8, 1", "8, 150", "100, 30", "500, 100", "1000, 1"})
-    void theLinkIsFullAndItsQueueIsShort(final long mbits, final long roundTripMs) {
+    @CsvSource({"2, 1, 1", "8, 1, 1", "8, 150, 150", "100, 30, 30", "500, 100, 100", "1000, 1, 1",
+        "100, 1, 100"})
+    void theLinkIsFullAndItsQueueIsShort(final long mbits, final long firstMs, final long laterMs) {
         final SendWindow window = new SendWindow(36, 0);
         final Deque<Report> reports = new ArrayDeque<>();
         final long seconds = 30;
@@ -32,7 +33,8 @@ class SendWindowTest {
             for (int piece = 0; piece < count / SendWindow.REPORT_BYTES; piece++) {
                 written += SendWindow.REPORT_BYTES;
                 emptyAtNs = Math.max(emptyAtNs, nowNs) + SendWindow.REPORT_BYTES * 8_000L / mbits;
-                reports.add(new Report(emptyAtNs + roundTripMs * MS, written));
+                reports.add(new Report(emptyAtNs + (nowNs < 1_000 * MS ? firstMs : laterMs) * MS,
+                        written));
             }
             longestNs = Math.max(longestNs, emptyAtNs - nowNs);
         }

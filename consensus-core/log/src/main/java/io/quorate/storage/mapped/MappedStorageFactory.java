@@ -1,5 +1,6 @@
 package io.quorate.storage.mapped;
 
+import io.quorate.port.Lendable;
 import io.quorate.port.Storage;
 import io.quorate.port.StorageFactory;
 import io.quorate.port.StorageInspection;
@@ -7,7 +8,7 @@ import io.quorate.storage.segment.SegmentedStorage;
 import java.nio.file.Path;
 
 /** Opens {@code storage = mapped}: a log in plain mapped files, and the hard state beside it. */
-public final class MappedStorageFactory implements StorageFactory {
+public final class MappedStorageFactory implements StorageFactory, Lendable {
     /** Its name in configuration. */
     public static final String NAME = "mapped";
 

@@ -1,6 +1,7 @@
 package io.quorate.storage.memory;
 
 import io.quorate.port.Durability;
+import io.quorate.port.Lendable;
 import io.quorate.port.Storage;
 import io.quorate.port.StorageException;
 import io.quorate.port.StorageFactory;
@@ -12,7 +13,7 @@ import org.agrona.BitUtil;
  * Opens {@code storage = memory}. Nothing is kept on disk, so each opening has a new identity, and
  * {@code durability = memory} is the only one it can promise.
  */
-public final class MemoryStorageFactory implements StorageFactory {
+public final class MemoryStorageFactory implements StorageFactory, Lendable {
     /** Its name in configuration. */
     public static final String NAME = "memory";
 

@@ -25,11 +25,15 @@ import org.agrona.concurrent.UnsafeBuffer;
  * session entries are never refused, so an overloaded cluster still elects leaders and keeps its
  * clients. Nothing is reserved and given back: the queues in which requests wait know their bytes.
  * A command of the leader counts twice for the total limit: in flight and in the log.
+ *
+ * <p>The backlog is also limited in time, by the {@link ExecutionPace}, because a lock's keep-alive
+ * is answered only after all commands in front of it.
  */
 final class AdmissionControl {
     private final CounterValues counters;
     private final LongSupplier inFlight;
     private final LongSupplier uncommitted;
+    private final LongSupplier entriesInTime;
     private final UnappliedBytes unapplied;
     private final UnsafeBuffer refusal = new UnsafeBuffer(new byte[Overload.LENGTH]);
     private final long inFlightMax;
@@ -47,10 +51,12 @@ final class AdmissionControl {
      *
      * @param inFlight    bytes of the requests that were accepted and are not yet answered
      * @param uncommitted bytes of the commands that this leader has appended and not yet committed
+     * @param entriesInTime how many more entries the state machine can apply in time
      */
     AdmissionControl(final AdmissionLimits limits, final LongSupplier inFlight,
-            final LongSupplier uncommitted, final UnappliedBytes unapplied,
-            final CounterValues counters) {
+            final LongSupplier uncommitted, final LongSupplier entriesInTime,
+            final UnappliedBytes unapplied, final CounterValues counters) {
+        this.entriesInTime = limits.backlogBytes() == 0 ? () -> Long.MAX_VALUE : entriesInTime;
         this.counters = counters;
         this.inFlight = inFlight;
         this.uncommitted = uncommitted;
@@ -83,6 +89,16 @@ final class AdmissionControl {
                 && has(Breaker.BACKLOG, backlogBytes, bytes, backlogMax);
     }
 
+    /** How many more commands this leader can execute in time; may be negative. */
+    long commandsInTime() {
+        return entriesInTime.getAsLong();
+    }
+
+    /** Records that a command is refused because of {@link #commandsInTime}. */
+    void refuseForTime(final int bytes) {
+        trip(Breaker.BACKLOG, backlogBytes, bytes, 0);
+    }
+
     /**
      * Returns how many bytes of commands this leader can append without tripping a circuit breaker.
      * The total breaker counts each byte twice: as in flight, and as uncommitted.
@@ -101,10 +117,14 @@ final class AdmissionControl {
         if (used <= limit - asked) {
             return true;
         }
+        trip(breaker, used, asked, limit);
+        return false;
+    }
+
+    private void trip(final Breaker breaker, final long used, final long asked, final long limit) {
         Overload.write(refusal, breaker, used, asked, limit);
         counters.increment(breaker.trips());
         trips++;
-        return false;
     }
 
     /** The {@link Overload} of the newest request that was refused. */

@@ -9,6 +9,7 @@ import io.quorate.port.StateMachine;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.FormatUpgrade;
 import io.quorate.raft.MemberRole;
+import io.quorate.raft.Raft;
 import io.quorate.session.HistoryState;
 import io.quorate.session.SessionTable;
 import io.quorate.wire.CommandRun;
@@ -22,16 +23,18 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Reads committed entries from log memory, applies them to the state machine, and passes the
- * replies on. Each cycle has a time budget, so that a slow state machine delays neither heartbeats
- * nor elections.
+ * replies on. A batch ends after a quarter of a heartbeat, so that requests and replies do not wait
+ * for a whole backlog. The clock is read after each run of frames, and within a run the
+ * {@link StandIn}'s tick tells the time.
  */
 final class Applier {
     private static final int RUN_BYTES = 64 << 10;
-    private static final int STRIDE_MIN = 8;            // entries between two readings of the clock
-    private static final int STRIDE_MAX = 64;
+    private static final int BUDGETS_PER_HEARTBEAT = 4;
 
     private final LogStorage log;
     private final PendingCommands pending;
+    private final Loan loan;
+    private final ExecutionPace pace;
     private final NanoClock clock;
     private final long budgetNs;
     private final SessionTable table;
@@ -41,9 +44,8 @@ final class Applier {
     private final HistoryStarter histories;
     private final BatchListener batches;                 // null if the state machine has none
     private final UnsafeBuffer run = new UnsafeBuffer(0, 0);
-    private int stride;                  // entries until the clock is read again
-    private long nextLook;               // the clock is read after this entry
-    private long lookedNs;
+    private long beganNs;
+    private boolean isTicked;            // else the clock is read after each entry
     private boolean isAwaited;           // a snapshot waits for the end of a frame
     private int nth;                     // entries of the current frame that are applied
     private int next;                    // offset of the next command in that frame
@@ -54,24 +56,20 @@ final class Applier {
     private long leaderTerm;             // of the last leader's first entry that is applied
     private boolean isAnnounced;         // the state machine knows time and members
 
-    /** How long one cycle may apply entries, by that clock. */
-    record Budget(NanoClock clock, long ns) {
-    }
-
-    Applier(final LogStorage log, final StateMachine stateMachine, final SessionTable table,
-            final PendingCommands pending, final Budget budget,
-            final IngressConfig limits, final TimeAndTimerDispatcher time,
-            final FormatUpgrade upgrade) {
-        this.log = log;
-        this.time = time;
-        members = new MembershipNotifier(stateMachine);
-        histories = new HistoryStarter(stateMachine, table, upgrade);
+    Applier(final NodeDescription node, final Raft raft, final RequestPipeline parts) {
+        final StateMachine stateMachine = node.stateMachine();
+        log = raft.storedDamage().checkedLog();
+        time = parts.time;
+        table = parts.sessions;
+        pending = parts.pending;
+        loan = parts.loan;
+        pace = parts.pace;
+        members = new MembershipNotifier(stateMachine, loan);
+        histories = new HistoryStarter(stateMachine, table, raft.upgrade(), loan);
         batches = stateMachine.ability(BatchListener.class);
-        this.pending = pending;
-        clock = budget.clock();
-        budgetNs = budget.ns();
-        this.table = table;
-        executor = new EntryExecutor(log, stateMachine, table, time, limits, upgrade);
+        clock = node.clocks().monotonic();
+        budgetNs = node.config().heartbeatNs() / BUDGETS_PER_HEARTBEAT;
+        executor = new EntryExecutor(log, stateMachine, parts, node.limits(), raft.upgrade());
         appliedIndex = log.firstIndex() - 1;
         executor.limitReplies(appliedIndex);
     }
@@ -91,8 +89,8 @@ final class Applier {
         pending.skippedTo(index);
     }
 
-    /** Applies entries up to {@code commitIndex}, as far as the time budget allows. */
-    int apply(final long commitIndex) {
+    /** Applies entries up to {@code commitIndex}, in a cycle that began at {@code cycleNs}. */
+    int apply(final long commitIndex, final long cycleNs) {
         if (!isAnnounced) {
             isAnnounced = true;
             time.onRestored();
@@ -108,30 +106,44 @@ final class Applier {
         }
         final long before = appliedIndex;
         isAwaited &= nth > 0;
-        lookedNs = clock.nanoTime();
-        final long deadlineNs = lookedNs + budgetNs;
-        stride = stride == 1 ? 1 : STRIDE_MIN;           // the next entries may be slower
-        nextLook = Math.min(appliedIndex + stride, limit);
-        boolean isInTime = true;
-        while (isInTime && appliedIndex < last) {
+        beganNs = cycleNs;
+        isTicked = loan.beginBatch();
+        boolean goesOn = true;
+        long tookNs = 0;
+        while (goesOn && appliedIndex < last && tookNs < budgetNs) {
             log.read(appliedIndex + 1, last, RUN_BYTES, run);
-            isInTime = applyRun(deadlineNs);
+            goesOn = applyRun();
+            tookNs = clock.nanoTime() - beganNs;
         }
+        pace.onBatch(appliedIndex - before, tookNs);
         if (batches != null) {
-            batches.onBatchEnd(appliedIndex);
+            endBatch();
         }
         return (int) Math.min(appliedIndex - before, Integer.MAX_VALUE);
     }
 
-    private boolean applyRun(final long deadlineNs) {
+    private boolean applyRun() {
         int at = 0;
-        boolean isInTime = true;
-        while (isInTime && at < run.capacity() && appliedIndex < limit) {
+        boolean goesOn = true;
+        while (goesOn && at < run.capacity() && appliedIndex < limit) {
             final int count = EntryFrame.count(run, at);
             at += count == 1 ? applyEntry(at) : applyCommands(at, count);
-            isInTime = !(isAwaited && nth == 0) && (appliedIndex < nextLook || look(deadlineNs));
+            goesOn = !(isAwaited && nth == 0) && !isOverdue();
         }
-        return isInTime;
+        return goesOn;
+    }
+
+    private boolean isOverdue() {
+        return isTicked ? loan.isOverdue() : clock.nanoTime() - beganNs >= budgetNs;
+    }
+
+    private void endBatch() {
+        loan.begin(Loan.Call.LISTENER);
+        try {
+            batches.onBatchEnd(appliedIndex);
+        } finally {
+            loan.end();
+        }
     }
 
     /**
@@ -141,21 +153,6 @@ final class Applier {
     boolean hasWholeFrames() {
         isAwaited = nth > 0;
         return !isAwaited;
-    }
-
-    /**
-     * Returns whether this cycle has time left for more entries. Reading the clock is costly, so it
-     * is done less often while entries are fast.
-     */
-    private boolean look(final long deadlineNs) {
-        final long nowNs = clock.nanoTime();
-        stride = nowNs - lookedNs < budgetNs / STRIDE_MAX ? Math.min(2 * stride, STRIDE_MAX) : 1;
-        nextLook = Math.min(appliedIndex + stride, limit);
-        lookedNs = nowNs;
-        if (stride == 1) {
-            pending.flush();                             // replies must not wait for slow entries
-        }
-        return nowNs - deadlineNs < 0;
     }
 
     /** Applies an entry that has a frame of its own; returns the frame's length. */
@@ -180,7 +177,7 @@ final class Applier {
     }
 
     /**
-     * Applies commands that share a frame, until it is time to read the clock. Returns the frame's
+     * Applies commands that share a frame, until the batch is overdue. Returns the frame's
      * length once all are applied, and 0 before.
      */
     private int applyCommands(final int at, final int count) {
@@ -202,7 +199,7 @@ final class Applier {
             }
             pending.applied(index, term, executor.reply);
             place += CommandRun.lengthOf(length);
-        } while (++nth < count && appliedIndex < nextLook);
+        } while (++nth < count && appliedIndex < limit && !isOverdue());
         if (nth < count) {
             next = place - at;
             return 0;
@@ -240,9 +237,14 @@ final class Applier {
         return restoredIndex;
     }
 
-    /** The last entry that was applied. */
+    /** The last entry that was applied, or is being applied. */
     long appliedIndex() {
         return appliedIndex;
+    }
+
+    /** The last entry that was applied completely, also if asked during a call. */
+    long finishedIndex() {
+        return Math.min(appliedIndex, pending.answeredIndex());
     }
 
     /** The term of the newest applied entry that began a leader's term; 0 if there is none. */
@@ -269,9 +271,11 @@ final class Applier {
         private final HistoryListener listener;              // null if the state machine has none
         private final SessionTable sessions;
         private final FormatUpgrade upgrade;
+        private final Loan loan;
 
         HistoryStarter(final StateMachine stateMachine, final SessionTable sessions,
-                final FormatUpgrade upgrade) {
+                final FormatUpgrade upgrade, final Loan loan) {
+            this.loan = loan;
             listener = stateMachine.ability(HistoryListener.class);
             this.sessions = sessions;
             this.upgrade = upgrade;
@@ -287,7 +291,7 @@ final class Applier {
                         index), configuration.floorMs());
             }
             if (listener != null) {
-                listener.onNewHistory();
+                loan.during(Loan.Call.LISTENER, listener::onNewHistory);
             }
         }
     }
@@ -299,10 +303,12 @@ final class Applier {
      */
     private static final class MembershipNotifier {
         private final MembershipListener listener;           // null if the state machine has none
+        private final Loan loan;
         private List<MembershipListener.Member> members = List.of();
         private DirectBuffer configuration = new UnsafeBuffer(new byte[0]);
 
-        MembershipNotifier(final StateMachine stateMachine) {
+        MembershipNotifier(final StateMachine stateMachine, final Loan loan) {
+            this.loan = loan;
             listener = stateMachine.ability(MembershipListener.class);
         }
 
@@ -341,7 +347,7 @@ final class Applier {
                             .toList();
             if (!next.isEmpty() && !next.equals(members)) {
                 members = next;
-                listener.onMembers(next);
+                loan.during(Loan.Call.LISTENER, () -> listener.onMembers(next));
             }
         }
     }

@@ -27,8 +27,6 @@ import org.agrona.concurrent.NanoClock;
  * </pre>
  */
 final class ApplyPipeline {
-    private static final int BUDGETS_PER_HEARTBEAT = 4;
-
     final Applier applier;
     final SnapshotManager snapshots;
     final MetricsSampler sampler;
@@ -63,22 +61,19 @@ final class ApplyPipeline {
         final Clocks clocks = node.clocks();
         this.raft = raft;
         this.requests = requests;
-        applier = new Applier(raft.storedDamage().checkedLog(), stateMachine, requests.sessions,
-                requests.pending,
-                new Applier.Budget(clocks.monotonic(),
-                        config.heartbeatNs() / BUDGETS_PER_HEARTBEAT),
-                node.limits(), requests.time, raft.upgrade());
+        applier = new Applier(node, raft, requests);
         final CommandValidator validator = stateMachine.ability(CommandValidator.class);
         if (validator != null) {
             validator.onStart(new Versions(raft.upgrade(), applier), requests.validator != null);
         }
-        committed = new StoredNodeState(config.clusterId(), storage.log(), requests.sessions,
-                requests.time.records(), applier, stateMachine);
+        committed = new StoredNodeState(config.clusterId(), storage.log(), requests, applier,
+                stateMachine);
         snapshots = new SnapshotManager(node.snapshots(), config, storage, raft, applier,
-                new SnapshotContents(requests.sessions, requests.time.records(), stateMachine),
+                new SnapshotContents(requests.sessions, requests.time.records(), stateMachine,
+                        requests.loan),
                 clocks.monotonic(), requests.notices);
         snapshots.start(committed);
-        leadership = new LeadershipNotifier(raft, stateMachine);
+        leadership = new LeadershipNotifier(raft, stateMachine, requests.loan);
         upgrades = stateMachine.ability(UpgradeListener.class);
         closer = new StateMachineCloser(stateMachine);
         sampler = new MetricsSampler(config.self(), raft, node.counters().values());
@@ -91,7 +86,7 @@ final class ApplyPipeline {
         if (!snapshots.isRestoring()) {
             tellUpgrade();
             limit = committed.limit(raft.durableIndex());
-            work += applyUpTo(lastToApply());
+            work += applyUpTo(lastToApply(), nowNs);
             committed.checkpoint();
             leadership.notifyChanges(applier.leaderTerm(), applier.restoredIndex());
             work += requests.date.checkDate(nowNs, applier.appliedIndex());
@@ -104,10 +99,12 @@ final class ApplyPipeline {
     private void tellUpgrade() {
         while (upgrades != null && toldVersion < raft.upgrade().versionAt(raft.commitIndex())) {
             final long index = raft.upgrade().index(++toldVersion);
-            if (toldVersion == UpgradeEntry.FIRST_VERSION) {
-                upgrades.onUpgrade(index);
-            }
-            upgrades.onUpgrade(toldVersion, index);
+            requests.loan.during(Loan.Call.LISTENER, () -> {
+                if (toldVersion == UpgradeEntry.FIRST_VERSION) {
+                    upgrades.onUpgrade(index);
+                }
+                upgrades.onUpgrade(toldVersion, index);
+            });
         }
     }
 
@@ -140,12 +137,12 @@ final class ApplyPipeline {
     }
 
     /** Applies entries, and measures the time taken if there are any and metrics are on. */
-    private int applyUpTo(final long lastIndex) {
+    private int applyUpTo(final long lastIndex, final long nowNs) {
         if (!sampler.isOn() || applier.appliedIndex() >= lastIndex) {
-            return applier.apply(lastIndex);
+            return applier.apply(lastIndex, nowNs);
         }
         final long beganNs = clock.nanoTime();
-        final int applied = applier.apply(lastIndex);
+        final int applied = applier.apply(lastIndex, nowNs);
         if (applied > 0) {
             sampler.onApplied(clock.nanoTime() - beganNs);
         }
@@ -154,6 +151,11 @@ final class ApplyPipeline {
 
     private long lastToApply() {
         return Math.min(raft.commitIndex(), limit);
+    }
+
+    /** Returns the last entry that other threads can see in the state machine's store. */
+    long visibleIndex() {
+        return committed.offeredIndex();
     }
 
     /** Whether there is work to do at once. */
@@ -169,13 +171,15 @@ final class ApplyPipeline {
         private static final int UNKNOWN = -1;
 
         private final Raft raft;
+        private final Loan loan;
         private final LeadershipListener listener;           // null if the state machine has none
         private long leadingTerm;                            // 0 unless it was told that it leads
         private long followedTerm;
         private int leaderId = UNKNOWN;                      // the leader that it was told
         private long restoredIndex;                          // of the snapshot restored last
 
-        LeadershipNotifier(final Raft raft, final StateMachine stateMachine) {
+        LeadershipNotifier(final Raft raft, final StateMachine stateMachine, final Loan loan) {
+            this.loan = loan;
             this.raft = raft;
             listener = stateMachine.ability(LeadershipListener.class);
         }
@@ -195,20 +199,19 @@ final class ApplyPipeline {
                 restoredIndex = restored;
                 leaderId = UNKNOWN;
             }
-            final boolean isLeader = raft.role() == Role.LEADER;
-            if (leadingTerm != 0 && !(isLeader && raft.term() == leadingTerm)) {
+            if (leadingTerm != 0 && !(raft.role() == Role.LEADER && raft.term() == leadingTerm)) {
                 stop();
             }
-            if (isLeader) {
+            if (raft.role() == Role.LEADER) {
                 if (leadingTerm == 0 && appliedTerm == raft.term()) {
                     leadingTerm = raft.term();
                     leaderId = UNKNOWN;
-                    listener.onLeading(leadingTerm);
+                    loan.during(Loan.Call.LISTENER, () -> listener.onLeading(leadingTerm));
                 }
             } else if (raft.leaderId() != leaderId || raft.term() != followedTerm) {
                 leaderId = raft.leaderId();
                 followedTerm = raft.term();
-                listener.onFollowing(leaderId, followedTerm);
+                loan.during(Loan.Call.LISTENER, () -> listener.onFollowing(leaderId, followedTerm));
             }
         }
 
@@ -220,7 +223,7 @@ final class ApplyPipeline {
             if (leadingTerm != 0) {
                 final long term = leadingTerm;
                 leadingTerm = 0;
-                listener.onLeadingEnded(term);
+                loan.during(Loan.Call.LISTENER, () -> listener.onLeadingEnded(term));
             }
         }
     }

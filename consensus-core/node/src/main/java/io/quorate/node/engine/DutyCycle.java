@@ -9,6 +9,7 @@ import io.quorate.node.HeapGauge;
 import io.quorate.node.MembershipView;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
+import io.quorate.node.ReadLevel;
 import io.quorate.node.addresses.PeerAddresses;
 import io.quorate.node.status.MetricsSampler;
 import io.quorate.port.DiskProbe;
@@ -23,6 +24,7 @@ import io.quorate.session.SessionTable;
 import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.agrona.concurrent.IdleStrategy;
@@ -30,11 +32,15 @@ import org.agrona.concurrent.IdleStrategy;
 /**
  * The duty cycle of a node: the whole program, in the order in which it happens. It creates the
  * node's parts and has no thread, file or clock of its own, so the simulator runs the same object
- * in virtual time.
+ * in virtual time. During a slow call of the state machine, a {@link StandIn} runs
+ * {@link #runWhileLent} in its place.
  */
-public final class DutyCycle {
+public final class DutyCycle implements Loan.Member {
     private static final int READ_LIMIT = 1024;          // waiting reads that one cycle answers
+    private static final long BUSY_NS = TimeUnit.MILLISECONDS.toNanos(100);  // of committed entries
+    private static final long WARN_NS = TimeUnit.SECONDS.toNanos(5);
 
+    private final Loan loan = new Loan(this);
     private final Raft raft;
     private final Storage storage;
     private final Transport transport;
@@ -50,23 +56,34 @@ public final class DutyCycle {
     private final MemberReporter reporter;
     private final IdleCycleSkipper idleShortcut = new IdleCycleSkipper();
     private final Liveness.LostHandler onLost;
+    private final Consumer<Throwable> onFailure;
+    private Runnable afterLentCycle = () -> {};
+    private CatchUpWatch catchUp;                        // null unless somebody asks
     private long nowNs;
+    private long ownCycleNs;                             // when the own thread last began one
+    private long warnNs;                                 // the length of a call that is logged next
     private long seenIndex;
     private Liveness liveness = Liveness.NONE;
     private boolean isWokenBySyncs;
     private long publishedIndex;                         // the last that was handed to the disk
 
-    /** Builds each part from finished ones, in the order in which they depend on each other. */
-    public DutyCycle(final NodeDescription node) {
+    /**
+     * Builds each part from finished ones, in the order in which they depend on each other.
+     *
+     * @param onFailure gets what a stand-in's cycle has thrown, before the node is stopped
+     */
+    public DutyCycle(final NodeDescription node, final Consumer<Throwable> onFailure) {
+        this.onFailure = onFailure;
         storage = node.storage();
         transport = node.transport();
         clocks = node.clocks();
         counters = node.counters();
         nowNs = clocks.monotonic().nanoTime();
+        ownCycleNs = nowNs;
         raft = new Raft(node.config(), storage, nowNs);
         raft.watchPieces(transport::piecesFrom);
         onLost = raft::onConnectionLost;
-        pipeline = new RequestPipeline(node, raft);
+        pipeline = new RequestPipeline(node, raft, loan);
         peerAddresses = new PeerAddresses(node.config(), raft, storage.votes().identity(),
                 transport, nowNs);
         warn = pipeline.notices::warn;
@@ -88,7 +105,10 @@ public final class DutyCycle {
             return 0;
         }
         nowNs = readNs;
-        final int work = received + act();
+        ownCycleNs = readNs;
+        warnNs = WARN_NS;
+        loan.onCycle();
+        final int work = received + act() + (loan.wasTaken() ? 1 : 0);
         seenIndex = raft.lastIndex();                    // snapshots can move it, too
         if (work == 0 && storage.votes().isDurable()) {
             idleShortcut.begin(nowNs, nextDeadlineNs());
@@ -101,14 +121,20 @@ public final class DutyCycle {
     /** Reads all input, and sends nothing. */
     private int poll() {
         int work = ingress.poll();                                       // messages, requests
-        work += liveness.poll(onLost);                                   // processes that are gone
+        work += loan.completeFutures();
         work += isAskedByOthers() || raft.lastIndex() != seenIndex ? 1 : 0;
+        return work + pollLinksAndDisk();
+    }
+
+    private int pollLinksAndDisk() {
+        final int work = liveness.poll(onLost);                          // processes that are gone
         publishedIndex = raft.lastIndex();
         return work + raft.onDurable();                                  // what the disk wrote
     }
 
     private boolean isAskedByOthers() {
-        return apply.snapshots.isAsked() || admin.mailbox().hasNews();
+        return apply.snapshots.isAsked() || admin.mailbox().hasNews()
+                || pipeline.barriers.hasNews();
     }
 
     /** Runs the timers, applies committed entries, and sends the messages that are due. */
@@ -116,8 +142,7 @@ public final class DutyCycle {
         pipeline.reads.watch().checkForSuspend(nowNs);                 // was the machine suspended?
         int work = raft.onTime(nowNs);                           // elections, heartbeats
         work += admin.runTasks(nowNs);                           // what operators ask for
-        work += health.checkHealth(nowNs,
-                apply.applier.appliedIndex());    // is this member fit to lead?
+        work += health.checkHealth(nowNs, appliedIndex());       // is this member fit to lead?
         peerAddresses.refresh(nowNs);                            // where are the members?
         peerAddresses.logNewWarnings(warn);
         work += raft.emit(transport);                            // messages to members
@@ -127,9 +152,11 @@ public final class DutyCycle {
         transport.flush();                                       // peers need not wait for the rest
         work += apply.doWork(nowNs);                             // snapshots, state machine
         work += pipeline.expireRequests(nowNs);                  // requests of unknown outcome
-        work += pipeline.reads.answerReads(apply.applier.appliedIndex(),
-                !apply.snapshots.isRestoring(), READ_LIMIT);
+        work += answerReads();
         pipeline.announceLeader(nowNs);
+        if (health.monitor().applyNs() > BUSY_NS && apply.isBusy()) {
+            pipeline.announceBusy(nowNs);
+        }
         work += pipeline.router.flush();                         // replies to clients
         transport.flush();
         pipeline.updateBreakers(nowNs, apply.applier);           // bytes in use
@@ -139,6 +166,60 @@ public final class DutyCycle {
         }
         reporter.publish(liveness, nowNs);
         return work;
+    }
+
+    private int answerReads() {
+        final boolean isRestoring = apply.snapshots.isRestoring();
+        int work = pipeline.reads.answerReads(appliedIndex(), !isRestoring, READ_LIMIT);
+        if (!isRestoring) {
+            work += pipeline.barriers.poll(appliedIndex(), apply.visibleIndex(), nowNs);
+        }
+        if (catchUp != null) {
+            catchUp.onCycle(isRestoring, nowNs);
+        }
+        return work;
+    }
+
+    // ---- during a slow call ---------------------------------------------------------------------
+
+    /** The steps of {@link #run} that neither call the state machine nor replace the log. */
+    @Override
+    public int runWhileLent(final long turnNs) {
+        idleShortcut.end();
+        raft.compaction().keepLog(true);
+        int work = ingress.pollTransport() + pollLinksAndDisk();
+        raft.compaction().keepLog(false);
+        nowNs = clocks.monotonic().nanoTime();
+        pipeline.reads.watch().checkForSuspend(nowNs);
+        work += raft.onTime(nowNs);
+        work += admin.runTasks(nowNs);
+        work += health.checkDuringCall(nowNs, apply.applier, turnNs,
+                ingress.hasRequests() || pipeline.reads.waiting() > 0);
+        peerAddresses.refresh(nowNs);
+        work += raft.emit(transport);
+        work += pipeline.expireRequests(nowNs);
+        pipeline.announceLeader(nowNs);
+        pipeline.announceBusy(nowNs);
+        work += pipeline.router.flush();
+        transport.flush();
+        reporter.publish(liveness, nowNs);
+        if (turnNs > warnNs && loan.standIn().isCallOf(loan)) {
+            warnNs = 2 * turnNs;
+            warn.accept(reporter.slowCall());
+        }
+        afterLentCycle.run();
+        return work;
+    }
+
+    @Override
+    public void stopWhileLent(final Throwable reason) {
+        if (reason != null) {
+            onFailure.accept(reason);
+        } else if (loan.standIn().isCallOf(loan)) {
+            warn.accept("has stopped, and will close its files when its state machine returns: it "
+                    + reporter.slowCall());
+        }
+        stop();
     }
 
     // ---- waiting --------------------------------------------------------------------------------
@@ -163,7 +244,8 @@ public final class DutyCycle {
      * queued, or while the disk does something whose end wakes nobody.
      */
     public long idleNs() {
-        final boolean isBusy = ingress.hasLocalRequests() || !storage.votes().isDurable()
+        final boolean isBusy = ingress.hasRequests() || pipeline.barriers.hasNews()
+                || !storage.votes().isDurable()
                 || raft.durableIndex() < raft.lastIndex() && !isSyncAwaited();
         return isBusy ? 0 : nextDeadlineNs() - clocks.monotonic().nanoTime();
     }
@@ -194,7 +276,7 @@ public final class DutyCycle {
      */
     public long lastCycleNs() {
         VarHandle.acquireFence();                        // so that each call reads anew
-        return nowNs;
+        return ownCycleNs;
     }
 
     // ---- what NodeAgent offers and documents ----------------------------------------------------
@@ -236,17 +318,45 @@ public final class DutyCycle {
         return admin.explanation();
     }
 
-    public Explanation askForExplanation() {
-        return admin.explain().join();
+    public CompletableFuture<Explanation> askForExplanation() {
+        return admin.explain();
+    }
+
+    public Loan loan() {
+        return loan;
+    }
+
+    public void afterLentCycle(final Runnable action) {
+        afterLentCycle = action;
+    }
+
+    public CompletableFuture<Long> whenReadable(final ReadLevel level) {
+        final CompletableFuture<Long> barrier = pipeline.barriers.post(level);
+        final Runnable waker = pipeline.submitters.waker();
+        if (waker != null) {
+            waker.run();
+        }
+        return barrier;
+    }
+
+    public void watchCatchUp(final long shortNs) {
+        catchUp = new CatchUpWatch(pipeline.barriers, shortNs);
+    }
+
+    public boolean hasCaughtUp() {
+        return catchUp.hasCaughtUp();
     }
 
     public void stop() {
+        loan.onStopped();
         try {
             reporter.publishNoLeader();       // first, so that nobody sees a stopped leader
         } finally {
             pipeline.submitters.stop();
             pipeline.admission.stop();
             admin.mailbox().stop();
+            pipeline.barriers.stop();
+            loan.completeFutures();
         }
         counters.values().set(NodeCounter.STOPPED, 1);
         counters.publish();
@@ -257,7 +367,7 @@ public final class DutyCycle {
     }
 
     public CompletableFuture<ChangeAnswer> change(final MembershipChange change) {
-        return admin.change(change);
+        return loan.onOwnThread(admin.change(change));
     }
 
     public void connectAlsoTo(final List<Peer> others) {
@@ -269,15 +379,15 @@ public final class DutyCycle {
     }
 
     public CompletableFuture<Void> found() {
-        return admin.found();
+        return loan.onOwnThread(admin.found());
     }
 
     public CompletableFuture<Void> upgrade() {
-        return admin.upgrade();
+        return loan.onOwnThread(admin.upgrade());
     }
 
     public CompletableFuture<TransferOutcome> transfer(final int toId) {
-        return admin.transfer(toId);
+        return loan.onOwnThread(admin.transfer(toId));
     }
 
     public Raft raft() {

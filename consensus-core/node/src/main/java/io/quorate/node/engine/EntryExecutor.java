@@ -43,6 +43,7 @@ final class EntryExecutor {
     long executed;
 
     private final LogStorage log;
+    private final Loan loan;
     private final StateMachine stateMachine;
     private final SenderListener senders;                // null if the state machine is none
     private final SessionTable table;
@@ -53,13 +54,13 @@ final class EntryExecutor {
     private final ReplyBuffer buffer;
     private final int maxReplyLength;
 
-    EntryExecutor(final LogStorage log, final StateMachine stateMachine, final SessionTable table,
-            final TimeAndTimerDispatcher time, final IngressConfig limits,
-            final FormatUpgrade upgrade) {
+    EntryExecutor(final LogStorage log, final StateMachine stateMachine,
+            final RequestPipeline parts, final IngressConfig limits, final FormatUpgrade upgrade) {
         this.log = log;
         this.stateMachine = stateMachine;
-        this.table = table;
-        this.time = time;
+        table = parts.sessions;
+        time = parts.time;
+        loan = parts.loan;
         this.limits = limits;
         this.upgrade = upgrade;
         senders = stateMachine.ability(SenderListener.class);
@@ -176,7 +177,7 @@ final class EntryExecutor {
             if (senders != null) {
                 senders.onSender(isOfSession ? table.owner() : SenderListener.MEMBER);
             }
-            replied = stateMachine.apply(index, frames, command, length, buffer);
+            replied = call(index, frames, command, length);
         } catch (final InternalError e) {                // a page of a mapped file cannot be read
             throw e;
         } catch (final Throwable reason) {
@@ -188,6 +189,16 @@ final class EntryExecutor {
         }
         executed++;
         return replied;
+    }
+
+    private int call(final long index, final DirectBuffer frames, final int command,
+            final int length) {
+        loan.begin(Loan.Call.COMMAND);
+        try {
+            return stateMachine.apply(index, frames, command, length, buffer);
+        } finally {
+            loan.end();
+        }
     }
 
     /** Tells the state machine the time of an entry, and lets timers expire. */

@@ -18,6 +18,7 @@ final class HealthMonitor {
     private long lateNs;
     private long probedNs;
     private boolean isBegun;
+    private boolean isInCall;
     private Health health = Health.HEALTHY;
     private long sinceNs;
 
@@ -47,13 +48,19 @@ final class HealthMonitor {
         probedNs = waitedNs;
     }
 
+    /** Sets whether a call of the state machine is under way. Its length alone is not judged. */
+    void inCall(final boolean isSo) {
+        isInCall = isSo;
+    }
+
     /** Computes and returns the node's health from this cycle's positions in the log. */
     Health judge(final long lastIndex, final long durableIndex, final long commitIndex,
             final long appliedIndex) {
         syncing.update(nowNs, lastIndex, durableIndex);
         applying.update(nowNs, commitIndex, appliedIndex);
         final boolean isDiskUnhealthy = disk.report(nowNs, diskNs());
-        final boolean isApplyUnhealthy = apply.report(nowNs, applying.ageNs(nowNs));
+        final boolean isApplyUnhealthy =
+                isInCall ? apply.isUnhealthy : apply.report(nowNs, applying.ageNs(nowNs));
         final boolean isLoopUnhealthy = loop.report(nowNs, lateNs);
         final Health before = health;
         health = isDiskUnhealthy ? Health.SLOW_DISK : isApplyUnhealthy ? Health.SLOW_APPLY

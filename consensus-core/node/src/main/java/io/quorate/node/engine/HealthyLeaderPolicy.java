@@ -15,9 +15,16 @@ import io.quorate.raft.Role;
  * form a cluster. It votes like any other member, and reports its health to the leader. A member
  * with damage on its disk counts as unhealthy, whatever the limits, and so does one whose entries
  * lately reached no quorum.
+ *
+ * <p>A slow state machine is often slow everywhere, so its leader gives way only to a member that
+ * has applied half of its backlog. One that is stuck in a call does so whatever the limits are, since its
+ * heartbeats go on and nobody else would notice.
  */
 final class HealthyLeaderPolicy {
-    private static final int ANYBODY = 0;
+    /** Longest election timeouts for which a stuck leader stays if nothing waits for it. */
+    private static final int TIMEOUTS_UNNEEDED = 10;
+    /** And for which it tries to transfer leadership, before it simply steps down. */
+    private static final int TIMEOUTS_TO_TRANSFER = 2;
     private static final int BEATS_OF_NOTICE = 3;
 
     private HealthMonitor monitor;
@@ -31,8 +38,11 @@ final class HealthyLeaderPolicy {
     private long dueNs;
     private long leaderSeenNs;
     private long mayTransferNs;
+    private long triedNs;
     private long healthyNs;
     private long transfers;
+    private long stuckNs;                        // for how long the present call has lasted
+    private long needlessNs;                     // when giving way would last have helped nobody
 
     /** Creates a policy by which every member is healthy, until {@link #limit} is called. */
     HealthyLeaderPolicy(final Raft raft, final RaftConfig config, final long nowNs) {
@@ -48,6 +58,8 @@ final class HealthyLeaderPolicy {
         monitor = new HealthMonitor(limits);
         quietNs = limits.quietNs();
         mayTransferNs = nowNs;
+        triedNs = nowNs;
+        needlessNs = nowNs;
         healthyNs = nowNs;
         electAfterNs = limits.standAfter() * electionNs;
         leaderSeenNs = nowNs;
@@ -61,17 +73,69 @@ final class HealthyLeaderPolicy {
 
     /** Judges the health at {@code nowNs} and acts on it; returns how much was done. */
     int checkHealth(final long nowNs, final long appliedIndex) {
+        stuckNs = 0;
+        needlessNs = nowNs;
+        return judge(nowNs, appliedIndex);
+    }
+
+    /**
+     * Does the same during a slow call.
+     *
+     * @param isAwaited whether requests wait for the end of the call
+     */
+    int checkDuringCall(final long nowNs, final Applier applier, final long turnNs,
+            final boolean isAwaited) {
+        stuckNs = turnNs;
+        final int work = judge(nowNs, applier.finishedIndex());
+        final long wanted = Math.max(1, applier.appliedIndex());
+        final boolean isNeeded = isAwaited || raft.commitIndex() > applier.finishedIndex()
+                || turnNs > TIMEOUTS_UNNEEDED * electionNs;
+        if (!isNeeded || !raft.execution().isAppliedElsewhere(wanted)) {
+            needlessNs = nowNs;
+        } else if (nowNs - needlessNs > retryNs + TIMEOUTS_TO_TRANSFER * electionNs) {
+            raft.execution().resign();
+            return 1;
+        } else if (nowNs - needlessNs > retryNs && nowNs - triedNs > retryNs) {
+            return work + transfer(nowNs, wanted);
+        }
+        return work;
+    }
+
+    private int judge(final long nowNs, final long appliedIndex) {
+        raft.execution().report(appliedIndex, isStalled());
+        monitor.inCall(stuckNs > 0);
         monitor.onCycle(nowNs, dueNs);
         monitor.onProbe(probe.waitedNs());
-        final boolean isHealthy = monitor.judge(raft.lastIndex(), raft.durableIndex(),
-                raft.commitIndex(), appliedIndex) == Health.HEALTHY
-                && !raft.storedDamage().forbidsLeading() && !raft.stall().forbidsLeading();
+        final Health health =
+                monitor.judge(raft.lastIndex(), raft.durableIndex(), raft.commitIndex(), appliedIndex);
+        final boolean isSound = !raft.storedDamage().forbidsLeading() && !raft.stall().forbidsLeading();
+        final boolean isHealthy = isSound && health == Health.HEALTHY;
+        final boolean isOnlySlow = isSound && health == Health.SLOW_APPLY;
         leaderSeenNs = raft.leaderId() == 0 ? leaderSeenNs : nowNs;
-        raft.onFitness(isHealthy ? Fitness.FIT
+        // An unfit leader fails its followers' checks, even if they are just as slow.
+        raft.onFitness(isHealthy || isOnlySlow && raft.role() == Role.LEADER ? Fitness.FIT
                 : nowNs - leaderSeenNs < electAfterNs ? Fitness.UNFIT : Fitness.NEEDED);
         dueNs = nextDeadlineNs(nowNs);
         healthyNs = isHealthy ? nowNs : healthyNs;
-        return isToTransfer(nowNs) ? transfer(nowNs) : 0;
+        final long wanted = isOnlySlow ? (appliedIndex + raft.commitIndex()) / 2 + 1 : 0;
+        return isToTransfer(nowNs) && raft.execution().isAppliedElsewhere(wanted)
+                ? transfer(nowNs, wanted) : 0;
+    }
+
+    /** Whether the state machine has been in one call for an election timeout. */
+    boolean isStalled() {
+        return stuckNs >= retryNs;
+    }
+
+    /** For how long it has been in its present call, if that is slow; else 0. */
+    long stuckNs() {
+        return stuckNs;
+    }
+
+    /** The health that users see, in which a stalled state machine is a slow one. */
+    Health health() {
+        return isStalled() && monitor.health() == Health.HEALTHY ? Health.SLOW_APPLY
+                : monitor.health();
     }
 
     /** Returns the earlier of Raft's next deadline and the next check of the disk probe. */
@@ -90,8 +154,9 @@ final class HealthyLeaderPolicy {
                 && nowNs - mayTransferNs >= 0;
     }
 
-    private int transfer(final long nowNs) {
-        final boolean isBegun = raft.transfer(ANYBODY) > 0;
+    private int transfer(final long nowNs, final long appliedThere) {
+        final boolean isBegun = raft.execution().transferToOneWith(appliedThere);
+        triedNs = nowNs;
         mayTransferNs = nowNs + (isBegun ? quietNs : retryNs);
         transfers += isBegun ? 1 : 0;
         return isBegun ? 1 : 0;

@@ -71,7 +71,7 @@ final class Ingress {
         proposer = new Proposer(raft, pipeline, node.limits(),
                 node.storage().log().maxPayloadLength());
         requests = new RequestDispatcher(node, raft, pipeline, proposer, admin);
-        receiver = new MessageReceiver(node, raft, peers, requests, pipeline.forwarded);
+        receiver = new MessageReceiver(node, raft, peers, requests, pipeline);
         local = new LocalIngress(pipeline.submitters, requests, proposer.runCapacity());
     }
 
@@ -80,10 +80,14 @@ final class Ingress {
         proposer.nextCycle();
         random = random * MULTIPLIER + 1;
         final boolean isLocalFirst = random < 0;         // the class comment has the reason
-        int work = isLocalFirst ? pollSubmitters() : 0;
-        work += transport.poll(receiver, MEMBER_LIMIT);
-        work += transport.pollClients(requests, CLIENT_LIMIT);
+        final int work = (isLocalFirst ? pollSubmitters() : 0) + requests.takeDeferred()
+                + pollTransport();
         return work + (isLocalFirst ? 0 : pollSubmitters());
+    }
+
+    int pollTransport() {
+        return transport.poll(receiver, MEMBER_LIMIT)
+                + transport.pollClients(requests, CLIENT_LIMIT);
     }
 
     /**
@@ -93,8 +97,9 @@ final class Ingress {
         return date.isAboutToKnow() ? 0 : local.poll(CLIENT_LIMIT);
     }
 
-    boolean hasLocalRequests() {
-        return !local.isEmpty();
+    /** Whether requests wait for the member's own thread. */
+    boolean hasRequests() {
+        return !local.isEmpty() || requests.hasDeferred();
     }
 
     /**
@@ -106,17 +111,19 @@ final class Ingress {
         private final Raft raft;
         private final RequestDispatcher requests;
         private final ForwardedRequests forwarded;
+        private final Loan loan;
         private final CounterValues counters;
         private final long clusterId;
         private final PeerAddresses peers;
         private final Int2ObjectHashMap<Message> flyweights = new Int2ObjectHashMap<>();  // by type
 
         MessageReceiver(final NodeDescription node, final Raft raft, final PeerAddresses peers,
-                final RequestDispatcher requests, final ForwardedRequests forwarded) {
+                final RequestDispatcher requests, final RequestPipeline pipeline) {
             this.peers = peers;
             this.raft = raft;
             this.requests = requests;
-            this.forwarded = forwarded;
+            forwarded = pipeline.forwarded;
+            loan = pipeline.loan;
             counters = node.counters().values();
             clusterId = node.config().clusterId();
             List.of(new RequestVote(), new VoteReply(), new AppendEntries(), new AppendReply(),
@@ -142,7 +149,11 @@ final class Ingress {
             if (!peers.contains(message.from())) {
                 counters.increment(NodeCounter.UNKNOWN_MEMBER);
             } else if (peers.passesOn(message)) {
-                receive(message);
+                if (loan.isTaken() && message.type() == MessageType.CLIENT_REQUEST) {
+                    requests.deferForwarded(message.from(), buffer, offset, length);
+                } else {
+                    receive(message);
+                }
             }
         }
 

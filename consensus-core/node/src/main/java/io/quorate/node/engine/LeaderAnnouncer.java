@@ -2,6 +2,7 @@ package io.quorate.node.engine;
 
 import io.quorate.node.Outcome;
 import io.quorate.raft.Raft;
+import io.quorate.raft.Role;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.LeaderNotice;
 import java.util.concurrent.TimeUnit;
@@ -11,19 +12,29 @@ import org.agrona.collections.LongHashSet;
  * Sends this member's clients a {@link LeaderNotice} for each new leader, so that none waits for
  * the old one. Followers do it too, for clients that have no connection to the leader. A client
  * that has not polled for 10 to 20 seconds is forgotten.
+ *
+ * <p>It also tells them when this member is busy, so that they wait instead of asking another.
  */
 final class LeaderAnnouncer {
     private static final long PERIOD_NS = TimeUnit.SECONDS.toNanos(10);
+    private static final long BUSY_EVERY_NS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long NS_PER_NOTICE = TimeUnit.MICROSECONDS.toNanos(25);
 
     private final Raft raft;
     private final ResponseRouter router;
     private final OutgoingReply notice = new OutgoingReply();
     private LongHashSet clients = new LongHashSet();     // that have polled in this period
     private LongHashSet earlier = new LongHashSet();     // only in the one before
+    private final LongHashSet patient = new LongHashSet();       // that know the notice BUSY
+    private final LocalSubmitters submitters;
     private long announcedTerm;
+    private long busyNs;
     private long periodNs;
 
-    LeaderAnnouncer(final Raft raft, final ResponseRouter router, final long nowNs) {
+    LeaderAnnouncer(final Raft raft, final ResponseRouter router,
+            final LocalSubmitters submitters, final long nowNs) {
+        this.submitters = submitters;
+        busyNs = nowNs;
         this.raft = raft;
         this.router = router;
         periodNs = nowNs;
@@ -31,9 +42,15 @@ final class LeaderAnnouncer {
 
     /** Notes a client that asks for notices. One that is new here is told the present leader. */
     void onAdminRequest(final IncomingRequest request) {
-        if (request.kind == ClientRequest.MEMBERS && request.correlation == LeaderNotice.POLL
-                && RequesterIds.isClient(request.requester) && clients.add(request.requester)
-                && !earlier.remove(request.requester) && raft.status().reachableLeader() != 0) {
+        if (request.kind != ClientRequest.MEMBERS || request.correlation != LeaderNotice.POLL
+                || !RequesterIds.isClient(request.requester)) {
+            return;
+        }
+        if (request.level == LeaderNotice.ALSO_BUSY) {
+            patient.add(request.requester);
+        }
+        if (clients.add(request.requester) && !earlier.remove(request.requester)
+                && raft.status().reachableLeader() != 0) {
             tell(request.requester);
         }
     }
@@ -47,9 +64,32 @@ final class LeaderAnnouncer {
         if (nowNs - periodNs > PERIOD_NS) {
             periodNs = nowNs;
             final LongHashSet forgotten = earlier;
+            patient.removeAll(forgotten);
             forgotten.clear();
             earlier = clients;
             clients = forgotten;
+        }
+    }
+
+    /**
+     * Sends the notices BUSY that are due, as the state machine keeps requests waiting.
+     *
+     * @param requester whose query it is running, or {@link RequesterIds#NOBODY}
+     */
+    void onBusy(final long requester, final long correlation, final long nowNs) {
+        if (nowNs - busyNs < Math.max(BUSY_EVERY_NS, patient.size() * NS_PER_NOTICE)) {
+            return;
+        }
+        busyNs = nowNs;
+        final boolean isLeader = raft.role() == Role.LEADER;
+        submitters.onBusy(isLeader, requester, correlation);
+        final LongHashSet.LongIterator each = patient.iterator();
+        while (each.hasNext()) {
+            final long client = each.nextValue();
+            if (isLeader || client == requester) {
+                notice.set(Outcome.ANSWERED).index = client == requester ? correlation : 0;
+                router.send(client, LeaderNotice.BUSY, raft.leaderId(), notice);
+            }
         }
     }
 

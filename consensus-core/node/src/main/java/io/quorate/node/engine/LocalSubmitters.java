@@ -49,7 +49,16 @@ public final class LocalSubmitters {
     private volatile ManyToOneRingBuffer requests;
     private volatile ReplyRing[] rings = {};
     private volatile boolean isStopped;
+    private volatile Busy busy;
     private Runnable waker;
+
+    /**
+     * The notice that the member waits for its state machine; each is a new object.
+     *
+     * @param submitter the number of the one whose query it runs, in that slot; else -1
+     */
+    public record Busy(boolean isLeader, int submitter, int slot) {
+    }
 
     LocalSubmitters(final IngressConfig config) {
         this(config, Runtime.getRuntime().maxMemory() / PART_OF_HEAP);
@@ -141,6 +150,16 @@ public final class LocalSubmitters {
                 ? reply.set(Outcome.ANSWER_TOO_LONG, reply.index, NO_ROOM, NO_ROOM.capacity())
                 : reply.set(reply.outcome == Outcome.ANSWERED ? Outcome.REFUSED : reply.outcome, 0,
                         NO_ROOM, NO_ROOM.capacity());
+    }
+
+    void onBusy(final boolean isLeader, final long requester, final long correlation) {
+        busy = new Busy(isLeader, RequesterIds.isSubmitter(requester)
+                ? RequesterIds.submitter(requester) : -1, (int) correlation);
+    }
+
+    /** Any thread: the newest such notice; null before the first. */
+    public Busy busy() {
+        return busy;
     }
 
     /** Sends the batched replies to their submitter. */

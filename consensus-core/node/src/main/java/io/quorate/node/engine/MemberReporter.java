@@ -17,6 +17,7 @@ import io.quorate.raft.ReceivedDamage;
 import io.quorate.raft.Role;
 import io.quorate.raft.StoredDamage;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 
 /**
  * Collects the state of the node's parts. At the end of each cycle it copies the numbers into the
@@ -24,6 +25,8 @@ import java.util.Map;
  * demand it makes a {@link MemberReport} with the details that an explanation needs.
  */
 final class MemberReporter {
+    private static final long SLOW_NS = TimeUnit.MILLISECONDS.toNanos(100);
+
     private final NodeCounters published;
     private final CounterValues counters;
     private final Raft raft;
@@ -71,7 +74,7 @@ final class MemberReporter {
         counters.set(NodeCounter.TERM_BEFORE_LAST, raft.status().termBeforeLast());
         counters.set(NodeCounter.DURABLE_INDEX, raft.durableIndex());
         counters.set(NodeCounter.COMMIT_INDEX, raft.commitIndex());
-        counters.set(NodeCounter.APPLIED_INDEX, applier.appliedIndex());
+        counters.set(NodeCounter.APPLIED_INDEX, applier.finishedIndex());
         counters.set(NodeCounter.EXECUTED, applier.executed());
         counters.set(NodeCounter.FIRST_INDEX, storage.log().firstIndex());
         counters.set(NodeCounter.SNAPSHOT_INDEX, snapshots.newestIndex());
@@ -84,7 +87,7 @@ final class MemberReporter {
         counters.set(NodeCounter.UPGRADED, raft.upgrade().isInEffectAt(raft.commitIndex()) ? 1 : 0);
         publishHealth();
         publishDamage();
-        publishState(pipeline.room.machine());
+        publishState(pipeline.loan.isTaken() ? null : pipeline.room.machine());
         counters.set(NodeCounter.READS_WAITING, pipeline.reads.waiting());
         counters.set(NodeCounter.SESSIONS, pipeline.sessions.size());
         counters.set(NodeCounter.MALFORMED_ENTRIES, raft.malformed());
@@ -110,11 +113,18 @@ final class MemberReporter {
         return new MemberReport(raft.status().standing(), ClusterHealth.of(raft),
                 nowNs - health.leaderSeenNs(), nowNs - committedNs,
                 monitor.health(), nowNs - monitor.sinceNs(),
-                applier.appliedIndex(), monitor.applyNs(), applier.isPaused(raft.commitIndex()),
+                applier.finishedIndex(), monitor.applyNs(), applier.isPaused(raft.commitIndex()),
                 pipeline.reads.waiting(), pipeline.admission.recent(nowNs),
                 raft.founding().answers(), raft.founding().logHolder(),
                 raft.troubles().all(), raft.cluster().foreignMember(),
-                raft.status().waitAfterLossNs(), addresses.warnings(), damage());
+                raft.status().waitAfterLossNs(), addresses.warnings(), damage(), slowCall());
+    }
+
+    /** Says in which call the state machine is, if that is slow; else returns an empty text. */
+    String slowCall() {
+        final StandIn standIn = pipeline.loan.standIn();
+        return standIn.isLent() && Math.max(health.stuckNs(), standIn.lateNs()) >= SLOW_NS
+                ? pipeline.loan.describeCall(health.stuckNs()) : "";
     }
 
     private MemberReport.Damage damage() {
@@ -157,7 +167,7 @@ final class MemberReporter {
     private void publishHealth() {
         final HealthMonitor monitor = health.monitor();
         counters.set(NodeCounter.HAND_OVERS, health.transfers());
-        counters.set(NodeCounter.HEALTH, monitor.health().ordinal());
+        counters.set(NodeCounter.HEALTH, health.health().ordinal());
         counters.set(NodeCounter.DISK_WAIT_US, monitor.diskNs() / 1000);
         counters.set(NodeCounter.APPLY_WAIT_US, monitor.applyNs() / 1000);
     }

@@ -7,6 +7,7 @@ import io.quorate.LoggingPreloader;
 import io.quorate.Uninterrupted;
 import io.quorate.linux.BareMetalDetector;
 import io.quorate.node.Adapters;
+import io.quorate.node.Clocks;
 import io.quorate.node.ConfigException;
 import io.quorate.node.FileProbe;
 import io.quorate.node.HeapGauge;
@@ -20,6 +21,7 @@ import io.quorate.node.config.HeldEntry;
 import io.quorate.node.config.MemberDirectory;
 import io.quorate.node.status.NodeEventLogger;
 import io.quorate.port.Durability;
+import io.quorate.port.Lendable;
 import io.quorate.port.Liveness;
 import io.quorate.port.LivenessFactory;
 import io.quorate.port.StateMachine;
@@ -47,6 +49,7 @@ final class NodeLauncher {
     private final NodeParts parts;
     private Liveness links = Liveness.NONE;
     private NodeCounters counters;
+    private boolean isLendable;                  // of all parts so far
 
     NodeLauncher(final NodeConfig config, final NodeParts parts) {
         this.config = config;
@@ -64,6 +67,8 @@ final class NodeLauncher {
         JvmFlags.requireCore(storages.jdkPackages());
         LoggingPreloader.preload();
         final TransportFactory transports = parts.transportOf(config);
+        isLendable = parts.clocks().equals(Clocks.system())
+                && Lendable.is(storages) && Lendable.is(transports);
         final Transport transport = transports.open(config.transportSettings());
         try {
             requireUsableKeys(transport);
@@ -124,6 +129,7 @@ final class NodeLauncher {
             final NodeEventLogger events = new NodeEventLogger(group, config, agent.raft(),
                     links, counters, agent::membership, agent::explain);
             agent.reportTo(events::log);
+            agent.afterLentCycle(() -> events.onCycle(0));
             secure(agent, transport, events.openSecurityLog());
             events.onStarted();
             return run(agent, events, onFailure);
@@ -154,7 +160,11 @@ final class NodeLauncher {
             links = watchers.open(config.transportSettings(),
                     storage.votes().incarnation(), config.wire().isLinkUnshared());
             agent.watchProcesses(links);
+            isLendable &= Lendable.is(watchers);
         }
+        agent.watchCatchUp();
+        agent.loan().standIn().useThread(agent.roleName(), config.raft().heartbeatNs(),
+                isLendable);
         if (config.isDiskAsked()) {
             agent.watchDisk(FileProbe.of(config.memberId(), config.disk().directory(),
                     config.disk().probeNs(),

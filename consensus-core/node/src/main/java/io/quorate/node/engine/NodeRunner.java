@@ -191,7 +191,7 @@ public final class NodeRunner {
     /**
      * Stops the node and waits until it is closed. If the node's thread is blocked in
      * {@link System#exit}, the calling thread closes the node instead: it may be the shutdown hook
-     * that the exit waits for.
+     * that the exit waits for. If it hangs in a call, it closes the node when that returns.
      */
     public void close() {
         stop();
@@ -199,17 +199,25 @@ public final class NodeRunner {
     }
 
     private void stop() {
-        if (isInCycle && member.isCurrent() && !agent.isStopped()) {
+        final StandIn standIn = agent.loan().standIn();
+        if (isInCycle && member.isCurrent() && (!agent.isStopped() || standIn.isLent())) {
             isCloseDue = true;                   // the rest of the cycle still uses the files
-            return;
-        }
-        if (isInline()) {
+        } else if (!isInline()) {
+            agent.askToStop();
+            if (!member.isCurrent() && !standIn.awaitEnd(thread)) {
+                closeForExitingThread();
+            }
+        } else if (!standIn.isLent()) {
             closeAgent();
-            return;
+        } else if (ThreadJoiner.isExiting(standIn.loop())) {
+            closeForExitingThread();
+        } else {
+            agent.askToStop();                   // the next doWork() closes it
         }
-        agent.askToStop();
-        if (!member.isCurrent() && !ThreadJoiner.awaitEndOrExit(thread)) {
-            closeAgent();
-        }
+    }
+
+    private void closeForExitingThread() {
+        agent.loan().endForGood();
+        closeAgent();
     }
 }

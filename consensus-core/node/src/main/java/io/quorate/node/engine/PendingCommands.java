@@ -125,11 +125,6 @@ final class PendingCommands {
                 ranges[at + TERM] == term ? reply : reply.set(Outcome.INDETERMINATE));
     }
 
-    /** Sends replies now instead of at the end of the cycle. */
-    void flush() {
-        router.flush();
-    }
-
     /**
      * Answers the requests whose entries a snapshot has replaced. Their outcome is unknown here.
      */

@@ -22,7 +22,8 @@ import org.agrona.ExpandableRingBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * Answers reads. A read that needs no confirmation is answered at once. The others wait, in order,
+ * Answers reads. A read that needs no confirmation is answered in the same cycle, but after the
+ * transport's poll, in which the member cannot be lent. The others wait, in order,
  * until they are confirmed and the entries that they must see are applied.
  * <pre>
  *   local, bounded and fresh, by a lease ──────────────────────────────► StateMachine.query
@@ -72,13 +73,12 @@ final class PendingReads {
     private final CounterValues counters;
     private final SuspendDetector watch;
     private final long stalenessNs;
+    private final Loan loan;
     private final ExpandableRingBuffer waiting;
+    private final ExpandableRingBuffer free;             // need no confirmation: their number is 0
     private final MessageConsumer onReleased = this::onReleased;
-    private final MessageConsumer onRefused = (buffer, offset, length, headOffset) -> {
-        remove(buffer, offset, length);
-        refuse(Outcome.NOT_LEADER);
-        return true;
-    };
+    private final MessageConsumer onRefused = refusing(Outcome.NOT_LEADER);
+    private final MessageConsumer onRestoring = refusing(Outcome.BACK_PRESSURED);
     private final ExpandableArrayBuffer record = new ExpandableArrayBuffer();
     private final LongPollQueries held;
     private final ReadGate gate = new ReadGate();
@@ -90,6 +90,8 @@ final class PendingReads {
     private long waitingReads;
     private long waitingBytes;
     private long repliedBytes;                           // since the current queue's turn began
+    private boolean hasAnswered;                         // in that turn
+    private boolean isInQuery;
     private long requester;                              // of the read that is being answered
     private long correlation;
 
@@ -98,23 +100,26 @@ final class PendingReads {
         NEW, WOKEN, DEFERRED
     }
 
-    PendingReads(final Raft raft, final StateMachine stateMachine,
-            final ResponseRouter router, final CounterValues counters, final Clocks clocks,
-            final IngressConfig limits, final long spanNs, final Transport transport) {
-        this.transport = transport;
-        senders = stateMachine.ability(SenderListener.class);
+    PendingReads(final NodeDescription node, final Raft raft, final ResponseRouter router,
+            final Loan loan) {
+        final Clocks clocks = node.clocks();
+        final IngressConfig limits = node.limits();
         this.raft = raft;
-        this.stateMachine = stateMachine;
         this.router = router;
-        this.counters = counters;
+        this.loan = loan;
+        transport = node.transport();
+        stateMachine = node.stateMachine();
+        senders = stateMachine.ability(SenderListener.class);
+        counters = node.counters().values();
         held = new LongPollQueries(stateMachine, clocks.monotonic());
         stalenessNs = limits.stalenessNs();
         reads = raft.reads();
-        watch = new SuspendDetector(clocks, reads, gate, spanNs);
+        watch = new SuspendDetector(clocks, reads, gate, node.config().electionTimeoutNsMin());
         epoch = reads.epoch();
         final int capacity = Math.max(limits.ringBytes(), BitUtil.findNextPositivePowerOfTwo(
                 MESSAGES_PER_RING * (limits.maxCommandLength() + HEAD_LENGTH)));
         waiting = new ExpandableRingBuffer(QUEUE_BYTES, capacity, true);
+        free = new ExpandableRingBuffer(QUEUE_BYTES, capacity, true);
         maxReplyLength = limits.maxReplyLength();
     }
 
@@ -131,7 +136,7 @@ final class PendingReads {
         } else if (!isWhole && level == ReadLevel.LOCAL) {
             refuse(Outcome.BACK_PRESSURED);
         } else if (isWhole && isFree(level)) {
-            answer(query, offset, length, Stage.NEW);
+            enqueue(free, 0, query, offset, length);
         } else {
             refuseOutdated();
             answerTo(who, number);
@@ -150,7 +155,7 @@ final class PendingReads {
     }
 
     /** Whether a read of that level can be answered without confirmation. */
-    private boolean isFree(final ReadLevel level) {
+    boolean isFree(final ReadLevel level) {
         return switch (level) {
             case LOCAL -> true;
             case BOUNDED -> gate.isFresh(watch.nanoTime(), stalenessNs);
@@ -166,19 +171,50 @@ final class PendingReads {
             refuse(Outcome.NOT_LEADER);
             return;
         }
+        enqueue(waiting, number, query, offset, length);
+        if (level == ReadLevel.LEASE && raft.role() == Role.LEADER) {
+            counters.increment(NodeCounter.LEASE_MISSED);
+        }
+    }
+
+    private void enqueue(final ExpandableRingBuffer queue, final long number,
+            final DirectBuffer query, final int offset, final int length) {
         record.putLong(REQUESTER, requester);
         record.putLong(CORRELATION, correlation);
         record.putLong(NUMBER, number);
         record.putBytes(HEAD_LENGTH, query, offset, length);
-        if (!waiting.append(record, 0, HEAD_LENGTH + length)) {
+        if (!queue.append(record, 0, HEAD_LENGTH + length)) {
             refuse(Outcome.BACK_PRESSURED);
             return;
         }
         waitingReads++;
         waitingBytes += length + IngressConfig.READ_OVERHEAD;
-        if (level == ReadLevel.LEASE && raft.role() == Role.LEADER) {
-            counters.increment(NodeCounter.LEASE_MISSED);
-        }
+    }
+
+    /** Returns the span in which the numbers of {@link #join} count; see {@link Reads#epoch}. */
+    long epoch() {
+        refuseOutdated();
+        return epoch;
+    }
+
+    /** Asks to confirm a read without a query; returns its number, or less than 0 if nobody can. */
+    long join(final ReadLevel level) {
+        return isExcludedFollower() ? Raft.NOT_LEADER : reads.join(level == ReadLevel.LEASE);
+    }
+
+    /** Whether that read is confirmed, and the entries that it must see are applied. */
+    boolean isReleased(final long number) {
+        return number <= gate.released();
+    }
+
+    /** Returns the requester whose query the state machine is running, if any. */
+    long runningFor() {
+        return isInQuery ? requester : RequesterIds.NOBODY;
+    }
+
+    /** The correlation id of that query. */
+    long runningCorrelation() {
+        return correlation;
     }
 
     /**
@@ -193,19 +229,25 @@ final class PendingReads {
         isWhole = isMachineWhole;
         final int refused = refuseOutdated();
         if (!isWhole) {
-            return refused;
+            return refused + free.consume(onRestoring, Integer.MAX_VALUE);
         }
         gate.update(reads, applied);
+        loan.beginBatch();
         repliedBytes = 0;
-        final int deferred = answerDeferred(limit);
+        int work = refused + answerDeferred(limit);
         repliedBytes = 0;
-        return refused + deferred + waiting.consume(onReleased, limit) + answerHeld(limit);
+        hasAnswered = false;
+        work += free.consume(onReleased, Integer.MAX_VALUE);
+        hasAnswered = false;
+        work += waiting.consume(onReleased, limit);
+        return work + answerHeld(limit);
     }
 
     private int answerDeferred(final int limit) {
         for (int count = 0; count < limit; count++) {
             final ReplyOutbox.Query query =
-                    repliedBytes < CYCLE_BYTES ? router.outbox.nextQuery() : null;
+                    repliedBytes < CYCLE_BYTES && !(count > 0 && loan.isOverdue())
+                            ? router.outbox.nextQuery() : null;
             if (query == null) {
                 return count;
             }
@@ -217,7 +259,7 @@ final class PendingReads {
 
     private int answerHeld(final int limit) {
         for (int count = 0; count < limit; count++) {
-            final LongPollQueries.Query query = held.poll();
+            final LongPollQueries.Query query = count > 0 && loan.isOverdue() ? null : held.poll();
             if (query == null) {
                 return count;
             }
@@ -234,9 +276,10 @@ final class PendingReads {
 
     private boolean onReleased(final MutableDirectBuffer buffer, final int offset,
             final int length, final int headOffset) {
-        if (buffer.getLong(offset + NUMBER) > gate.released()) {
+        if (!isReleased(buffer.getLong(offset + NUMBER)) || hasAnswered && loan.isOverdue()) {
             return false;
         }
+        hasAnswered = true;
         remove(buffer, offset, length);
         answer(buffer, offset + HEAD_LENGTH, length - HEAD_LENGTH, Stage.NEW);
         return true;
@@ -277,6 +320,14 @@ final class PendingReads {
         return raft.role() == Role.FOLLOWER && raft.membership().excludesSelf();
     }
 
+    private MessageConsumer refusing(final Outcome outcome) {
+        return (buffer, offset, length, headOffset) -> {
+            remove(buffer, offset, length);
+            refuse(outcome);
+            return true;
+        };
+    }
+
     private void refuse(final Outcome outcome) {
         send(answer.set(outcome));
     }
@@ -295,7 +346,7 @@ final class PendingReads {
                     || stage != Stage.DEFERRED && defers(query, offset, length)) {
                 return;
             }
-            replied = stateMachine.query(query, offset, length, reply);
+            replied = call(query, offset, length);
         } catch (final InternalError e) {                // a page of a mapped file that is gone
             throw e;
         } catch (final Throwable reason) {        // a read changes nothing, so only this read fails
@@ -309,6 +360,17 @@ final class PendingReads {
             refuse(Outcome.UNSUPPORTED);
         } else {
             fail(describeLength(replied, maxReplyLength));
+        }
+    }
+
+    private int call(final DirectBuffer query, final int offset, final int length) {
+        isInQuery = true;
+        loan.begin(Loan.Call.QUERY);
+        try {
+            return stateMachine.query(query, offset, length, reply);
+        } finally {
+            loan.end();
+            isInQuery = false;
         }
     }
 

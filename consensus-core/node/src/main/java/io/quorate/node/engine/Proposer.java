@@ -4,6 +4,7 @@ import io.quorate.node.IngressConfig;
 import io.quorate.node.Outcome;
 import io.quorate.port.CommandValidator;
 import io.quorate.port.GrowingStateMachine;
+import io.quorate.port.UrgentCommands;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
 import io.quorate.session.SessionLimits;
@@ -47,6 +48,7 @@ final class Proposer {
     private final RepeatedCommands repeats;
     private final GrowingStateMachine growing;           // null if the state machine is none
     private final CommandValidator validator;            // likewise
+    private final UrgentCommands urgent;                 // likewise
     private final TimeEntryProposer times;
     private final boolean areTimesNeeded;
     private final int runCapacity;
@@ -71,6 +73,7 @@ final class Proposer {
         repeats = new RepeatedCommands(raft, parts.sessions);
         growing = room.machine();
         validator = parts.validator;
+        urgent = parts.urgentCommands;
         guard = parts.guard;
         areTimesNeeded = parts.time.isNeeded();
         runCapacity = Math.min(FRAME_BYTES_MAX, maxPayloadLength) - SessionEntry.HEAD_LENGTH;
@@ -98,7 +101,8 @@ final class Proposer {
             return false;
         }
         final DirectBuffer head = writeHead(type, run);
-        final int most = Math.min(pending.room(), raft.room(head.capacity() + runCapacity));
+        final long most = Math.min(admission.commandsInTime(),
+                Math.min(pending.room(), raft.room(head.capacity() + runCapacity)));
         final long bytesMax = admission.roomForCommands();
         final long growthMax = room.freeBytes();
         final DirectBuffer commands = run.buffer;
@@ -154,6 +158,10 @@ final class Proposer {
         if (!admission.admitsCommand(request.bytes())) {
             return Outcome.OVERLOADED;
         }
+        if (admission.commandsInTime() <= 0 && !isUrgent(request)) {
+            admission.refuseForTime(request.bytes());
+            return Outcome.OVERLOADED;
+        }
         if (isInvalid(request.buffer, request.offset, request.length)) {
             return type == EntryType.COMMAND ? Outcome.REFUSED : appendStandIn(type, request);
         }
@@ -166,6 +174,10 @@ final class Proposer {
             return ofRepeat == Outcome.ACCEPTED ? append(type, request, 0) : ofRepeat;
         }
         return ofRoom == Outcome.ACCEPTED ? append(type, request, added) : ofRoom;
+    }
+
+    private boolean isUrgent(final IncomingRequest command) {
+        return urgent != null && urgent.isUrgent(command.buffer, command.offset, command.length);
     }
 
     private boolean isForOperators(final DirectBuffer command, final int offset, final int length) {

@@ -29,10 +29,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class ReplyOutbox {
     /** The bytes that a member holds: a sixteenth of the largest heap, and 8 MiB or more. */
     static final long CAPACITY = Math.max(8 << 20, Runtime.getRuntime().maxMemory() / 16);
-    /** A backlog is long from either limit on, or from a third of the memory that it could have. */
+    /** A backlog is long from this size on, or from a third of the memory that it could have. */
     static final int LONG_BYTES = 4 << 20;
-    static final int LONG_QUERIES = 2048;
-    private static final int QUERY_OVERHEAD = 128;
+    static final int QUERY_OVERHEAD = 128;
 
     private final Transport transport;
     private final CounterValues counters;
@@ -182,8 +181,7 @@ final class ReplyOutbox {
         backlog.bytes += bytes;
         freeBytes -= bytes;
         final boolean isLong = RequesterIds.isClient(backlog.receiver)
-                && (backlog.queries.size() > LONG_QUERIES
-                        || backlog.bytes > Math.min(LONG_BYTES, freeBytes / 2));
+                && backlog.bytes > Math.min(LONG_BYTES, freeBytes / 2);
         if (isLong != backlog.isLong) {
             backlog.isLong = isLong;
             backlog.isPaused = transport.pauseClient(backlog.receiver, isLong) && isLong;

@@ -22,6 +22,8 @@ import org.agrona.collections.Long2LongHashMap;
  * itself. A write is appended if this member leads; otherwise it is forwarded to the leader, or
  * refused with the leader's address. All other requests are administrative. What another member has
  * forwarded is never forwarded again.
+ *
+ * <p>During a slow call of the state machine, the requests that need it are deferred.
  */
 final class RequestDispatcher implements ClientHandler {
     private final Raft raft;
@@ -43,6 +45,9 @@ final class RequestDispatcher implements ClientHandler {
     private final IncomingRequest received = new IncomingRequest();
     private final OutgoingReply refusal = new OutgoingReply();
     private final Long2LongHashMap newest = new Long2LongHashMap(0);   // by member and incarnation
+    private final DeferredRequests deferred = new DeferredRequests();
+    private final ClientHandler onDeferred = this::onDeferred;
+    private final Loan loan;
     private long newestTerm;
     private final Consumer<IncomingRequest> admin;
 
@@ -53,6 +58,7 @@ final class RequestDispatcher implements ClientHandler {
         this.admin = admin;
         clusterId = node.config().clusterId();
         counters = node.counters().values();
+        loan = parts.loan;
         announcer = parts.announcer;
         reads = parts.reads;
         loggedQueries = parts.loggedQueries;
@@ -93,13 +99,55 @@ final class RequestDispatcher implements ClientHandler {
         if (received.kind == ClientRequest.COMMANDS) {
             received.beginRun();
         }
-        if (guard.isOn() && !guard.admitsClient(received, message)) {
-            return;
+        if (loan.isTaken() && needsOwnThread(received.kind)) {
+            if (!deferred.add(client, buffer, offset, length)) {
+                refuseAll(received);
+            }
+        } else if (!guard.isOn() || guard.admitsClient(received, message)) {
+            if (received.isInRun()) {
+                takeRun(received);
+            } else {
+                take(received);
+            }
         }
-        if (received.isInRun()) {
-            takeRun(received);
+    }
+
+    private static boolean needsOwnThread(final int kind) {
+        return kind != ClientRequest.STATUS && kind != ClientRequest.MEMBERS
+                && kind != ClientRequest.TRANSFER && kind != ClientRequest.CHANGE;
+    }
+
+    private void refuseAll(final IncomingRequest request) {
+        if (!request.isInRun()) {
+            router.send(request.requester, request.correlation, Outcome.BACK_PRESSURED);
+        }
+        for (; request.isInRun(); request.next()) {
+            router.send(request.requester, request.correlation, Outcome.BACK_PRESSURED);
+        }
+    }
+
+    /** Keeps a forwarded request. Without room it is lost, and its sender stops waiting in time. */
+    void deferForwarded(final int from, final DirectBuffer frame, final int offset,
+            final int length) {
+        deferred.add(RequesterIds.ofMember(from), frame, offset, length);
+    }
+
+    boolean hasDeferred() {
+        return !deferred.isEmpty();
+    }
+
+    /** Handles the requests that have arrived during a slow call; returns 0 if there were none. */
+    int takeDeferred() {
+        return deferred.drain(onDeferred);
+    }
+
+    private void onDeferred(final long requester, final DirectBuffer frame, final int offset,
+            final int length) {
+        if (RequesterIds.isClient(requester)) {
+            onFrame(requester, frame, offset, length);
         } else {
-            take(received);
+            message.wrap(frame, offset, length);
+            onForwarded(message);
         }
     }
 

@@ -9,6 +9,7 @@ import io.quorate.port.LoggedQueries;
 import io.quorate.port.OperatorCommands;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Transport;
+import io.quorate.port.UrgentCommands;
 import io.quorate.raft.Raft;
 import io.quorate.raft.RaftConfig;
 import io.quorate.session.SessionTable;
@@ -24,6 +25,8 @@ import io.quorate.wire.Message;
 final class RequestPipeline {
     private static final int FORWARD_TIMEOUT = 4;        // in election timeouts
 
+    final Loan loan;
+    final ExecutionPace pace = new ExecutionPace();
     final SessionTable sessions;
     final AdmissionControl admission;
     final StateSizeLimiter room;
@@ -32,6 +35,7 @@ final class RequestPipeline {
     final PendingCommands pending;
     final ForwardedRequests forwarded;
     final PendingReads reads;
+    final ReadBarriers barriers;
     final TimeAndTimerDispatcher time;
     final ReplicatedClockCorrector date;
     final TimeEntryProposer timeEntries;
@@ -40,12 +44,14 @@ final class RequestPipeline {
     /** Null if the leader cannot validate commands. */
     final CommandValidator validator;
     final LoggedQueries loggedQueries;                   // null if there are none
+    final UrgentCommands urgentCommands;                 // likewise
     final LeaderAnnouncer announcer;
     final LogClock clock;
     private final Raft raft;
 
-    RequestPipeline(final NodeDescription node, final Raft raft) {
+    RequestPipeline(final NodeDescription node, final Raft raft, final Loan loan) {
         this.raft = raft;
+        this.loan = loan;
         final RaftConfig config = node.config();
         final IngressConfig limits = node.limits();
         final Transport transport = node.transport();
@@ -54,7 +60,7 @@ final class RequestPipeline {
         final CounterValues counters = node.counters().values();
         sessions = new SessionTable(limits.sessions());
         clock = new LogClock(raft, clocks, sessions);
-        time = new TimeAndTimerDispatcher(stateMachine, sessions);
+        time = new TimeAndTimerDispatcher(stateMachine, sessions, loan);
         date = new ReplicatedClockCorrector(raft, config, clocks, clock, time, notices);
         timeEntries = new TimeEntryProposer(raft, clock, time, date);
         final long nowNs = clocks.monotonic().nanoTime();
@@ -62,21 +68,24 @@ final class RequestPipeline {
         router = new ResponseRouter(raft, transport, counters, submitters,
                 sentBy(config, ClientReply.allocated()), sentBy(config, ClientReplies.allocated()),
                 limits.replyCapacity());
-        announcer = new LeaderAnnouncer(raft, router, nowNs);
+        announcer = new LeaderAnnouncer(raft, router, submitters, nowNs);
         guard = new RequestAuthorizer(raft, sessions, router, transport,
                 stateMachine.ability(OperatorCommands.class));
         forwarded = new ForwardedRequests(raft, transport, counters, guard,
                 sentBy(config, ClientRequest.allocated()), router,
                 FORWARD_TIMEOUT * config.electionTimeoutNsMax(), nowNs);
         pending = new PendingCommands(raft, router, config.maxUncommitted());
-        reads = new PendingReads(raft, stateMachine, router, counters, clocks, limits,
-                config.electionTimeoutNsMin(), transport);
+        reads = new PendingReads(node, raft, router, loan);
+        barriers = new ReadBarriers(reads);
         admission = new AdmissionControl(limits.admission(),
                 () -> pending.bytes() + forwarded.bytes() + reads.bytes(),
-                pending::uncommittedBytes, new UnappliedBytes(node.storage().log()), counters);
+                pending::uncommittedBytes,
+                () -> pace.bearable() - (raft.lastIndex() - pending.answeredIndex()),
+                new UnappliedBytes(node.storage().log()), counters);
         room = new StateSizeLimiter(stateMachine, raft, raft.storedDamage().checkedLog());
         validator = CommandValidator.of(stateMachine);
         loggedQueries = stateMachine.ability(LoggedQueries.class);
+        urgentCommands = stateMachine.ability(UrgentCommands.class);
     }
 
     private <M extends Message> M sentBy(final RaftConfig config, final M message) {
@@ -93,6 +102,11 @@ final class RequestPipeline {
     /** Tells the clients of a new leader. */
     void announceLeader(final long nowNs) {
         announcer.onCycle(nowNs);
+    }
+
+    /** Tells the clients that their requests wait for the state machine. */
+    void announceBusy(final long nowNs) {
+        announcer.onBusy(reads.runningFor(), reads.runningCorrelation(), nowNs);
     }
 
     /**

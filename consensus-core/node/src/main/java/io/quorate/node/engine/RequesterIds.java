@@ -5,6 +5,9 @@ package io.quorate.node.engine;
  * transport gave it, a member that has forwarded the request, or a submitter of this process.
  */
 final class RequesterIds {
+    /** No member has the id that this would stand for. */
+    static final long NOBODY = Integer.MIN_VALUE;
+
     private RequesterIds() {
     }
 

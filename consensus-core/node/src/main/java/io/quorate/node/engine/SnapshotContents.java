@@ -14,9 +14,11 @@ final class SnapshotContents {
     private final SessionTable sessions;
     private final ClockAndTimersCodec time;
     private final StateMachine stateMachine;
+    private final Loan loan;
 
     SnapshotContents(final SessionTable sessions, final ClockAndTimersCodec time,
-            final StateMachine stateMachine) {
+            final StateMachine stateMachine, final Loan loan) {
+        this.loan = loan;
         this.sessions = sessions;
         this.time = time;
         this.stateMachine = stateMachine;
@@ -46,7 +48,26 @@ final class SnapshotContents {
 
     /** A view of the state machine as it is now; null if it has no snapshots. */
     SnapshotView machine() {
-        return stateMachine.snapshot();
+        loan.begin(Loan.Call.SNAPSHOT);
+        try {
+            return stateMachine.snapshot();
+        } finally {
+            loan.end();
+        }
+    }
+
+    /** Lets a view write its next records; returns whether those were the last. */
+    boolean write(final SnapshotView view, final SnapshotSink sink, final int maxBytes) {
+        loan.begin(Loan.Call.SNAPSHOT);
+        try {
+            return view.write(sink, maxBytes);
+        } finally {
+            loan.end();
+        }
+    }
+
+    void close(final SnapshotView view) {
+        loan.during(Loan.Call.SNAPSHOT, view::close);
     }
 
     /** Writes all sessions and timers, which are small compared to the state machine. */
@@ -61,14 +82,19 @@ final class SnapshotContents {
     void beginRestore() {
         sessions.beginRestore();
         time.clear();
-        stateMachine.beginRestore();
+        loan.during(Loan.Call.RESTORE, stateMachine::beginRestore);
     }
 
     /** Restores a record of that section. */
     void restore(final int section, final DirectBuffer record, final int offset,
             final int length) {
         if (section == SnapshotBlock.MACHINE) {
-            stateMachine.restore(record, offset, length);
+            loan.begin(Loan.Call.RESTORE);
+            try {
+                stateMachine.restore(record, offset, length);
+            } finally {
+                loan.end();
+            }
         } else if (ClockAndTimersCodec.isOne(record, offset)) {
             time.restore(record, offset, length);
         } else {

@@ -79,6 +79,10 @@ final class SnapshotTaker {
             return false;
         }
         final Compaction compaction = raft.compaction();
+        if (compaction.isReceiving() || !store.isReady()) {
+            end();                               // the leader's has begun to arrive during the call
+            return true;
+        }
         final long term = compaction.termAt(index);
         final var configuration = compaction.configurationAsOf(index);
         writer = store.begin(index, term);
@@ -135,7 +139,7 @@ final class SnapshotTaker {
 
     private void writeSlice() {
         if (records.isEmpty()) {
-            isViewDone = view.write(records, SLICE_BYTES);
+            isViewDone = contents.write(view, records, SLICE_BYTES);
         } else {
             records.writeSlice();
         }
@@ -151,7 +155,7 @@ final class SnapshotTaker {
         final SnapshotView open = view;
         view = null;
         if (open != null) {
-            open.close();
+            contents.close(open);
         }
     }
 

@@ -58,22 +58,24 @@ final class StoredNodeState implements NodeState {
     private final SessionTable sessions;
     private final ClockAndTimersCodec time;
     private final Applier applier;
+    private final Loan loan;
     private final PersistentStateMachine machine;        // null if it has no store of its own
     private final IncrementalStateMachine incremental;   // null if its store keeps no records
     private final KeyedRecords records;
     private final UnsafeBuffer entry = new UnsafeBuffer(0, 0);
     private final ExpandableDirectByteBuffer bytes = new ExpandableDirectByteBuffer(FIXED_LENGTH);
     private long index;                                  // the last one that was offered
+    private long term;                                   // of that entry
     private boolean isOffered;                           // true during onCheckpoint
 
-    StoredNodeState(final long clusterId, final LogStorage log, final SessionTable sessions,
-            final ClockAndTimersCodec time, final Applier applier,
-            final StateMachine stateMachine) {
+    StoredNodeState(final long clusterId, final LogStorage log, final RequestPipeline parts,
+            final Applier applier, final StateMachine stateMachine) {
         this.applier = applier;
         this.clusterId = clusterId;
         this.log = log;
-        this.sessions = sessions;
-        this.time = time;
+        sessions = parts.sessions;
+        time = parts.time.records();
+        loan = parts.loan;
         machine = stateMachine.ability(PersistentStateMachine.class);
         incremental = stateMachine.ability(IncrementalStateMachine.class);
         records = new KeyedRecords(incremental == null ? List.of()
@@ -99,13 +101,22 @@ final class StoredNodeState implements NodeState {
         if (machine != null && applier.appliedIndex() > index
                 && applier.configuration().capacity() > 0 && applier.hasWholeFrames()) {
             index = applier.appliedIndex();
+            term = termOf(index);
             isOffered = true;
+            loan.begin(Loan.Call.CHECKPOINT);
             try {
                 machine.onCheckpoint(index, this);
             } finally {
                 isOffered = false;
+                loan.end();
             }
         }
+    }
+
+    /** The last entry that the store could commit; the last applied one if there is no store. */
+    long offeredIndex() {
+        return machine == null || applier.configuration().capacity() == 0 ? applier.appliedIndex()
+                : index;
     }
 
     /** Call it before a snapshot replaces the state, which makes the store's records obsolete. */
@@ -158,7 +169,7 @@ final class StoredNodeState implements NodeState {
         target.putInt(offset + FORMAT_AT, format, LITTLE_ENDIAN);
         target.putLong(offset + CLUSTER_ID, clusterId, LITTLE_ENDIAN);
         target.putLong(offset + INDEX, index, LITTLE_ENDIAN);
-        target.putLong(offset + TERM, termOf(index), LITTLE_ENDIAN);
+        target.putLong(offset + TERM, term, LITTLE_ENDIAN);
         target.putInt(offset + SESSIONS_LENGTH, sessionsLength, LITTLE_ENDIAN);
         target.putInt(offset + TIMERS_LENGTH, timersLength, LITTLE_ENDIAN);
         final DirectBuffer members = applier.configuration();
@@ -205,6 +216,7 @@ final class StoredNodeState implements NodeState {
         }
         restoreTables(stored, timersAt, membersAt);
         index = last;
+        term = stored.getLong(TERM, LITTLE_ENDIAN);
         applier.skipTo(last, members);
         return true;
     }

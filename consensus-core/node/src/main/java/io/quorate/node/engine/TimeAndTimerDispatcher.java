@@ -30,6 +30,7 @@ final class TimeAndTimerDispatcher {
     private static final long STAMP_INTERVAL_MS = 10_000;
 
     private final SessionTable sessions;
+    private final Loan loan;
     private final TimedStateMachine timed;               // null if it needs no time
     private final TimerStateMachine machine;             // null if it has no timers
     private final ReplicatedWallClock date = new ReplicatedWallClock();
@@ -40,8 +41,10 @@ final class TimeAndTimerDispatcher {
     private long expiredWith;                            // timers have expired with this entry
 
     /** Finds out what the state machine needs. */
-    TimeAndTimerDispatcher(final StateMachine stateMachine, final SessionTable sessions) {
+    TimeAndTimerDispatcher(final StateMachine stateMachine, final SessionTable sessions,
+            final Loan loan) {
         this.sessions = sessions;
+        this.loan = loan;
         timed = stateMachine.ability(TimedStateMachine.class);
         machine = stateMachine.ability(TimerStateMachine.class);
         timers = new StateMachineTimers(sessions, date);
@@ -146,12 +149,15 @@ final class TimeAndTimerDispatcher {
     }
 
     private void expire(final long index, final long timer) {
+        loan.begin(Loan.Call.TIMER);
         try {
             machine.onTimer(timer);
         } catch (final InternalError e) {                // a page of a mapped file cannot be read
             throw e;
         } catch (final Throwable reason) {
             throw new ApplyException(index, timer, reason);
+        } finally {
+            loan.end();
         }
     }
 
@@ -181,7 +187,12 @@ final class TimeAndTimerDispatcher {
     private void tell(final long dateMs) {
         toldMs = dateMs;
         if (timed != null && dateMs != UNKNOWN) {
-            timed.onTime(dateMs);
+            loan.begin(Loan.Call.LISTENER);
+            try {
+                timed.onTime(dateMs);
+            } finally {
+                loan.end();
+            }
         }
     }
 }

@@ -57,6 +57,9 @@ final class ExplanationBuilder {
         final Standing standing = report.standing();
         final ClusterHealth cluster = report.cluster();
         final ExplanationBuilder explain = new ExplanationBuilder(report);
+        if (!report.slowCall().isEmpty()) {
+            explain.find(APPLYING, "this member " + report.slowCall(), List.of());
+        }
         if (standing.leaderId() == 0) {
             explain.leader();
         }
@@ -349,7 +352,8 @@ final class ExplanationBuilder {
         return switch (trouble) {
             case NONE -> "is up to date";
             case SILENT -> "does not answer the leader";
-            case BEHIND -> "lacks entries that are committed";
+            case BEHIND -> "is behind: it lacks entries that are committed, or has yet to apply"
+                    + " them";
             case STARVED -> "answers heartbeats, but receives no entries. " + LONG_DATAGRAMS;
             case DISPLACED -> "has lost its disk: its storage is not the one that the cluster has"
                     + " on record, so it has no vote and gets no entries. Restore its original"

@@ -35,12 +35,13 @@ import java.util.concurrent.TimeUnit;
  * @param afterLossNs     how long this member still waits for all voters after an accepted loss
  * @param addressWarnings a sentence for each clone, and each member at an unknown address
  * @param damage          the damage that this member has found
+ * @param slowCall        what to say of a slow call of the state machine; empty if there is none
  */
 public record MemberReport(Standing standing, ClusterHealth cluster, long leaderlessNs,
         long commitIdleNs, Health health, long healthNs, long applied, long applyNs,
         boolean isPaused, long reads, Overload overload, SortedMap<Integer, Answer> foundingAnswers,
         int logHolder, Map<Integer, MemberProblem> troubles, int foreign, long afterLossNs,
-        List<String> addressWarnings, Damage damage) {
+        List<String> addressWarnings, Damage damage, String slowCall) {
     /** For how long a report mentions an overload, or damage that was received. */
     public static final long RECENT_NS = TimeUnit.SECONDS.toNanos(10);
 

@@ -1,6 +1,7 @@
 package io.quorate.transport.loopback;
 
 import io.quorate.port.ClientTransport;
+import io.quorate.port.Lendable;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory;
@@ -10,7 +11,7 @@ import java.util.List;
  * Opens the transport {@code loopback}, which connects members with the same {@code cluster.id} in
  * this JVM. It has no options and ignores addresses.
  */
-public final class LoopbackTransportFactory implements TransportFactory {
+public final class LoopbackTransportFactory implements TransportFactory, Lendable {
     /** The name of the transport. */
     public static final String NAME = "loopback";
 

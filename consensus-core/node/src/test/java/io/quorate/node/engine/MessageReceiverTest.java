@@ -57,7 +57,7 @@ class MessageReceiverTest {
             SnapshotPolicy.OFF, storage, new LoopbackNetwork().open(1, List.of(1, 2, 3)), ECHO,
             Clocks.system(), counters);
     private final Ingress clients = new Ingress(node, raft,
-            new RequestPipeline(node, raft),
+            new RequestPipeline(node, raft, new Loan(null)),
             new PeerAddresses(config, raft, 1001, node.transport(), 0), request -> {});
     private final MessageReceiver receiver = clients.receiver;
     private long heard;

@@ -27,7 +27,7 @@ class SlowReaderTest {
     private static final long SLOW = 5;
     private static final long OTHER = 6;
     private static final int REPLY_BYTES = 200;
-    private static final int MANY = ReplyOutbox.LONG_QUERIES + 500;
+    private static final int MANY = ReplyOutbox.LONG_BYTES / (ReplyOutbox.QUERY_OVERHEAD + 8) + 500;
     private static final UnsafeBuffer BODY = new UnsafeBuffer(new byte[8]);
 
     private final List<Long> answeredToSlow = new ArrayList<>();
@@ -136,7 +136,7 @@ class SlowReaderTest {
         transport.full.clear();
         cluster.runUntil(() -> answeredToSlow.size() + refusals.size() == MANY + 2);
 
-        assertEquals(Collections.nCopies(500, Outcome.BACK_PRESSURED), refusals);
+        assertEquals(Set.of(Outcome.BACK_PRESSURED), Set.copyOf(refusals));
         assertEquals(answeredToSlow.size(), executed);
     }
 }

@@ -36,7 +36,7 @@ class SnapshotContentsTest {
 
     private static String refusal(final StateMachine machine) {
         return assertThrows(IllegalArgumentException.class,
-                () -> new SnapshotContents(null, null, machine)).getMessage();
+                () -> new SnapshotContents(null, null, machine, null)).getMessage();
     }
 
     @Test
@@ -47,7 +47,7 @@ class SnapshotContentsTest {
 
     @Test
     void aStateMachineWithAllMethodsOrNoneIsTaken() {
-        assertDoesNotThrow(() -> new SnapshotContents(null, null, new KeyValueMachine()));
-        assertDoesNotThrow(() -> new SnapshotContents(null, null, InlineCluster.ECHO));
+        assertDoesNotThrow(() -> new SnapshotContents(null, null, new KeyValueMachine(), null));
+        assertDoesNotThrow(() -> new SnapshotContents(null, null, InlineCluster.ECHO, null));
     }
 }

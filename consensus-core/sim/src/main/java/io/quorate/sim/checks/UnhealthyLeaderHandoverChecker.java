@@ -8,7 +8,8 @@ import io.quorate.sim.events.RuleViolation;
 
 /**
  * A leader hands over for the sake of its health only while it is unhealthy or has lately given
- * way, and not again before the quiet time has passed by its own clock.
+ * way, and not again before the quiet time has passed by its own clock. One that is stuck in
+ * a call may try again sooner.
  */
 final class UnhealthyLeaderHandoverChecker {
     private long counted;                                // hand-overs so far
@@ -27,7 +28,7 @@ final class UnhealthyLeaderHandoverChecker {
         }
         final long quietNs = node.sim().health.quietNs();
         final long sinceNs = node.clock().nanoTime() - newestNs;
-        if (count > 1 && sinceNs < quietNs) {
+        if (count > 1 && !node.isInCall() && sinceNs < quietNs) {
             throw new RuleViolation("health gate: node {} transfers leadership again after {} us,"
                     + " but the minimum interval is {} us", node.id(), sinceNs / 1000,
                     quietNs / 1000);

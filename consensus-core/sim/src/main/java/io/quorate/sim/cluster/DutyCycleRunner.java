@@ -52,6 +52,11 @@ public final class DutyCycleRunner {
         sentBefore = Long.MAX_VALUE;
     }
 
+    /** Lets the work of the present cycle take its time, and plans the stand-in's first cycle. */
+    void letStandInRun() {
+        alarm.stand(clock.spent());
+    }
+
     private void onWake() {
         if (node.crashPoints().isInCycle) {              // of a life that has ended as it stood
             alarm.after(RunParameters.MILLIS);

@@ -42,6 +42,9 @@ public final class SimulatedNode {
     private boolean isClockStopped;
     private long cycleBeganNs;                           // by its own clock
     private long blockedUntilNs;                         // in one call of its state machine
+    private NodeAgent inCall;                            // the process whose call is slow, if any
+    private long callBeganNs;                            // by its own clock
+    private RuntimeException thrownInCall;               // by anything in the simulation
     private int lives;                                   // over all its disks
     private boolean isAway;                              // it starts only when an operator says so
     private boolean isGivenUp;                           // it refuses its directory for good
@@ -136,6 +139,7 @@ public final class SimulatedNode {
 
     /** Stops the process cleanly: all that it wrote is durable. */
     public void stop() {
+        agent.loan().endForGood();
         agent.onClose();
         disk.closed();
         ended(false);
@@ -177,6 +181,37 @@ public final class SimulatedNode {
     public void block(final long durationNs) {
         clock.spend(durationNs);
         blockedUntilNs = sim.time.nowNs() + durationNs;
+    }
+
+    /**
+     * Stays in a call of the state machine for {@code durationNs}. All else goes on meanwhile, and
+     * the cycles of this node are those of its stand-in.
+     */
+    public void stayInCall(final long durationNs) {
+        final NodeAgent life = agent;
+        final long endNs = sim.time.nowNs() + durationNs;
+        sim.observer.withinCycle(this);
+        inCall = life;
+        callBeganNs = cycleBeganNs;
+        crashPoints.isInCycle = false;
+        try {
+            runner.letStandInRun();
+            while (agent == life && (sim.time.nowNs() < endNs || isPaused())) {
+                sim.time.next(Math.max(endNs, sim.time.nowNs() + RunParameters.MILLIS));
+            }
+        } catch (final RuntimeException e) {
+            thrownInCall = e;
+        }
+        if (agent != life || thrownInCall != null) {
+            throw new InternalError("the call has no process to return to");
+        }
+        inCall = null;
+        crashPoints.isInCycle = true;
+    }
+
+    /** Whether the running process is in a slow call of its state machine. */
+    public boolean isInCall() {
+        return agent != null && inCall == agent;
     }
 
     boolean isBlocked() {
@@ -231,9 +266,11 @@ public final class SimulatedNode {
         crashPoints.isInCycle = true;
         final int work;
         try {
-            work = agent.doWork();
+            work = isInCall() ? standIn() : agent.doWork();
         } catch (final AgentTerminationException e) {
-            if (agent == running) {
+            if (thrownInCall != null) {
+                throw thrownInCall;
+            } else if (agent == running) {
                 onStopped(SimulatedCrash.reasonOf(e));
             }
             return -1;
@@ -241,6 +278,14 @@ public final class SimulatedNode {
             crashPoints.isInCycle = false;
         }
         sim.observer.afterCycle(this);
+        return work;
+    }
+
+    private int standIn() {
+        final int work = agent.loan().standIn().standIn(Math.max(1, cycleBeganNs - callBeganNs));
+        if (agent.failure() != null) {
+            throw new AgentTerminationException(agent.failure());
+        }
         return work;
     }
 

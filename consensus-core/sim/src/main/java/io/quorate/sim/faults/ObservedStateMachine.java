@@ -67,6 +67,7 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
         if (checks.dates.isOn()) {
             checks.dates.onApply(node, index, dateMs);
         }
+        faults.slowCalls.onCall(node, 0.1);
         return faults.longAnswers.isOf(number) ? faults.longAnswers.write(reply) : replied;
     }
 
@@ -144,12 +145,15 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
         if (OversizedReplies.isQuery(length)) {
             return faults.longAnswers.write(reply);
         }
-        return length == 0 ? 0 : machine.query(query, offset, length, reply);
+        final int replied = length == 0 ? 0 : machine.query(query, offset, length, reply);
+        faults.slowCalls.onCall(node, 0.1);
+        return replied;
     }
 
     @Override
     public SnapshotView snapshot() {
         final SnapshotView view = orFail(machine::snapshot);
+        faults.slowCalls.onCall(node, 1);
         return view == null ? null : new WatchedView(view);
     }
 
@@ -174,6 +178,7 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
     public void restore(final DirectBuffer record, final int offset, final int length) {
         node.crashPoints().onPortCall();
         machine.restore(record, offset, length);
+        faults.slowCalls.onCall(node, 1);
         faults.slowRestores.onRecord(node);
     }
 
@@ -188,7 +193,10 @@ public final class ObservedStateMachine extends ForwardingStateMachine {
         @Override
         public boolean write(final SnapshotSink sink, final int maxBytes) {
             node.crashPoints().onPortCall();
-            return orFail(() -> view.write(sink, sim.conditions.compaction().sliceBytes()));
+            final boolean isDone =
+                    orFail(() -> view.write(sink, sim.conditions.compaction().sliceBytes()));
+            faults.slowCalls.onCall(node, 0.5);
+            return isDone;
         }
 
         @Override

@@ -22,6 +22,8 @@ public final class ProcessFaults implements SimulationContext.ProcessSetup {
     final MixedSecurityFault owners;
     /** Which state machines take seconds to restore. */
     public final SlowRestores slowRestores;
+    /** Which calls of state machines are slow. */
+    final SlowCalls slowCalls;
     private final InvariantChecker checks;
 
     private ProcessFaults(final SimulationContext sim, final InvariantChecker checks) {
@@ -31,6 +33,7 @@ public final class ProcessFaults implements SimulationContext.ProcessSetup {
         unkeptReplies = new ReplyCacheOverflowFault(sim);
         owners = new MixedSecurityFault(sim);
         slowRestores = new SlowRestores(sim);
+        slowCalls = new SlowCalls(sim);
     }
 
     /** Adds the faults to each process of a cluster, and shows its state machine to the checks. */

@@ -1,0 +1,81 @@
+package io.quorate.client;
+
+import io.quorate.node.Outcome;
+import io.quorate.port.ClientTransport;
+import io.quorate.raft.Configuration;
+import io.quorate.wire.ClientReply;
+import io.quorate.wire.ClientRequest;
+import org.agrona.DirectBuffer;
+import org.agrona.collections.IntHashSet;
+import org.agrona.concurrent.UnsafeBuffer;
+
+/**
+ * Keeps a new client from trusting a lone member of another cluster, which may even lead itself.
+ * The first request to a member follows a request for its members, so that costs no round trip. If
+ * they lack most of those that the client was given, it is <i>in doubt</i>: it sends and believes
+ * nothing until most members agree on a cluster, or a response timeout has passed.
+ */
+final class FirstAnswerCheck {
+    static final long CORRELATION = Long.MIN_VALUE + 4;
+    private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
+
+    private final ClientTransport transport;
+    private final ClientSettings settings;
+    private final ClientRequest request = ClientRequest.allocated();
+    private final IntHashSet asked = new IntHashSet();
+    private boolean isOver;
+    private boolean isInDoubt;
+    private long untilNs;
+
+    FirstAnswerCheck(final ClientTransport transport, final ClientSettings settings) {
+        this.transport = transport;
+        this.settings = settings;
+        isOver = settings.members().size() < 2;
+        request.speaker(settings.clusterId(), 0, 0);
+        request.kind(ClientRequest.MEMBERS, 0).correlation(CORRELATION).body(NOTHING, 0, 0);
+    }
+
+    /** Whether a request may be sent now. One that is not safe to repeat waits for the check. */
+    boolean allows(final int member, final boolean isRepeatable) {
+        if (isOver || isInDoubt) {
+            return isOver;
+        }
+        if (!asked.contains(member) && transport.send(member, request, NOTHING, 0, 0)) {
+            asked.add(member);
+        }
+        return isRepeatable && asked.contains(member);
+    }
+
+    /** Lets a member be asked again, as its answer may be lost. */
+    void forget(final int member) {
+        asked.remove(member);
+    }
+
+    /** Looks at each reply; returns whether it has begun the doubt. */
+    boolean beginsDoubt(final ClientReply reply, final long nowNs) {
+        if (isOver || isInDoubt) {
+            return false;
+        }
+        isInDoubt = reply.correlation() == CORRELATION && reply.outcome() == Outcome.ANSWERED.code()
+                && lacksMostMembers(MemberListPoller.configurationIn(reply));
+        isOver = !isInDoubt;
+        untilNs = nowNs + settings.responseNs();
+        return isInDoubt;
+    }
+
+    private boolean lacksMostMembers(final Configuration its) {
+        return 2 * settings.members().keySet().stream().filter(id -> its.member(id) != null).count()
+                < settings.members().size();
+    }
+
+    boolean isInDoubt() {
+        return isInDoubt;
+    }
+
+    /** Call it while in doubt; returns whether that has ended. */
+    boolean endsDoubt(final boolean doMostAgree, final long nowNs) {
+        isOver = doMostAgree || nowNs - untilNs >= 0;
+        isInDoubt = !isOver;
+        return isOver;
+    }
+}

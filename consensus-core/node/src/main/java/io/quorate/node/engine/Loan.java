@@ -1,0 +1,210 @@
+package io.quorate.node.engine;
+
+import io.quorate.Internal;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Lends one member to its {@link StandIn} during each call of users' code. Between {@link #begin}
+ * and {@link #end} the calling thread touches only what belongs to the state machine: its sessions,
+ * timers, waiting queries and reply buffers, and committed entries. The stand-in leaves those
+ * alone. Everything else may have changed after a call, such as the role and the term.
+ */
+@Internal
+public final class Loan {
+    /** The kinds of calls. */
+    enum Call {
+        COMMAND("a command"),
+        QUERY("a query"),
+        TIMER("a timer"),
+        CHECKPOINT("a checkpoint"),
+        SNAPSHOT("a call that takes a snapshot"),
+        RESTORE("a call that restores a snapshot"),
+        LISTENER("a listener");
+
+        private final String words;
+
+        Call(final String words) {
+            this.words = words;
+        }
+    }
+
+    /** What another thread does with the member during a call. */
+    interface Member {
+        /** Runs the part of a cycle that needs no state machine; returns the work done. */
+        int runWhileLent(long turnNs);
+
+        /** Stops the member, because that cycle has failed or, with null, it is being closed. */
+        void stopWhileLent(Throwable reason);
+    }
+
+    /**
+     * Ends the cycle of a member that was stopped during a call. It is an {@link InternalError},
+     * because the callers of users' code pass only those on unchanged.
+     */
+    public static final class Stopped extends InternalError {
+        private static final long serialVersionUID = 1;
+
+        private Stopped() {
+            super("the member was stopped during this call");
+        }
+    }
+
+    private final Queue<Runnable> completions = new ArrayDeque<>();
+    private final Member member;
+    private StandIn standIn = new StandIn();
+    private boolean isShared;
+    private boolean isTaken;
+    private boolean wasTaken;                            // since the cycle began
+    private boolean isStopped;
+    private boolean isToUnwind;
+
+    Loan(final Member member) {
+        this.member = member;
+        standIn.add(this);
+    }
+
+    public StandIn standIn() {
+        return standIn;
+    }
+
+    /** Joins the other members of a loop. Call it before the first cycle. */
+    public void share(final StandIn ofLoop) {
+        standIn = ofLoop;
+        isShared = true;
+        ofLoop.add(this);
+    }
+
+    void onCycle() {
+        wasTaken = false;
+        standIn.onCycle(this);
+        if (!isShared) {
+            standIn.onTurn();
+        }
+    }
+
+    @SuppressWarnings("EnumOrdinal")
+    void begin(final Call call) {
+        standIn.lend(call.ordinal() + 1);
+    }
+
+    void end() {
+        standIn.reclaim();
+        if (isToUnwind) {
+            isToUnwind = false;
+            throw new Stopped();
+        }
+    }
+
+    /** Takes the member back from a call that will never return, so that it can be closed. */
+    public void endForGood() {
+        standIn.reclaim();
+    }
+
+    /** Makes a call that is too rare for its lambda to matter. */
+    void during(final Call call, final Runnable code) {
+        begin(call);
+        try {
+            code.run();
+        } finally {
+            end();
+        }
+    }
+
+    /**
+     * Begins a batch of calls, which should end once it {@link #isOverdue}. Returns false if no
+     * thread watches the time, as in a simulation.
+     */
+    boolean beginBatch() {
+        return standIn.forgetTick();
+    }
+
+    boolean isOverdue() {
+        return standIn.hasTicked();
+    }
+
+    /** Whether the code that asks runs in place of the member's own thread. */
+    boolean isTaken() {
+        return isTaken;
+    }
+
+    boolean wasTaken() {
+        return wasTaken;
+    }
+
+    int standIn(final long turnNs) {
+        isTaken = true;
+        wasTaken = true;
+        try {
+            return member.runWhileLent(turnNs);
+        } catch (final Throwable reason) {
+            member.stopWhileLent(reason);
+            return 0;
+        } finally {
+            isTaken = false;
+        }
+    }
+
+    void abandon() {
+        member.stopWhileLent(null);
+    }
+
+    /** Any thread: runs {@code action} with the member if it is lent; else returns null. */
+    public <T> T duringCall(final Supplier<T> action) {
+        return standIn.duringCall(action);
+    }
+
+    /** Returns a future that ends like {@code source}, but never on the stand-in's thread. */
+    @SuppressWarnings("FutureReturnValueIgnored")
+    <T> CompletableFuture<T> onOwnThread(final CompletableFuture<T> source) {
+        final CompletableFuture<T> result = new CompletableFuture<>();
+        source.whenComplete((value, failure) -> {
+            final Runnable completion = failure == null ? () -> result.complete(value)
+                    : () -> result.completeExceptionally(failure);
+            if (standIn.isCurrentThread() && !isStopped) {
+                completions.add(completion);
+            } else {
+                completion.run();
+            }
+        });
+        return result;
+    }
+
+    /** Completes the futures whose work has ended during a call; returns how many. */
+    int completeFutures() {
+        int count = 0;
+        for (; !completions.isEmpty(); count++) {
+            completions.remove().run();
+        }
+        return count;
+    }
+
+    /** Ends the stand-in's work for this member, and the cycle of a call that is under way. */
+    void onStopped() {
+        isStopped = true;
+        isToUnwind = standIn.isCallOf(this);
+        standIn.remove(this);
+    }
+
+    /**
+     * Says for how long and where the member waits. Only for a thread that has taken it.
+     *
+     * @param turnNs how long the loop's turn has lasted at least
+     */
+    public String describeCall(final long turnNs) {
+        return "has waited " + TimeUnit.NANOSECONDS.toMillis(Math.max(turnNs, standIn.lateNs()))
+                + " ms for " + (standIn.isCallOf(this) ? "its" : "another shard's")
+                + " state machine, which is in " + Call.values()[standIn.takenCall() - 1].words
+                + Stream.of(standIn.loop().getStackTrace()).filter(Loan::isOfUser).findFirst()
+                        .map(frame -> ", at " + frame).orElse("");
+    }
+
+    private static boolean isOfUser(final StackTraceElement frame) {
+        return Stream.of("java.", "jdk.", "sun.", "io.quorate.node.engine.Loan",
+                "io.quorate.node.engine.StandIn").noneMatch(frame.getClassName()::startsWith);
+    }
+}

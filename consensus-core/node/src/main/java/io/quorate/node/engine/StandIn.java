@@ -1,0 +1,285 @@
+package io.quorate.node.engine;
+
+import io.quorate.Internal;
+import io.quorate.ThreadJoiner;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
+
+/**
+ * The second thread of a loop that runs one member, or some shards. The loop <i>lends</i> its
+ * members during each call of users' code. If its turn is late, this thread takes them, runs the
+ * part of a cycle that needs no state machine, and gives them back.
+ * <pre>
+ *   HELD ──lend──► a call ──take──► TAKEN
+ *        ◄─reclaim─       ◄─give back─
+ * </pre>
+ * A call costs the loop one ordered store and one compare-and-set, which also publish what each
+ * thread has written. The thread ticks four times in a heartbeat, and each tick ends the loop's
+ * batch of calls, so the loop need not read the clock. It sleeps while there are no calls.
+ */
+@Internal
+public final class StandIn {
+    private static final int HELD = 0;
+    private static final int TAKEN = -1;
+    private static final int TICKS_PER_HEARTBEAT = 4;
+    private static final long TICK_NS_MIN = TimeUnit.MILLISECONDS.toNanos(2);
+    private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
+    private static final long DOZE_NS = TimeUnit.SECONDS.toNanos(1);
+    /** How long closing waits for a call, before it leaves the rest to that call's thread. */
+    private static final long HUNG_NS = TimeUnit.SECONDS.toNanos(5);
+
+    private final AtomicInteger state = new AtomicInteger(HELD);
+    private final AtomicLong turns = new AtomicLong();
+    private final List<Loan> members = new CopyOnWriteArrayList<>();
+    private final IntSupplier receive;
+    private final Runnable flush;
+    private Loan caller;                                 // whose cycle the loop runs
+    private Thread loop;
+    private int takenCall;
+    private boolean mayTake;
+    private long tickNs;
+    private volatile Thread thread;                      // null if nobody ticks
+    private volatile boolean isAwake;
+    private volatile boolean isWanted;                   // the loop waits for its members
+    private volatile boolean hasTicked;
+    private volatile long lateNs;
+
+    /** Creates the stand-in of one member, whose cycles are the loop's turns. */
+    StandIn() {
+        this(() -> 0, () -> {});
+    }
+
+    /** Creates one for members that share a transport, which these two read and flush. */
+    public StandIn(final IntSupplier receive, final Runnable flush) {
+        this.receive = receive;
+        this.flush = flush;
+    }
+
+    /**
+     * Gives it a thread, which starts with the first call and ends with the last member.
+     *
+     * @param isTaking false if some part must stay on one thread; it then only ticks
+     */
+    public void useThread(final String name, final long heartbeatNs, final boolean isTaking) {
+        mayTake = isTaking;
+        tickNs = Math.max(TICK_NS_MIN, heartbeatNs / TICKS_PER_HEARTBEAT);
+        thread = new Thread(this::run, name + "-stand-in");
+        thread.setDaemon(true);
+    }
+
+    void add(final Loan member) {
+        members.add(member);
+    }
+
+    void remove(final Loan member) {
+        members.remove(member);
+        LockSupport.unpark(thread);
+    }
+
+    // ---- the loop's thread ----------------------------------------------------------------------
+
+    /** Begins a turn, in which the loop serves each of its members. */
+    public void onTurn() {
+        turns.setRelease(turns.getPlain() + 1);
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    void onCycle(final Loan member) {
+        if (caller != member || loop != Thread.currentThread()) {
+            caller = member;
+            loop = Thread.currentThread();
+        }
+    }
+
+    void lend(final int call) {
+        state.setRelease(call);
+        if (!isAwake) {
+            wake();
+        }
+    }
+
+    private void wake() {
+        isAwake = true;
+        if (thread != null && thread.getState() == Thread.State.NEW) {
+            thread.start();
+        } else {
+            LockSupport.unpark(thread);
+        }
+    }
+
+    /** Waits for one cycle of another thread at most. */
+    void reclaim() {
+        if (!tryReclaim()) {
+            isWanted = true;
+            while (!tryReclaim()) {
+                Thread.yield();
+            }
+            isWanted = false;
+        }
+    }
+
+    private boolean tryReclaim() {
+        final int call = state.getOpaque();
+        return call != TAKEN && state.compareAndSet(call, HELD);
+    }
+
+    boolean hasTicked() {
+        return hasTicked;
+    }
+
+    /** Returns whether there will be another. */
+    boolean forgetTick() {
+        if (hasTicked) {
+            hasTicked = false;
+        }
+        return thread != null;
+    }
+
+    // ---- the second thread ----------------------------------------------------------------------
+
+    private void run() {
+        long seenTurn = -1;
+        long seenNs = 0;
+        long nextTickNs = System.nanoTime();
+        long dozeNs = nextTickNs + DOZE_NS;
+        while (!members.isEmpty()) {
+            final long nowNs = System.nanoTime();
+            if (nowNs - nextTickNs >= 0) {
+                nextTickNs = nowNs + tickNs;
+                hasTicked = true;
+            }
+            if (turns.get() != seenTurn) {
+                seenTurn = turns.get();
+                seenNs = nowNs;
+            }
+            lateNs = isLent() ? nowNs - seenNs : 0;
+            Thread.interrupted();                        // which would close a file of the log
+            if (mayTake && lateNs >= tickNs) {
+                LockSupport.parkNanos(standIn(lateNs) > 0 ? 0 : PAUSE_NS);
+            } else if (nowNs - dozeNs >= 0) {
+                doze();
+                dozeNs = System.nanoTime() + DOZE_NS;
+            } else {
+                LockSupport.parkNanos(nextTickNs - nowNs);
+            }
+        }
+    }
+
+    /** A call that has just missed the request to wake this thread is seen after the tick. */
+    private void doze() {
+        isAwake = false;
+        LockSupport.parkNanos(tickNs);
+        while (!isAwake && !isLent() && !members.isEmpty() && !Thread.interrupted()) {
+            LockSupport.park();
+        }
+        isAwake = true;
+    }
+
+    /**
+     * Runs one cycle of each member if they are lent; returns the work done. A simulation calls
+     * this in place of the thread.
+     *
+     * @param turnNs how long the loop's turn has lasted
+     */
+    public int standIn(final long turnNs) {
+        if (isWanted || !tryTake()) {
+            return 0;
+        }
+        try {
+            int work = receive.getAsInt();
+            for (final Loan member : members) {
+                work += member.standIn(turnNs);
+            }
+            flush.run();
+            return work;
+        } finally {
+            state.set(takenCall);
+        }
+    }
+
+    private boolean tryTake() {
+        final int call = state.get();
+        if (call <= HELD || !state.compareAndSet(call, TAKEN)) {
+            return false;
+        }
+        takenCall = call;
+        return true;
+    }
+
+    // ---- any thread -----------------------------------------------------------------------------
+
+    /** Runs {@code action} with the members if the loop is in a call; else returns null. */
+    <T> T duringCall(final Supplier<T> action) {
+        while (!tryTake()) {
+            if (!isLent()) {
+                return null;
+            }
+            Thread.yield();
+        }
+        try {
+            return action.get();
+        } finally {
+            state.set(takenCall);
+        }
+    }
+
+    public boolean isLent() {
+        return state.get() != HELD;
+    }
+
+    /** Whether the call is that member's. Only for a thread that has the members. */
+    @SuppressWarnings("ReferenceEquality")
+    boolean isCallOf(final Loan member) {
+        return isLent() && caller == member;
+    }
+
+    /** How long the loop's turn has lasted, if it is in a call; else 0. */
+    public long lateNs() {
+        return isLent() ? lateNs : 0;
+    }
+
+    public boolean mayTake() {
+        return mayTake;
+    }
+
+    @SuppressWarnings("ReferenceEquality")
+    boolean isCurrentThread() {
+        return Thread.currentThread() == thread;
+    }
+
+    /** The loop's thread. Read it only after {@link #isLent}. */
+    Thread loop() {
+        return loop;
+    }
+
+    /** The kind of the call. Only for a thread that has taken the members. */
+    int takenCall() {
+        return takenCall;
+    }
+
+    /**
+     * Waits until a loop that was told to end has ended. If it hangs in a call, this stops its
+     * members and returns. Their files stay open until the call returns, as it may be reading them.
+     *
+     * @return false if the loop is in {@link System#exit}, so that it will never close them
+     */
+    public boolean awaitEnd(final Thread ending) {
+        final long beganNs = System.nanoTime();
+        return ThreadJoiner.awaitEndOrExit(ending,
+                () -> System.nanoTime() - beganNs > HUNG_NS && lateNs() > HUNG_NS && abandon());
+    }
+
+    /** Stops the members if the loop is in a call; returns whether it is. */
+    boolean abandon() {
+        return duringCall(() -> {
+            members.forEach(Loan::abandon);
+            return true;
+        }) != null;
+    }
+}
