@@ -16,8 +16,10 @@ import java.util.function.BiConsumer;
 import jobs.JobTable.Row;
 import jobs.Jobs.Count;
 import jobs.Jobs.Done;
+import jobs.Jobs.IndexTexts;
 import jobs.Jobs.Lease;
 import jobs.Jobs.Put;
+import jobs.Jobs.Search;
 import jobs.Jobs.Take;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -39,6 +41,7 @@ final class JobQueue extends TypedStateMachine
 
     private final JobTable table;
     private Timers timers;
+    private boolean isIndexDue;                          // no reply depends on the index
 
     JobQueue(Path database) {
         super(Codec.records());
@@ -46,7 +49,9 @@ final class JobQueue extends TypedStateMachine
         onCommand(Put.class, this::apply);
         onCommand(Take.class, this::apply);
         onCommand(Done.class, this::apply);
+        onCommand(IndexTexts.class, this::apply);
         onQuery(Count.class, count -> table.count());
+        onQuery(Search.class, search -> table.countMatches(search.pattern()));
         onSnapshot(Snapshot.class, () -> new Snapshot(table.all()),
                 snapshot -> snapshot.jobs().forEach(table::insert));
     }
@@ -82,6 +87,12 @@ final class JobQueue extends TypedStateMachine
         return null;
     }
 
+    /** H2 commits when it makes an index, so that must wait for the checkpoint. */
+    private Void apply(IndexTexts command) {
+        isIndexDue = true;
+        return null;
+    }
+
     @Override
     public void useTimers(Timers timers) {
         this.timers = timers;
@@ -107,6 +118,10 @@ final class JobQueue extends TypedStateMachine
     public void onCheckpoint(long index, NodeState state) {
         byte[] head = state.writeChanges(table.nodeRecords);
         table.commit(head);
+        if (isIndexDue) {
+            isIndexDue = false;
+            table.indexTexts();
+        }
     }
 
     @Override

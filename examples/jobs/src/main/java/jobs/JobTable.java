@@ -84,6 +84,16 @@ final class JobTable {
         return select("select count(*) from jobs", row -> row.getLong(1)).get(0);
     }
 
+    long countMatches(String pattern) {
+        return select("select count(*) from jobs where regexp_like(text, ?)",
+                row -> row.getLong(1), pattern).get(0);
+    }
+
+    /** Commits too, as every change of H2's schema does. */
+    void indexTexts() {
+        update("create index if not exists texts on jobs (text)");
+    }
+
     void clear() {
         update("delete from jobs");
         update("delete from node");
@@ -117,19 +127,24 @@ final class JobTable {
         return new Row(row.getLong("id"), row.getString("text"), row.getLong("token"));
     }
 
+    private PreparedStatement prepare(String sql, Object... values) throws SQLException {
+        PreparedStatement statement = connection.prepareStatement(sql);
+        for (int i = 0; i < values.length; i++) {
+            statement.setObject(i + 1, values[i]);
+        }
+        return statement;
+    }
+
     private int update(String sql, Object... values) {
-        try (PreparedStatement statement = connection.prepareStatement(sql)) {
-            for (int i = 0; i < values.length; i++) {
-                statement.setObject(i + 1, values[i]);
-            }
+        try (PreparedStatement statement = prepare(sql, values)) {
             return statement.executeUpdate();
         } catch (SQLException e) {
             throw new IllegalStateException(sql, e);     // stops this member; the others go on
         }
     }
 
-    private <T> List<T> select(String sql, Reader<T> reader) {
-        try (PreparedStatement statement = connection.prepareStatement(sql);
+    private <T> List<T> select(String sql, Reader<T> reader, Object... values) {
+        try (PreparedStatement statement = prepare(sql, values);
                 ResultSet rows = statement.executeQuery()) {
             List<T> found = new ArrayList<>();
             while (rows.next()) {

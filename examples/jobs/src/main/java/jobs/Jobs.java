@@ -18,6 +18,12 @@ final class Jobs {
     /** How many jobs are not done. */
     record Count() implements Query<Long> {}
 
+    /** Indexes the jobs' texts. With many jobs that takes seconds, and costs no election. */
+    record IndexTexts() implements Command<Void> {}
+
+    /** How many jobs have a text that matches a regular expression. It reads them all. */
+    record Search(String pattern) implements Query<Long> {}
+
     /** A job in a worker's hands. Each lease has a higher token than all before it. */
     record Lease(long job, String text, long token) {}
 

@@ -7,9 +7,15 @@ import io.quorate.typed.TypedClient;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import jobs.Jobs.Count;
 import jobs.Jobs.Done;
+import jobs.Jobs.IndexTexts;
 import jobs.Jobs.Lease;
 import jobs.Jobs.Put;
+import jobs.Jobs.Search;
 import jobs.Jobs.Take;
 
 /**
@@ -17,6 +23,8 @@ import jobs.Jobs.Take;
  * <pre>
  *   java -jar target/jobs.jar member ID   ADDRESS...     runs until it is stopped
  *   java -jar target/jobs.jar put    TEXT ADDRESS...
+ *   java -jar target/jobs.jar fill   N    ADDRESS...     puts N jobs, and then indexes all
+ *   java -jar target/jobs.jar search REGEX ADDRESS...
  *   java -jar target/jobs.jar work   NAME ADDRESS...     ends when no job is free
  * </pre>
  */
@@ -24,8 +32,9 @@ public final class Main {
     private static final long LEASE_MS = 30_000;
 
     public static void main(String[] args) {
-        if (args.length < 3 || !args[0].matches("member|put|work")) {
-            System.err.println("usage: jobs.jar (member ID | put TEXT | work NAME) ADDRESS...");
+        if (args.length < 3 || !args[0].matches("member|put|fill|search|work")) {
+            System.err.println("usage: jobs.jar (member ID | put TEXT | fill N | search REGEX"
+                    + " | work NAME) ADDRESS...");
             System.exit(2);
         }
         ClusterConfig cluster = ClusterConfig.of(5, Arrays.copyOfRange(args, 2, args.length));
@@ -34,12 +43,24 @@ public final class Main {
             return;
         }
         try (TypedClient client = TypedClient.connect(cluster, Codec.records())) {
-            if (args[0].equals("put")) {
-                System.out.println("job " + client.submit(new Put(args[1])).join());
-            } else {
-                work(client, args[1]);
+            switch (args[0]) {
+                case "put" -> System.out.println("job " + client.submit(new Put(args[1])).join());
+                case "fill" -> fill(client, Integer.parseInt(args[1]));
+                case "search" -> System.out.println(client.read(new Search(args[1])).join());
+                default -> work(client, args[1]);
             }
         }
+    }
+
+    private static void fill(TypedClient client, int jobs) {
+        for (int from = 0; from < jobs; from += 1_000) {
+            IntStream.range(from, Math.min(jobs, from + 1_000))
+                    .mapToObj(job -> client.submit(new Put("job " + UUID.randomUUID()))).toList()
+                    .forEach(CompletableFuture::join);
+            System.out.print(Math.min(jobs, from + 1_000) + " jobs\r");
+        }
+        client.submit(new IndexTexts()).join();
+        System.out.println(client.read(new Count()).join() + " jobs are indexed");
     }
 
     private static void runMember(ClusterConfig cluster, int id) {

@@ -19,8 +19,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import jobs.Jobs.Count;
 import jobs.Jobs.Done;
+import jobs.Jobs.IndexTexts;
 import jobs.Jobs.Lease;
 import jobs.Jobs.Put;
+import jobs.Jobs.Search;
 import jobs.Jobs.Take;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -53,6 +55,18 @@ class JobQueueTest {
                 () -> client.submit(new Done(late)).join()).getCause());
         client.submit(new Done(next.get())).join();
         assertEquals(0, client.read(new Count()).join());
+    }
+
+    @Test
+    void textsAreSearchedWithAndWithoutTheirIndex() {
+        TypedClient client = cluster.client(Codec.records());
+        client.submit(new Put("send the invoice")).join();
+        assertEquals(1, client.read(new Search("inv.*e")).join());
+
+        client.submit(new IndexTexts()).join();
+        client.submit(new Put("pay the invoice")).join();
+
+        assertEquals(1, client.read(new Search("^pay")).join());
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
@@ -81,6 +82,28 @@ class AdmissionControlTest {
             cluster.runUntil(() -> client.answers().size() == 3);
             assertServes(cluster, client);
             assertTripped(cluster.countersOf(leader), Breaker.UNCOMMITTED);
+        }
+    }
+
+    @Test
+    void commandsThatWouldWaitForMoreThanTwoSecondsAreRefused() {
+        final InlineCluster[] self = new InlineCluster[1];
+        try (InlineCluster slow = InlineCluster.limited(1, id -> (index, command, at, length,
+                reply) -> {
+            self[0].pass(101 * InlineCluster.MS);
+            return 0;
+        }, AdmissionLimits.usual())) {
+            self[0] = slow;
+            final Client client = new Client(slow.lead(), 64);
+            IntStream.range(0, 8).forEach(i -> client.submit(i, "x"));
+            slow.runUntil(() -> client.answers().size() == 8);
+
+            IntStream.range(0, 20).forEach(i -> client.submit(i, "x"));
+            slow.runUntil(() -> client.answers().size() == 28);
+
+            assertEquals(List.of("19 OVERLOADED breaker.backlog: the commands that wait would take"
+                    + " more than 2 s to execute"),
+                    client.answers().stream().filter(said -> !said.contains("COMMITTED")).toList());
         }
     }
 

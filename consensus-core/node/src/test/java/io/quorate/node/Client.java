@@ -11,7 +11,11 @@ final class Client {
     final List<String> answers = new ArrayList<>();
 
     Client(final NodeAgent node, final int window) {
-        submitter = node.submitter(window);
+        this(node.submitter(window));
+    }
+
+    Client(final Submitter submitter) {
+        this.submitter = submitter;
     }
 
     Outcome submit(final long correlationId, final String command) {

@@ -15,6 +15,7 @@ import io.quorate.node.NodeConfigBuilder;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.RaftNode;
 import io.quorate.node.ReadLevel;
+import io.quorate.port.ForwardingStateMachine;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.Role;
 import java.lang.management.BufferPoolMXBean;
@@ -27,6 +28,8 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
+import org.agrona.DirectBuffer;
+import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,6 +55,33 @@ class ShardedNodeTest {
 
         Await.until("each member leads 4 of 12 shards",
                 () -> nodes.stream().allMatch(node -> node.led() == SHARDS / 3));
+    }
+
+    @Test
+    void aShardThatHangsSilencesNoOtherOnItsThreadAndAllOfThemGiveWay() {
+        final CompletableFuture<Void> mayReturn = new CompletableFuture<>();
+        final ShardedNode hung = ShardedNode.launch(config(1, SHARDS),
+                shard -> new ForwardingStateMachine(new KeyValueMachine()) {
+                    @Override
+                    public int apply(final long index, final DirectBuffer command, final int offset,
+                            final int length, final MutableDirectBuffer reply) {
+                        mayReturn.join();
+                        return super.apply(index, command, offset, length, reply);
+                    }
+                }, 1);
+        open.add(() -> mayReturn.complete(null));
+        open.add(hung);
+        launch(2);
+        launch(3);
+        Await.until("member 1 is ready, and leads", () -> hung.isReady() && hung.led() > 0);
+        final ShardedClient client = connect();
+
+        CompletableFuture.allOf(IntStream.range(0, 100).mapToObj(i ->
+                client.submit(("key-" + i).getBytes(UTF_8), KeyValue.put("key-" + i, "" + i)))
+                .toArray(CompletableFuture<?>[]::new)).join();
+
+        Await.until("member 1 follows in all shards", () -> !hung.isReady()
+                && hung.shards().stream().allMatch(group -> group.leaderId() > 1));
     }
 
     @Test

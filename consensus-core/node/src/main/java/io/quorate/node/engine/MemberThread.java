@@ -91,9 +91,9 @@ public final class MemberThread implements WaitGuard {
             hasWarned = true;
             System.getLogger("io.quorate.node").log(System.Logger.Level.WARNING, "member " + id()
                     + " of " + group + " waits for its own cluster in a state machine or a"
-                    + " callback, and cannot answer anyone while it waits. If the majority needs"
-                    + " this member, the cluster stalls until the call times out; use thenAccept"
-                    + " instead of waiting");
+                    + " callback, and cannot answer anyone while it waits. If the leader or the"
+                    + " majority waits too, the cluster stalls until the call times out; use"
+                    + " thenAccept instead of waiting");
         }
     }
 

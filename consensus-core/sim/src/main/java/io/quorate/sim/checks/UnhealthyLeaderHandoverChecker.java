@@ -12,15 +12,19 @@ import io.quorate.sim.events.RuleViolation;
  * a call may try again sooner.
  */
 final class UnhealthyLeaderHandoverChecker {
+    private Health seen = Health.HEALTHY;
     private long counted;                                // hand-overs so far
     private long newestNs;                               // when the last began, by its own clock
 
     void afterCycle(final SimulatedNode node) {
         final long count = node.counters().get(NodeCounter.HAND_OVERS);
+        final Health before = seen;
+        seen = node.counters().health();
         if (count == counted) {
             return;
         }
-        final Health health = node.counters().health();
+        // A cycle that a slow call has interrupted is first seen after the stand-in's.
+        final Health health = seen == Health.HEALTHY && node.isInCall() ? before : seen;
         node.sim().note(Event.HAND_OVER, node, health.name(), 0);
         if (health == Health.HEALTHY && !node.raft().stall().forbidsLeading()) {
             throw new RuleViolation("health gate: node {} transfers leadership although it is"

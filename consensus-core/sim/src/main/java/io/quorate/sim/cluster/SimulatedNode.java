@@ -21,6 +21,7 @@ import io.quorate.sim.settings.RunParameters;
 import io.quorate.sim.settings.SeededRandom;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import org.agrona.LangUtil;
 import org.agrona.concurrent.AgentTerminationException;
 
 /**
@@ -44,7 +45,7 @@ public final class SimulatedNode {
     private long blockedUntilNs;                         // in one call of its state machine
     private NodeAgent inCall;                            // the process whose call is slow, if any
     private long callBeganNs;                            // by its own clock
-    private RuntimeException thrownInCall;               // by anything in the simulation
+    private Throwable thrownInCall;                      // by anything in the simulation
     private int lives;                                   // over all its disks
     private boolean isAway;                              // it starts only when an operator says so
     private boolean isGivenUp;                           // it refuses its directory for good
@@ -199,7 +200,7 @@ public final class SimulatedNode {
             while (agent == life && (sim.time.nowNs() < endNs || isPaused())) {
                 sim.time.next(Math.max(endNs, sim.time.nowNs() + RunParameters.MILLIS));
             }
-        } catch (final RuntimeException e) {
+        } catch (final RuntimeException | Error e) {     // which a query would only report
             thrownInCall = e;
         }
         if (agent != life || thrownInCall != null) {
@@ -269,7 +270,7 @@ public final class SimulatedNode {
             work = isInCall() ? standIn() : agent.doWork();
         } catch (final AgentTerminationException e) {
             if (thrownInCall != null) {
-                throw thrownInCall;
+                LangUtil.rethrowUnchecked(thrownInCall);
             } else if (agent == running) {
                 onStopped(SimulatedCrash.reasonOf(e));
             }
