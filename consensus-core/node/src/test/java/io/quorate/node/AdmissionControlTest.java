@@ -90,7 +90,7 @@ class AdmissionControlTest {
         final InlineCluster[] self = new InlineCluster[1];
         try (InlineCluster slow = InlineCluster.limited(1, id -> (index, command, at, length,
                 reply) -> {
-            self[0].pass(101 * InlineCluster.MS);
+            self[0].pass(100 * InlineCluster.MS);
             return 0;
         }, AdmissionLimits.usual())) {
             self[0] = slow;
@@ -98,11 +98,11 @@ class AdmissionControlTest {
             IntStream.range(0, 8).forEach(i -> client.submit(i, "x"));
             slow.runUntil(() -> client.answers().size() == 8);
 
-            IntStream.range(0, 20).forEach(i -> client.submit(i, "x"));
-            slow.runUntil(() -> client.answers().size() == 28);
+            IntStream.range(0, 30).forEach(i -> client.submit(i, "x"));
+            slow.runUntil(() -> client.answers().size() == 38);
 
-            assertEquals(List.of("19 OVERLOADED breaker.backlog: the commands that wait would take"
-                    + " more than 2 s to execute"),
+            assertEquals(IntStream.range(19, 30).mapToObj(i -> i + " OVERLOADED breaker.backlog: the"
+                    + " commands that wait would take more than 2 s to execute").toList(),
                     client.answers().stream().filter(said -> !said.contains("COMMITTED")).toList());
         }
     }
