@@ -140,6 +140,10 @@ public final class SimulatedNode {
 
     /** Stops the process cleanly: all that it wrote is durable. */
     public void stop() {
+        if (isInCall() && crashPoints.isInCycle) {       // its stand-in is paused, and holds it
+            crash(false);
+            return;
+        }
         agent.loan().endForGood();
         agent.onClose();
         disk.closed();
@@ -267,7 +271,7 @@ public final class SimulatedNode {
         crashPoints.isInCycle = true;
         final int work;
         try {
-            work = isInCall() ? standIn() : agent.doWork();
+            work = isInCall() ? standIn(running) : running.doWork();
         } catch (final AgentTerminationException e) {
             if (thrownInCall != null) {
                 LangUtil.rethrowUnchecked(thrownInCall);
@@ -282,10 +286,10 @@ public final class SimulatedNode {
         return work;
     }
 
-    private int standIn() {
-        final int work = agent.loan().standIn().standIn(Math.max(1, cycleBeganNs - callBeganNs));
-        if (agent.failure() != null) {
-            throw new AgentTerminationException(agent.failure());
+    private int standIn(final NodeAgent running) {
+        final int work = running.loan().standIn().standIn(Math.max(1, cycleBeganNs - callBeganNs));
+        if (running.failure() != null) {
+            throw new AgentTerminationException(running.failure());
         }
         return work;
     }
