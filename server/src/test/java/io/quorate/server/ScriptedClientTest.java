@@ -93,7 +93,8 @@ class ScriptedClientTest {
         final JsonNode status = client("status --json").json();
         final JsonNode member = status.at("/members/0");
 
-        assertEquals(List.of("ok", "shards", "members", "requiredCutsOffNobody"), fields(status));
+        assertEquals(List.of("ok", "shards", "members", "requiredCutsOffNobody", "tcpPorts"),
+                fields(status));
         assertEquals(List.of("shard", "health", "leader", "mostComplete", "recover"),
                 fields(status.at("/shards/0")));
         assertEquals(List.of("id", "address", "up", "version", "security", "shards"),

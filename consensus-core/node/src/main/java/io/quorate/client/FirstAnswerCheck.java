@@ -12,8 +12,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Keeps a new client from trusting a lone member of another cluster, which may even lead itself.
  * The first request to a member follows a request for its members, so that costs no round trip. If
- * they lack most of those that the client was given, it is <i>in doubt</i>: it sends and believes
- * nothing until most members agree on a cluster, or a response timeout has passed.
+ * they lack most of those that the client was given, it is <i>in doubt</i>: it asks all the
+ * others, and sends and believes nothing else. The doubt ends when one of them has a better list,
+ * when most agree on a cluster, or after a short wait, as the client's file may just be old.
  */
 final class FirstAnswerCheck {
     static final long CORRELATION = Long.MIN_VALUE + 4;
@@ -40,10 +41,16 @@ final class FirstAnswerCheck {
         if (isOver || isInDoubt) {
             return isOver;
         }
-        if (!asked.contains(member) && transport.send(member, request, NOTHING, 0, 0)) {
+        return ask(member) && isRepeatable;
+    }
+
+    /** Asks that member unless it was asked; returns false if that is not possible yet. */
+    boolean ask(final int member) {
+        if (!asked.contains(member) && transport.connect(member)
+                && transport.send(member, request, NOTHING, 0, 0)) {
             asked.add(member);
         }
-        return isRepeatable && asked.contains(member);
+        return asked.contains(member);
     }
 
     /** Lets a member be asked again, as its answer may be lost. */
@@ -51,16 +58,22 @@ final class FirstAnswerCheck {
         asked.remove(member);
     }
 
-    /** Looks at each reply; returns whether it has begun the doubt. */
-    boolean beginsDoubt(final ClientReply reply, final long nowNs) {
-        if (isOver || isInDoubt) {
+    /** Looks at each reply of any cluster; returns whether that one is to replace the doubted. */
+    boolean onReply(final ClientReply reply, final long nowNs) {
+        if (isOver) {
             return false;
         }
-        isInDoubt = reply.correlation() == CORRELATION && reply.outcome() == Outcome.ANSWERED.code()
-                && lacksMostMembers(MemberListPoller.configurationIn(reply));
-        isOver = !isInDoubt;
-        untilNs = nowNs + settings.responseNs();
-        return isInDoubt;
+        final boolean hasList =
+                reply.correlation() == CORRELATION && reply.outcome() == Outcome.ANSWERED.code();
+        final boolean isPoor = hasList && lacksMostMembers(MemberListPoller.configurationIn(reply));
+        if (isInDoubt) {
+            untilNs = hasList && !isPoor ? nowNs : untilNs;
+            return hasList && !isPoor;
+        }
+        isInDoubt = isPoor;
+        isOver = !isPoor;
+        untilNs = nowNs + Math.min(settings.responseNs() / 2, settings.callNs() / 3);
+        return false;
     }
 
     private boolean lacksMostMembers(final Configuration its) {

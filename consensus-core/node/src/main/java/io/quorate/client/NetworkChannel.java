@@ -97,8 +97,11 @@ final class NetworkChannel implements Channel {
         handler = replyHandler;
         final int work = transport.poll(onFrame, LIMIT) + links.poll(onLost);
         noticeBreaks();
-        if (check.isInDoubt() && check.endsDoubt(isOfMostMembers(cluster), members.nowNs)) {
-            members.all.forEach(member -> member.hasLostRequests = true);
+        if (check.isInDoubt()) {
+            members.all.forEach(member -> check.ask(member.id));
+            if (check.endsDoubt(isOfMostMembers(cluster), members.nowNs)) {
+                members.all.forEach(member -> member.hasLostRequests = true);
+            }
         }
         poller.onUnlisted(transport.unlistedMember());
         followMembers();
@@ -159,7 +162,14 @@ final class NetworkChannel implements Channel {
         final KnownMember known = members.find(replies.from());
         // A member that has left, or that answers in another's place, has no row to keep.
         final KnownMember sender = known != null ? known : new KnownMember(replies.from(), "", "");
-        if (!replies.isSound() || !isOwn(sender)) {
+        if (!replies.isSound() || !replies.has(replies.first())) {
+            return;
+        }
+        replies.read(replies.first(), 0, reply);
+        if (check.onReply(reply, members.nowNs) && replies.isIdentityCommitted()) {
+            adopt(replies.clusterIdentity());
+        }
+        if (!isOwn(sender)) {
             return;
         }
         onMessage(sender);
@@ -180,15 +190,19 @@ final class NetworkChannel implements Channel {
         if (cluster == 0) {
             cluster = sender.cluster;
         } else if (sender.cluster != cluster && leader == 0 && isOfMostMembers(sender.cluster)) {
-            cluster = sender.cluster;
-            poller.onOtherCluster();
-            for (final KnownMember member : members.all) {
-                member.hasTurnedAway = false;
-                members.onAlive(member.id);
-            }
+            adopt(sender.cluster);
         }
         sender.hasTurnedAway = sender.cluster != cluster;
         return !sender.hasTurnedAway;
+    }
+
+    private void adopt(final long identity) {
+        cluster = identity;
+        poller.onOtherCluster();
+        for (final KnownMember member : members.all) {
+            member.hasTurnedAway = false;
+            members.onAlive(member.id);
+        }
     }
 
     private boolean isOfMostMembers(final long identity) {
@@ -212,9 +226,6 @@ final class NetworkChannel implements Channel {
     }
 
     private void onReply(final KnownMember sender) {
-        if (check.beginsDoubt(reply, members.nowNs)) {
-            members.all.forEach(poller::askNow);
-        }
         if (check.isInDoubt() || reply.correlation() == FirstAnswerCheck.CORRELATION) {
             return;
         }

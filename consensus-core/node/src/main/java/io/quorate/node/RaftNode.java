@@ -27,7 +27,8 @@ import org.agrona.ErrorHandler;
  *
  * <p>The thread that runs the node also calls its state machine and completes its futures. If that
  * thread waits for a call that needs this member, the wait throws an {@link IllegalStateException}.
- * During a slow call of the state machine, a second thread keeps the member in its cluster.
+ * During a slow call of the state machine, a second thread keeps the member in its cluster. The
+ * futures of this class then complete only after that call.
  */
 public final class RaftNode implements AutoCloseable {
     private static final long HURRIED_TRANSFER_NS = 500_000_000;

@@ -80,11 +80,15 @@ class ForeignClusterTest {
 
     /** Member 1 answers the client's first question with a list that has only itself. */
     private void leadsAlone() {
-        final DirectBuffer list = Configuration.ofVoters(List.of(1)).encode();
+        lists(1, OTHER, List.of(1));
+    }
+
+    private void lists(final int member, final long identity, final List<Integer> voters) {
+        final DirectBuffer list = Configuration.ofVoters(voters).encode();
         final UnsafeBuffer body = new UnsafeBuffer(new byte[ClientReplies.lengthOf(list.capacity())]);
         ClientReplies.write(body, 0, Outcome.ANSWERED.code(), 1, FirstAnswerCheck.CORRELATION, 1,
                 list, list.capacity());
-        deliver(1, OTHER, true, body);
+        deliver(member, identity, true, body);
     }
 
     private void deliver(final int member, final long identity, final boolean isCommitted,
@@ -136,14 +140,13 @@ class ForeignClusterTest {
     }
 
     @Test
-    void aLoneMemberThatLeadsItselfIsNotBelievedAndGivesWayToMostMembers() {
+    void aLoneMemberThatLeadsItselfIsNotBelievedAndGivesWayToOneThatListsTheOthers() {
         asks();
         leadsAlone();
         answers(1, OTHER, true, 1);
         assertFalse(channel.send(1, ClientRequest.allocated(), NOTHING, 0, 0));
 
-        answers(2, OWN, true, 3);
-        answers(3, OWN, true, 3);
+        lists(2, OWN, List.of(1, 2, 3));
 
         assertEquals(OWN, asks());
         assertEquals(List.of(), heard);
@@ -155,7 +158,7 @@ class ForeignClusterTest {
         asks();
         leadsAlone();
 
-        channel.members.nowNs += TimeUnit.MINUTES.toNanos(1);
+        channel.members.nowNs += TimeUnit.MILLISECONDS.toNanos(500);
         channel.poll(reply -> {});
 
         assertEquals(OTHER, asks());

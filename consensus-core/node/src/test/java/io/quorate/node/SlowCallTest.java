@@ -164,6 +164,17 @@ class SlowCallTest {
     }
 
     @Test
+    void theQueriesBehindALongOneAreLeftToTheNextLeader() {
+        inCallOf(leader, () -> {
+            query();
+            send(5, ClientRequest.READ, ReadLevel.LOCAL.code(), 43);
+        }, () -> run(LONG_NS));
+
+        runUntil(() -> heard.size() == 2);
+        assertEquals(List.of("5: 42 ANSWERED", "5: 43 BACK_PRESSURED"), heard);
+    }
+
+    @Test
     void aStuckLeaderStepsDownIfItMayHandOverToNobody() {
         final CompletableFuture<ChangeAnswer> change = leader.change(leader.membership().change()
                 .priority(cluster.id(leader) % 3 + 1, 0).priority((cluster.id(leader) + 1) % 3 + 1, 0));

@@ -30,8 +30,10 @@ import org.agrona.MutableDirectBuffer;
  *                      onLeadingEnded
  *   last               close                   free what it holds
  * </pre>
- * The thread that launches the node makes the first calls, the node's thread the others. A call
- * may be slow: it delays the calls behind it, but no heartbeat (see {@link Lendable}). No call may
+ * The thread that launches the node makes the first calls, the node's thread the others.
+ * Commands, queries, timers, checkpoints, snapshots and listeners may be slow: that delays the
+ * calls behind them, but no heartbeat (see {@link Lendable}). Methods that only describe a request
+ * or the state, such as {@code addedBytes} and {@code waitOf}, must be quick. No call may
  * wait for a client or for the node: the thread that would answer is the one that waits. A wait
  * that needs this member throws an {@link IllegalStateException}.
  */

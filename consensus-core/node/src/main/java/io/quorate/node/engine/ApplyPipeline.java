@@ -206,7 +206,7 @@ final class ApplyPipeline {
                 if (leadingTerm == 0 && appliedTerm == raft.term()) {
                     leadingTerm = raft.term();
                     leaderId = UNKNOWN;
-                    loan.during(Loan.Call.LISTENER, () -> listener.onLeading(leadingTerm));
+                    loan.during(Loan.Call.LEADING, () -> listener.onLeading(leadingTerm));
                 }
             } else if (raft.leaderId() != leaderId || raft.term() != followedTerm) {
                 leaderId = raft.leaderId();

@@ -19,6 +19,7 @@ import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.Raft;
+import io.quorate.raft.Role;
 import io.quorate.raft.TransferOutcome;
 import io.quorate.session.SessionTable;
 import java.lang.invoke.VarHandle;
@@ -193,8 +194,7 @@ public final class DutyCycle implements Loan.Member {
         pipeline.reads.watch().checkForSuspend(nowNs);
         work += raft.onTime(nowNs);
         work += admin.runTasks(nowNs);
-        work += health.checkDuringCall(nowNs, apply.applier, turnNs,
-                ingress.hasRequests() || pipeline.reads.waiting() > 0);
+        work += checkHealthDuringCall(turnNs);
         peerAddresses.refresh(nowNs);
         work += raft.emit(transport);
         work += pipeline.expireRequests(nowNs);
@@ -209,6 +209,17 @@ public final class DutyCycle implements Loan.Member {
         }
         afterLentCycle.run();
         return work;
+    }
+
+    private int checkHealthDuringCall(final long turnNs) {
+        if (health.isStalled() && raft.role() != Role.LEADER) {
+            pipeline.reads.onAbandoned();
+        }
+        final boolean isAwaited = ingress.hasRequests() || pipeline.reads.waiting() > 0
+                || raft.commitIndex() > apply.applier.finishedIndex();
+        // Each successor would make that call too.
+        return health.checkDuringCall(nowNs, apply.applier, turnNs,
+                isAwaited && !loan.isIn(Loan.Call.LEADING));
     }
 
     @Override

@@ -81,15 +81,14 @@ final class HealthyLeaderPolicy {
     /**
      * Does the same during a slow call.
      *
-     * @param isAwaited whether requests wait for the end of the call
+     * @param isAwaited whether requests wait that another leader could serve sooner
      */
     int checkDuringCall(final long nowNs, final Applier applier, final long turnNs,
             final boolean isAwaited) {
         stuckNs = turnNs;
         final int work = judge(nowNs, applier.finishedIndex());
         final long wanted = Math.max(1, applier.appliedIndex());
-        final boolean isNeeded = isAwaited || raft.commitIndex() > applier.finishedIndex()
-                || turnNs > TIMEOUTS_UNNEEDED * electionNs;
+        final boolean isNeeded = isAwaited || turnNs > TIMEOUTS_UNNEEDED * electionNs;
         if (!isNeeded || !raft.execution().isAppliedElsewhere(wanted)) {
             needlessNs = nowNs;
         } else if (nowNs - needlessNs > retryNs + TIMEOUTS_TO_TRANSFER * electionNs) {

@@ -24,6 +24,7 @@ public final class Loan {
         CHECKPOINT("a checkpoint"),
         SNAPSHOT("a call that takes a snapshot"),
         RESTORE("a call that restores a snapshot"),
+        LEADING("onLeading"),
         LISTENER("a listener");
 
         private final String words;
@@ -130,6 +131,12 @@ public final class Loan {
     /** Whether the code that asks runs in place of the member's own thread. */
     boolean isTaken() {
         return isTaken;
+    }
+
+    /** Whether the loop is in a call of that kind. Only for the stand-in. */
+    @SuppressWarnings("EnumOrdinal")
+    boolean isIn(final Call call) {
+        return standIn.takenCall() == call.ordinal() + 1;
     }
 
     boolean wasTaken() {

@@ -78,7 +78,7 @@ final class PendingReads {
     private final ExpandableRingBuffer free;             // need no confirmation: their number is 0
     private final MessageConsumer onReleased = this::onReleased;
     private final MessageConsumer onRefused = refusing(Outcome.NOT_LEADER);
-    private final MessageConsumer onRestoring = refusing(Outcome.BACK_PRESSURED);
+    private final MessageConsumer onBusy = refusing(Outcome.BACK_PRESSURED);
     private final ExpandableArrayBuffer record = new ExpandableArrayBuffer();
     private final LongPollQueries held;
     private final ReadGate gate = new ReadGate();
@@ -92,6 +92,7 @@ final class PendingReads {
     private long repliedBytes;                           // since the current queue's turn began
     private boolean hasAnswered;                         // in that turn
     private boolean isInQuery;
+    private boolean areAbandoned;
     private long requester;                              // of the read that is being answered
     private long correlation;
 
@@ -207,6 +208,14 @@ final class PendingReads {
         return number <= gate.released();
     }
 
+    /**
+     * Makes the next cycle refuse the reads that need no confirmation. They have waited through a
+     * long call on a follower, so their clients have asked others, and they may be slow too.
+     */
+    void onAbandoned() {
+        areAbandoned = true;
+    }
+
     /** Returns the requester whose query the state machine is running, if any. */
     long runningFor() {
         return isInQuery ? requester : RequesterIds.NOBODY;
@@ -228,8 +237,9 @@ final class PendingReads {
         appliedIndex = applied;
         isWhole = isMachineWhole;
         final int refused = refuseOutdated();
-        if (!isWhole) {
-            return refused + free.consume(onRestoring, Integer.MAX_VALUE);
+        if (!isWhole || areAbandoned) {
+            areAbandoned = false;
+            return (isWhole ? 1 : 0) + refused + free.consume(onBusy, Integer.MAX_VALUE);
         }
         gate.update(reads, applied);
         loan.beginBatch();

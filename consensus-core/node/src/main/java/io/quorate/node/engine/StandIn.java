@@ -71,6 +71,7 @@ public final class StandIn {
         tickNs = Math.max(TICK_NS_MIN, heartbeatNs / TICKS_PER_HEARTBEAT);
         thread = new Thread(this::run, name + "-stand-in");
         thread.setDaemon(true);
+        isAwake = false;                                 // the launch may have made calls
     }
 
     void add(final Loan member) {

@@ -115,8 +115,7 @@ final class StoredNodeState implements NodeState {
 
     /** The last entry that the store could commit; the last applied one if there is no store. */
     long offeredIndex() {
-        return machine == null || applier.configuration().capacity() == 0 ? applier.appliedIndex()
-                : index;
+        return machine == null ? applier.appliedIndex() : index;
     }
 
     /** Call it before a snapshot replaces the state, which makes the store's records obsolete. */

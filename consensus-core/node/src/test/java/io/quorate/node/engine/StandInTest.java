@@ -23,6 +23,7 @@ class StandInTest implements Loan.Member {
     private volatile Throwable failure;
 
     StandInTest() {
+        loan.during(Loan.Call.RESTORE, () -> {});       // as a launch from a snapshot does
         loan.standIn().useThread("test", 1, true);
     }
 
