@@ -11,7 +11,6 @@ import io.quorate.raft.Role;
 import io.quorate.raft.TransferOutcome;
 import io.quorate.waits.GuardedFuture;
 import java.lang.System.Logger.Level;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -27,8 +26,8 @@ import org.agrona.ErrorHandler;
  *
  * <p>The thread that runs the node also calls its state machine and completes its futures. If that
  * thread waits for a call that needs this member, the wait throws an {@link IllegalStateException}.
- * During a slow call of the state machine, a second thread keeps the member in its cluster. The
- * futures of this class then complete only after that call.
+ * During a slow call of the state machine, a second thread keeps the member in its cluster.
+ * The futures of this class then complete only after that call.
  */
 public final class RaftNode implements AutoCloseable {
     private static final long HURRIED_TRANSFER_NS = 500_000_000;
@@ -48,7 +47,8 @@ public final class RaftNode implements AutoCloseable {
         this.runner = runner;
         agent = runner.agent();
         counters = runner.counters();
-        metrics = new NodeMetrics(parts.groupOf(config), config.memberId(), counters, agent.sampler());
+        metrics = new NodeMetrics(parts.groupOf(config), config.memberId(), counters,
+                agent.sampler());
         transferNsMax = 2 * config.timing().electionTimeoutNsMin();
     }
 
@@ -305,7 +305,8 @@ public final class RaftNode implements AutoCloseable {
     /**
      * Explains why there is no leader, or what delays commits, reads or a change of members. For an
      * inline node, call it on the thread that runs the node. Otherwise any thread may call it, and
-     * waits for one duty cycle. It also names a slow call that the state machine is in. Allocates, also on the node's thread.
+     * waits for one duty cycle. It also names a slow call that the state machine is in.
+     * Allocates, also on the node's thread.
      */
     public Explanation explain() {
         final Explanation explanation = agent.isStopped() ? null

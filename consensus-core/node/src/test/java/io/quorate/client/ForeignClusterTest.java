@@ -85,7 +85,8 @@ class ForeignClusterTest {
 
     private void lists(final int member, final long identity, final List<Integer> voters) {
         final DirectBuffer list = Configuration.ofVoters(voters).encode();
-        final UnsafeBuffer body = new UnsafeBuffer(new byte[ClientReplies.lengthOf(list.capacity())]);
+        final UnsafeBuffer body =
+                new UnsafeBuffer(new byte[ClientReplies.lengthOf(list.capacity())]);
         ClientReplies.write(body, 0, Outcome.ANSWERED.code(), 1, FirstAnswerCheck.CORRELATION, 1,
                 list, list.capacity());
         deliver(member, identity, true, body);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
+import io.quorate.Await;
 import io.quorate.node.AwaitCluster;
 import io.quorate.node.Breaker;
 import io.quorate.node.Caller;
@@ -20,6 +21,7 @@ import io.quorate.node.Reply;
 import io.quorate.node.SteadyLeader;
 import io.quorate.port.Durability;
 import io.quorate.port.StateMachine;
+import io.quorate.raft.Role;
 import io.quorate.security.Keyring;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
@@ -353,8 +355,10 @@ public abstract class NetworkedClientContract {
 
     @Test
     void aLongCommandArrivesWholeAndOneAboveTheLimitIsTooLarge() {
-        try (QuorateClient client = connect()) {
+        try (QuorateClient client = connect(Duration.ofSeconds(20))) {
             assertEquals("1", client.submit(new byte[200 << 10]).join().text());
+            Await.until("the client to reach the leader, as a resent command would be in doubt",
+                    () -> client.status().join().role() == Role.LEADER);
             final CompletionException thrown = assertThrows(CompletionException.class,
                     () -> client.submit(new byte[(256 << 10) + 1]).join());
             assertEquals(Outcome.TOO_LARGE, ((ClientException) thrown.getCause()).outcome());

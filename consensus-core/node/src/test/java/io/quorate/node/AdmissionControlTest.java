@@ -101,8 +101,8 @@ class AdmissionControlTest {
             IntStream.range(0, 30).forEach(i -> client.submit(i, "x"));
             slow.runUntil(() -> client.answers().size() == 38);
 
-            assertEquals(IntStream.range(19, 30).mapToObj(i -> i + " OVERLOADED breaker.backlog: the"
-                    + " commands that wait would take more than 2 s to execute").toList(),
+            assertEquals(IntStream.range(19, 30).mapToObj(i -> i + " OVERLOADED breaker.backlog:"
+                    + " the commands that wait would take more than 2 s to execute").toList(),
                     client.answers().stream().filter(said -> !said.contains("COMMITTED")).toList());
         }
     }

@@ -127,6 +127,17 @@ class PersistentStateMachineTest {
         cluster.close();
     }
 
+    @Test
+    void aReaderOfTheStoreWaitsForACheckpointAlsoInANewCluster() {
+        cluster.runUntil(() -> cluster.leader() != null && cluster.leader().appliedIndex() > 0);
+        final Machine machine = machines[cluster.id(cluster.leader())];
+        assertEquals(0, machine.checkpoints);
+
+        cluster.runUntil(cluster.leader().whenReadable(ReadLevel.LINEARIZABLE)::isDone);
+
+        assertEquals(1, machine.checkpoints);
+    }
+
     private void restart(final int id) {
         cluster.node(id).onClose();
         cluster.start(id);

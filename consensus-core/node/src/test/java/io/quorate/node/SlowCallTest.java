@@ -130,7 +130,8 @@ class SlowCallTest {
         runUntil(() -> !client.answers().isEmpty());
         run(LONG_NS);
 
-        assertEquals(List.of(term, Role.LEADER), List.of(leader.raft().term(), leader.raft().role()));
+        assertEquals(List.of(term, Role.LEADER),
+                List.of(leader.raft().term(), leader.raft().role()));
         assertEquals(ClusterHealth.GREEN, cluster.countersOf(follower).clusterHealth());
     }
 
@@ -177,7 +178,8 @@ class SlowCallTest {
     @Test
     void aStuckLeaderStepsDownIfItMayHandOverToNobody() {
         final CompletableFuture<ChangeAnswer> change = leader.change(leader.membership().change()
-                .priority(cluster.id(leader) % 3 + 1, 0).priority((cluster.id(leader) + 1) % 3 + 1, 0));
+                .priority(cluster.id(leader) % 3 + 1, 0)
+                .priority((cluster.id(leader) + 1) % 3 + 1, 0));
         runUntil(change::isDone);
 
         inCallOf(leader, this::submit,

@@ -1,7 +1,6 @@
 package io.quorate.shard;
 
 import io.quorate.Idle;
-import io.quorate.ThreadJoiner;
 import io.quorate.WaitingIdleStrategy;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.RaftNode;

@@ -64,6 +64,13 @@ class ChurnTest {
         Simulation.of(265).run();
     }
 
+    /** A leader began to hand over, and became healthy during the slow call that followed. */
+    @Test
+    @Tag("ci")
+    void aHandOverIsJudgedByTheHealthBeforeASlowCall() {
+        Simulation.of(1182).run();
+    }
+
     /** The operator removed one of three voters 11 ms after another had lost its disk for good. */
     @Test
     void noChangeReliesOnADiskThatWasJustLost() {

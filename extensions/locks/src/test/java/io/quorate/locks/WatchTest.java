@@ -1,7 +1,6 @@
 package io.quorate.locks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
 import io.quorate.client.QuorateClient;

@@ -1,16 +1,9 @@
 package io.quorate.server.monitoring;
 
-import io.quorate.kv.KeyValue;
-import io.quorate.node.Outcome;
 import io.quorate.node.RaftNode;
-import io.quorate.node.ReadLevel;
-import io.quorate.node.Submitter;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /** Tells whether a member is live and ready, from any thread and without waiting for it. */
 final class HealthProbes {

@@ -1,6 +1,5 @@
 package io.quorate.node.engine;
 
-import io.quorate.node.IngressConfig;
 import io.quorate.port.BatchListener;
 import io.quorate.port.HistoryListener;
 import io.quorate.port.LogStorage;

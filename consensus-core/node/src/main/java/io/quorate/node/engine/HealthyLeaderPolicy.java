@@ -17,8 +17,8 @@ import io.quorate.raft.Role;
  * lately reached no quorum.
  *
  * <p>A slow state machine is often slow everywhere, so its leader gives way only to a member that
- * has applied half of its backlog. One that is stuck in a call does so whatever the limits are, since its
- * heartbeats go on and nobody else would notice.
+ * has applied half of its backlog. One that is stuck in a call does so whatever the limits are,
+ * since its heartbeats go on and nobody else would notice.
  */
 final class HealthyLeaderPolicy {
     /** Longest election timeouts for which a stuck leader stays if nothing waits for it. */
@@ -105,9 +105,10 @@ final class HealthyLeaderPolicy {
         monitor.inCall(stuckNs > 0);
         monitor.onCycle(nowNs, dueNs);
         monitor.onProbe(probe.waitedNs());
-        final Health health =
-                monitor.judge(raft.lastIndex(), raft.durableIndex(), raft.commitIndex(), appliedIndex);
-        final boolean isSound = !raft.storedDamage().forbidsLeading() && !raft.stall().forbidsLeading();
+        final Health health = monitor.judge(raft.lastIndex(), raft.durableIndex(),
+                raft.commitIndex(), appliedIndex);
+        final boolean isSound =
+                !raft.storedDamage().forbidsLeading() && !raft.stall().forbidsLeading();
         final boolean isHealthy = isSound && health == Health.HEALTHY;
         final boolean isOnlySlow = isSound && health == Health.SLOW_APPLY;
         leaderSeenNs = raft.leaderId() == 0 ? leaderSeenNs : nowNs;

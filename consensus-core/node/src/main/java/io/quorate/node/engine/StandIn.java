@@ -115,6 +115,7 @@ public final class StandIn {
     }
 
     /** Waits for one cycle of another thread at most. */
+    @SuppressWarnings("ThreadPriorityCheck")
     void reclaim() {
         if (!tryReclaim()) {
             isWanted = true;
@@ -216,6 +217,7 @@ public final class StandIn {
     // ---- any thread -----------------------------------------------------------------------------
 
     /** Runs {@code action} with the members if the loop is in a call; else returns null. */
+    @SuppressWarnings("ThreadPriorityCheck")
     <T> T duringCall(final Supplier<T> action) {
         while (!tryTake()) {
             if (!isLent()) {

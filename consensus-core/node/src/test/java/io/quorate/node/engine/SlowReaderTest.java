@@ -9,7 +9,6 @@ import io.quorate.node.ReadLevel;
 import io.quorate.port.StateMachine;
 import io.quorate.wire.ClientRequest;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;

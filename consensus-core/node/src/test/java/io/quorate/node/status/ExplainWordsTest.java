@@ -133,7 +133,8 @@ class ExplainWordsTest {
             final long afterLossNs) {
         return new MemberReport(standing, ClusterHealth.RED, 9000 * MS, 0, Health.HEALTHY, 0, 7, 0,
                 false, 2, null, new TreeMap<>(), 0, Map.of(), 0, afterLossNs, List.of(),
-                new MemberReport.Damage("", false, "", false, ""), "").explain().findings().get(nth);
+                new MemberReport.Damage("", false, "", false, ""), "")
+                .explain().findings().get(nth);
     }
 
     private static Standing standing(final Role role, final int leaderId,
