@@ -3,6 +3,7 @@ package io.quorate.client;
 import io.quorate.node.Outcome;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -10,7 +11,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.agrona.DirectBuffer;
 import org.agrona.collections.Long2ObjectHashMap;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Calls that need no session. Reads and status requests are resent after a refusal or a loss, as
@@ -30,6 +33,9 @@ final class SessionlessCalls {
     private static final long REPLY_BYTES_MAX = 4 << 20;
     private static final int FIRST_REPLY_BYTES = 16 << 10;
     private static final int DECAY = 16;
+    private static final DirectBuffer STILL_RUNS = new UnsafeBuffer(("the query was still running"
+            + " when callTimeout had passed; raise that, or make the query quicker")
+            .getBytes(StandardCharsets.UTF_8));
 
     private final ClientRequest request;
     private final Channel channel;
@@ -238,8 +244,11 @@ final class SessionlessCalls {
             final boolean isSilent = nowNs - running.getValue() >= 0;
             if (isSilent) {
                 requeue(running.getKey());
+            } else if (nowNs - running.getKey().deadlineNs >= 0) {
+                running.getKey().done(Outcome.REFUSED, new ClientReply().fill(
+                        Outcome.REFUSED.code(), 0, 0, 0, STILL_RUNS, 0, STILL_RUNS.capacity()));
             }
-            return isSilent || hasExpired(running.getKey(), nowNs);
+            return isSilent || running.getKey().isDone;
         });
     }
 

@@ -56,6 +56,15 @@ class BusyMemberTest extends ScriptedClient {
     }
 
     @Test
+    void aQueryThatOutlastsTheCallTimeoutFailsAsAQueryAndNotForWantOfALeader() {
+        read();
+
+        busyFor(31, 1, script.correlations.get(0));
+
+        assertEquals(List.of("read REFUSED"), outcomes);
+    }
+
+    @Test
     void aQueryIsSentAgainWhenItsMemberNoLongerSaysThatItRuns() {
         read();
         busyFor(1, 1, script.correlations.get(0));

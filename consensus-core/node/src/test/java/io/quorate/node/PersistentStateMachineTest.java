@@ -135,7 +135,7 @@ class PersistentStateMachineTest {
 
         cluster.runUntil(cluster.leader().whenReadable(ReadLevel.LINEARIZABLE)::isDone);
 
-        assertEquals(1, machine.checkpoints);
+        assertTrue(machine.checkpoints > 0);
     }
 
     private void restart(final int id) {

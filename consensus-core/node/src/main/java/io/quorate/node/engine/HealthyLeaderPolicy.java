@@ -91,6 +91,8 @@ final class HealthyLeaderPolicy {
         final boolean isNeeded = isAwaited || turnNs > TIMEOUTS_UNNEEDED * electionNs;
         if (!isNeeded || !raft.execution().isAppliedElsewhere(wanted)) {
             needlessNs = nowNs;
+        } else if (!isStalled()) {
+            return work;                         // the whole process was paused
         } else if (nowNs - needlessNs > retryNs + TIMEOUTS_TO_TRANSFER * electionNs) {
             raft.execution().resign();
             return 1;

@@ -193,6 +193,9 @@ public final class StandIn {
         if (isWanted || !tryTake()) {
             return 0;
         }
+        if (thread == null) {
+            hasTicked = true;
+        }
         try {
             int work = receive.getAsInt();
             for (final Loan member : members) {
