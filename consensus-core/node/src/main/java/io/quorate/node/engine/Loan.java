@@ -67,6 +67,7 @@ public final class Loan {
     Loan(final Member member) {
         this.member = member;
         standIn.add(this);
+        standIn.onCycle(this);                   // the launch makes calls too
     }
 
     public StandIn standIn() {
@@ -103,7 +104,7 @@ public final class Loan {
 
     /** Takes the member back from a call that will never return, so that it can be closed. */
     public void endForGood() {
-        standIn.reclaim();
+        standIn.endCall();
     }
 
     /** Makes a call that is too rare for its lambda to matter. */

@@ -2,9 +2,11 @@ package io.quorate.node.engine;
 
 import io.quorate.Internal;
 import io.quorate.ThreadJoiner;
+import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -15,18 +17,20 @@ import java.util.function.Supplier;
  * The second thread of a loop that runs one member, or some shards. The loop <i>lends</i> its
  * members during each call of users' code. If its turn is late, this thread takes them, runs the
  * part of a cycle that needs no state machine, and gives them back.
+ * It ticks four times in a heartbeat, and each tick ends the loop's batch of calls, so the loop
+ * need not read the clock. It sleeps while there are no calls.
+ *
+ * <p>The hand-over is Dekker's: each side writes its own flag, and then reads the other's.
  * <pre>
- *   HELD ──lend──► a call ──take──► TAKEN
- *        ◄─reclaim─       ◄─give back─
+ *   the loop, after a call      call = NONE    fence    wait while isLocked
+ *   a thread that takes         isLocked       fence    go on if call != NONE
  * </pre>
- * A call costs the loop one ordered store and one compare-and-set, which also publish what each
- * thread has written. The thread ticks four times in a heartbeat, and each tick ends the loop's
- * batch of calls, so the loop need not read the clock. It sleeps while there are no calls.
+ * The loop's fence would cost more than a short command, so it is left out until somebody
+ * {@linkplain #demandFences demands it}. A call then costs two ordered stores and two loads.
  */
 @Internal
 public final class StandIn {
-    private static final int HELD = 0;
-    private static final int TAKEN = -1;
+    private static final int NONE = 0;
     private static final int TICKS_PER_HEARTBEAT = 4;
     private static final long TICK_NS_MIN = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -34,19 +38,20 @@ public final class StandIn {
     /** How long closing waits for a call, before it leaves the rest to that call's thread. */
     private static final long HUNG_NS = TimeUnit.SECONDS.toNanos(5);
 
-    private final AtomicInteger state = new AtomicInteger(HELD);
+    private final AtomicInteger call = new AtomicInteger(NONE);
+    private final AtomicBoolean isLocked = new AtomicBoolean();
     private final AtomicLong turns = new AtomicLong();
     private final List<Loan> members = new CopyOnWriteArrayList<>();
     private final IntSupplier receive;
     private final Runnable flush;
     private Loan caller;                                 // whose cycle the loop runs
     private Thread loop;
-    private int takenCall;
     private boolean mayTake;
     private long tickNs;
     private volatile Thread thread;                      // null if nobody ticks
     private volatile boolean isAwake;
-    private volatile boolean isWanted;                   // the loop waits for its members
+    private volatile boolean needsFence;                 // written only under the lock
+    private volatile int takenCall;                      // NONE unless the members are taken
     private volatile boolean hasTicked;
     private volatile long lateNs;
 
@@ -98,8 +103,8 @@ public final class StandIn {
         }
     }
 
-    void lend(final int call) {
-        state.setRelease(call);
+    void lend(final int kind) {
+        call.setRelease(kind);
         if (!isAwake) {
             wake();
         }
@@ -117,18 +122,13 @@ public final class StandIn {
     /** Waits for one cycle of another thread at most. */
     @SuppressWarnings("ThreadPriorityCheck")
     void reclaim() {
-        if (!tryReclaim()) {
-            isWanted = true;
-            while (!tryReclaim()) {
+        call.setRelease(NONE);
+        if (needsFence) {
+            VarHandle.fullFence();
+            while (isLocked.get()) {
                 Thread.yield();
             }
-            isWanted = false;
         }
-    }
-
-    private boolean tryReclaim() {
-        final int call = state.getOpaque();
-        return call != TAKEN && state.compareAndSet(call, HELD);
     }
 
     boolean hasTicked() {
@@ -165,6 +165,7 @@ public final class StandIn {
             if (mayTake && lateNs >= tickNs) {
                 LockSupport.parkNanos(standIn(lateNs) > 0 ? 0 : PAUSE_NS);
             } else if (nowNs - dozeNs >= 0) {
+                spareFences();
                 doze();
                 dozeNs = System.nanoTime() + DOZE_NS;
             } else {
@@ -190,7 +191,7 @@ public final class StandIn {
      * @param turnNs how long the loop's turn has lasted
      */
     public int standIn(final long turnNs) {
-        if (isWanted || !tryTake()) {
+        if (!tryTake()) {
             return 0;
         }
         if (thread == null) {
@@ -204,17 +205,50 @@ public final class StandIn {
             flush.run();
             return work;
         } finally {
-            state.set(takenCall);
+            giveBack();
         }
     }
 
     private boolean tryTake() {
-        final int call = state.get();
-        if (call <= HELD || !state.compareAndSet(call, TAKEN)) {
+        if (call.get() == NONE || !isLocked.compareAndSet(false, true)) {
             return false;
         }
-        takenCall = call;
+        demandFences();
+        takenCall = call.get();
+        if (takenCall == NONE) {
+            giveBack();
+            return false;
+        }
         return true;
+    }
+
+    /**
+     * Makes up for the fence that the loop has left out. To walk a thread's stack, the JVM halts it
+     * with a full fence. So either the end of its call is visible afterwards, or it has yet to read
+     * {@link #needsFence}.
+     */
+    private void demandFences() {
+        if (!needsFence) {
+            needsFence = true;
+            final var unused = loop.getStackTrace();
+        }
+    }
+
+    void spareFences() {
+        if (needsFence && isLocked.compareAndSet(false, true)) {
+            needsFence = false;
+            giveBack();
+        }
+    }
+
+    private void giveBack() {
+        takenCall = NONE;
+        isLocked.set(false);
+    }
+
+    /** Ends a call that will never return, in place of the loop. */
+    void endCall() {
+        duringCall(() -> call.getAndSet(NONE));
     }
 
     // ---- any thread -----------------------------------------------------------------------------
@@ -231,12 +265,12 @@ public final class StandIn {
         try {
             return action.get();
         } finally {
-            state.set(takenCall);
+            giveBack();
         }
     }
 
     public boolean isLent() {
-        return state.get() != HELD;
+        return call.get() != NONE || takenCall != NONE;
     }
 
     /** Whether the call is that member's. Only for a thread that has the members. */

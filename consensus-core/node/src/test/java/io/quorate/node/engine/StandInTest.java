@@ -55,8 +55,11 @@ class StandInTest implements Loan.Member {
     void threeThreadsNeverHoldTheMemberAtOnceAndSeeEachOthersWrites() throws InterruptedException {
         final AtomicLong calls = new AtomicLong();
         final Thread asking = new Thread(() -> {
-            while (!Thread.interrupted()) {
+            for (int round = 0; !Thread.interrupted(); round++) {
                 loan.duringCall(() -> runWhileLent(0));
+                if (round % 8 == 0) {
+                    loan.standIn().spareFences();
+                }
                 Thread.yield();
             }
         });
