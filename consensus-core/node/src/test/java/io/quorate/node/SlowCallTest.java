@@ -142,7 +142,8 @@ class SlowCallTest {
             assertNotEquals(leader, cluster.leader());
             assertEquals(ClusterHealth.YELLOW, cluster.countersOf(leader).clusterHealth());
             assertEquals(Health.SLOW_APPLY, cluster.countersOf(leader).health());
-            assertTrue(leader.explain().toString().contains("which is in a command, at "));
+            assertTrue(leader.loan().duringCall(leader::explain).toString()
+                    .contains("which is in a command, at "));
         });
 
         runUntil(() -> !client.answers().isEmpty());

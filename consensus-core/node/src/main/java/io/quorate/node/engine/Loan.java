@@ -61,6 +61,7 @@ public final class Loan {
     private boolean isShared;
     private boolean isTaken;
     private boolean wasTaken;                            // since the cycle began
+    private boolean isOverdue;
     private boolean isStopped;
     private boolean isToUnwind;
 
@@ -95,7 +96,13 @@ public final class Loan {
     }
 
     void end() {
-        standIn.reclaim();
+        if (standIn.hasNewsAfterCall()) {
+            reclaim();
+        }
+    }
+
+    private void reclaim() {
+        isOverdue |= standIn.reclaim();
         if (isToUnwind) {
             isToUnwind = false;
             throw new Stopped();
@@ -122,11 +129,12 @@ public final class Loan {
      * thread watches the time, as in a simulation.
      */
     boolean beginBatch() {
+        isOverdue = false;
         return standIn.forgetTick();
     }
 
     boolean isOverdue() {
-        return standIn.hasTicked();
+        return isOverdue;
     }
 
     /** Whether the code that asks runs in place of the member's own thread. */
@@ -195,6 +203,9 @@ public final class Loan {
     void onStopped() {
         isStopped = true;
         isToUnwind = standIn.isCallOf(this);
+        if (isToUnwind) {
+            standIn.onStoppedInCall();
+        }
         standIn.remove(this);
     }
 

@@ -123,7 +123,7 @@ final class MemberReporter {
     /** Says in which call the state machine is, if that is slow; else returns an empty text. */
     String slowCall() {
         final StandIn standIn = pipeline.loan.standIn();
-        return standIn.isLent() && Math.max(health.stuckNs(), standIn.lateNs()) >= SLOW_NS
+        return standIn.takenCall() != 0 && Math.max(health.stuckNs(), standIn.lateNs()) >= SLOW_NS
                 ? pipeline.loan.describeCall(health.stuckNs()) : "";
     }
 

@@ -2,12 +2,12 @@ package io.quorate.node.engine;
 
 import io.quorate.Internal;
 import io.quorate.ThreadJoiner;
+import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntSupplier;
@@ -26,11 +26,17 @@ import java.util.function.Supplier;
  *   a thread that takes         isLocked       fence    go on if call != NONE
  * </pre>
  * The loop's fence would cost more than a short command, so it is left out until somebody
- * {@linkplain #demandFences demands it}. A call then costs two ordered stores and two loads.
+ * {@linkplain #demandFences demands it}. A call then costs two ordered stores and one load.
  */
 @Internal
 public final class StandIn {
     private static final int NONE = 0;
+    /** The bits of {@link #news}, which the loop reads after each call. */
+    private static final int TICK = 1;
+    private static final int FENCE = 2;                  // changed only under the lock
+    private static final int STOP = 4;                   // a member was stopped during a call
+    private static final VarHandle CALL = handleOf("call");
+    private static final VarHandle NEWS = handleOf("news");
     private static final int TICKS_PER_HEARTBEAT = 4;
     private static final long TICK_NS_MIN = TimeUnit.MILLISECONDS.toNanos(2);
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(1);
@@ -38,7 +44,6 @@ public final class StandIn {
     /** How long closing waits for a call, before it leaves the rest to that call's thread. */
     private static final long HUNG_NS = TimeUnit.SECONDS.toNanos(5);
 
-    private final AtomicInteger call = new AtomicInteger(NONE);
     private final AtomicBoolean isLocked = new AtomicBoolean();
     private final AtomicLong turns = new AtomicLong();
     private final List<Loan> members = new CopyOnWriteArrayList<>();
@@ -49,10 +54,10 @@ public final class StandIn {
     private boolean mayTake;
     private long tickNs;
     private volatile Thread thread;                      // null if nobody ticks
-    private volatile boolean isAwake;
-    private volatile boolean needsFence;                 // written only under the lock
+    private boolean isAwake;                             // plain, as volatile reads lie around each
+    private volatile int call;                           // the kind that the loop is in
+    private volatile int news;
     private volatile int takenCall;                      // NONE unless the members are taken
-    private volatile boolean hasTicked;
     private volatile long lateNs;
 
     /** Creates the stand-in of one member, whose cycles are the loop's turns. */
@@ -64,6 +69,22 @@ public final class StandIn {
     public StandIn(final IntSupplier receive, final Runnable flush) {
         this.receive = receive;
         this.flush = flush;
+    }
+
+    private static VarHandle handleOf(final String field) {
+        try {
+            return MethodHandles.lookup().findVarHandle(StandIn.class, field, int.class);
+        } catch (final ReflectiveOperationException e) {
+            throw new LinkageError(field, e);
+        }
+    }
+
+    private void raise(final int bit) {
+        final var unused = (int) NEWS.getAndBitwiseOr(this, bit);
+    }
+
+    private void lower(final int bit) {
+        final var unused = (int) NEWS.getAndBitwiseAnd(this, ~bit);
     }
 
     /**
@@ -104,7 +125,7 @@ public final class StandIn {
     }
 
     void lend(final int kind) {
-        call.setRelease(kind);
+        CALL.setRelease(this, kind);
         if (!isAwake) {
             wake();
         }
@@ -119,28 +140,32 @@ public final class StandIn {
         }
     }
 
-    /** Waits for one cycle of another thread at most. */
-    @SuppressWarnings("ThreadPriorityCheck")
-    void reclaim() {
-        call.setRelease(NONE);
-        if (needsFence) {
-            VarHandle.fullFence();
-            while (isLocked.get()) {
-                Thread.yield();
-            }
-        }
+    /** Ends a call. If it returns true, the loop must {@link #reclaim} before anything else. */
+    boolean hasNewsAfterCall() {
+        CALL.setRelease(this, NONE);
+        return news != 0;
     }
 
-    boolean hasTicked() {
-        return hasTicked;
+    /** Waits for one cycle of another thread at most; returns whether there was a tick. */
+    @SuppressWarnings("ThreadPriorityCheck")
+    boolean reclaim() {
+        VarHandle.fullFence();
+        while (isLocked.get()) {
+            Thread.yield();
+        }
+        return (news & TICK) != 0;
     }
 
     /** Returns whether there will be another. */
     boolean forgetTick() {
-        if (hasTicked) {
-            hasTicked = false;
+        if ((news & TICK) != 0) {
+            lower(TICK);
         }
         return thread != null;
+    }
+
+    void onStoppedInCall() {
+        raise(STOP);
     }
 
     // ---- the second thread ----------------------------------------------------------------------
@@ -154,7 +179,7 @@ public final class StandIn {
             final long nowNs = System.nanoTime();
             if (nowNs - nextTickNs >= 0) {
                 nextTickNs = nowNs + tickNs;
-                hasTicked = true;
+                raise(TICK);
             }
             if (turns.get() != seenTurn) {
                 seenTurn = turns.get();
@@ -177,8 +202,9 @@ public final class StandIn {
     /** A call that has just missed the request to wake this thread is seen after the tick. */
     private void doze() {
         isAwake = false;
+        VarHandle.fullFence();
         LockSupport.parkNanos(tickNs);
-        while (!isAwake && !isLent() && !members.isEmpty() && !Thread.interrupted()) {
+        while (!isLent() && !isAwake && !members.isEmpty() && !Thread.interrupted()) {
             LockSupport.park();
         }
         isAwake = true;
@@ -195,7 +221,7 @@ public final class StandIn {
             return 0;
         }
         if (thread == null) {
-            hasTicked = true;
+            raise(TICK);
         }
         try {
             int work = receive.getAsInt();
@@ -210,11 +236,11 @@ public final class StandIn {
     }
 
     private boolean tryTake() {
-        if (call.get() == NONE || !isLocked.compareAndSet(false, true)) {
+        if (call == NONE || !isLocked.compareAndSet(false, true)) {
             return false;
         }
         demandFences();
-        takenCall = call.get();
+        takenCall = call;
         if (takenCall == NONE) {
             giveBack();
             return false;
@@ -225,18 +251,18 @@ public final class StandIn {
     /**
      * Makes up for the fence that the loop has left out. To walk a thread's stack, the JVM halts it
      * with a full fence. So either the end of its call is visible afterwards, or it has yet to read
-     * {@link #needsFence}.
+     * {@link #news}.
      */
     private void demandFences() {
-        if (!needsFence) {
-            needsFence = true;
+        if ((news & FENCE) == 0) {
+            raise(FENCE);
             final var unused = loop.getStackTrace();
         }
     }
 
     void spareFences() {
-        if (needsFence && isLocked.compareAndSet(false, true)) {
-            needsFence = false;
+        if ((news & FENCE) != 0 && isLocked.compareAndSet(false, true)) {
+            lower(FENCE);
             giveBack();
         }
     }
@@ -248,7 +274,7 @@ public final class StandIn {
 
     /** Ends a call that will never return, in place of the loop. */
     void endCall() {
-        duringCall(() -> call.getAndSet(NONE));
+        duringCall(() -> (int) CALL.getAndSet(this, NONE));
     }
 
     // ---- any thread -----------------------------------------------------------------------------
@@ -270,7 +296,7 @@ public final class StandIn {
     }
 
     public boolean isLent() {
-        return call.get() != NONE || takenCall != NONE;
+        return call != NONE || takenCall != NONE;
     }
 
     /** Whether the call is that member's. Only for a thread that has the members. */
