@@ -339,7 +339,7 @@ public abstract class NetworkedClientContract {
             return LONGEST;
         });
         try {
-            SteadyLeader.elect(nodes);
+            AwaitCluster.identity(nodes);
             final byte[] expected = new byte[LONGEST];
             for (final byte id : new byte[] {1, 2}) {    // the second follows
                 Arrays.fill(expected, id);
