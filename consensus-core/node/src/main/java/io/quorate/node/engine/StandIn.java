@@ -53,6 +53,7 @@ public final class StandIn {
     private Thread loop;
     private boolean mayTake;
     private long tickNs;
+    private long demandedNs;                             // guarded by the lock
     private volatile Thread thread;                      // null if nobody ticks
     private boolean isAwake;                             // plain, as volatile reads lie around each
     private volatile int call;                           // the kind that the loop is in
@@ -239,8 +240,7 @@ public final class StandIn {
         if (call == NONE || !isLocked.compareAndSet(false, true)) {
             return false;
         }
-        demandFences();
-        takenCall = call;
+        takenCall = demandFences() ? call : NONE;
         if (takenCall == NONE) {
             giveBack();
             return false;
@@ -249,15 +249,18 @@ public final class StandIn {
     }
 
     /**
-     * Makes up for the fence that the loop has left out. To walk a thread's stack, the JVM halts it
-     * with a full fence. So either the end of its call is visible afterwards, or it has yet to read
-     * {@link #news}.
+     * Makes the loop fence from now on, and returns whether it can be relied on. If the loop has
+     * just ended a call without a fence, its store may still be in the processor's buffer. That
+     * empties within microseconds, and whenever the thread is interrupted, so a pause is enough.
+     * Halting the loop would be exact, but makes all threads of the JVM wait for its safepoint.
      */
-    private void demandFences() {
+    @SuppressWarnings("ReferenceEquality")
+    private boolean demandFences() {
         if ((news & FENCE) == 0) {
             raise(FENCE);
-            final var unused = loop.getStackTrace();
+            demandedNs = System.nanoTime();
         }
+        return loop == Thread.currentThread() || System.nanoTime() - demandedNs > PAUSE_NS;
     }
 
     void spareFences() {

@@ -57,7 +57,7 @@ class StandInTest implements Loan.Member {
         final Thread asking = new Thread(() -> {
             for (int round = 0; !Thread.interrupted(); round++) {
                 loan.duringCall(() -> runWhileLent(0));
-                if (round % 8 == 0) {
+                if (round % 500 == 0) {
                     loan.standIn().spareFences();
                 }
                 Thread.yield();
