@@ -79,8 +79,9 @@ final class SnapshotTaker {
             return false;
         }
         final Compaction compaction = raft.compaction();
-        if (compaction.isReceiving() || !store.isReady()) {
-            end();                               // the leader's has begun to arrive during the call
+        if (compaction.isReceiving() || !store.isReady()
+                || store.newest() != null && store.newest().lastIndex() > index) {
+            end();                               // the leader has sent one during the call
             return true;
         }
         final long term = compaction.termAt(index);
