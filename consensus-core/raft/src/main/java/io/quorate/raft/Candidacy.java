@@ -106,7 +106,7 @@ final class Candidacy {
      */
     private boolean haveAllOthersTried() {
         final int waits = stall.hasJustFailedTwice() ? 3 : 2;
-        return timer.leaderlessNs() >= waits * lastResortNs
-                + state.configuration().members().size() * priorityDelayNs;
+        return timer.leaderlessNs() >= waits * lastResortNs + priorityDelayNs
+                + ElectionPriority.longestDelayNs(state.configuration(), priorityDelayNs);
     }
 }

@@ -18,6 +18,18 @@ final class ElectionPriority {
         return self == null ? 0 : rangeNs * votersAbove(configuration, self.priority(), id);
     }
 
+    /** Returns the {@link #delayNs} of the voters with the lowest priority. */
+    static long longestDelayNs(final Configuration configuration, final long rangeNs) {
+        long longestNs = 0;
+        for (int i = 0; i < configuration.members().size(); i++) {
+            final Configuration.Member member = configuration.members().get(i);
+            if (member.isVoter()) {
+                longestNs = Math.max(longestNs, delayNs(configuration, member.id(), rangeNs));
+            }
+        }
+        return longestNs;
+    }
+
     /** Whether this member is unhealthy or of priority 0, while there are other voters. */
     static boolean isLastResort(final RaftState state) {
         return hasOtherVoter(state) && (state.fitness() != Fitness.FIT

@@ -71,6 +71,13 @@ class ChurnTest {
         Simulation.of(1182).run();
     }
 
+    /** The only member that could win had given way, and waited for turns that nobody has. */
+    @Test
+    @Tag("ci")
+    void aMemberThatGaveWayWaitsOnlyForThePrioritiesThatExist() {
+        Simulation.of(1286).run();
+    }
+
     /** The operator removed one of three voters 11 ms after another had lost its disk for good. */
     @Test
     void noChangeReliesOnADiskThatWasJustLost() {
