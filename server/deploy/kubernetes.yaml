@@ -4,7 +4,7 @@
 #   kubectl apply -f deploy/kubernetes.yaml
 #   kubectl exec quorate-0 -- /opt/quorate/bin/quorate status /etc/quorate/cluster.properties
 #
-# Once status shows three healthy members, set bootstrap = false below and apply the file again.
+# Once status shows three healthy members, add join = true below and apply the file again.
 # Without keys, anyone who reaches the members' ports can read and write.
 #
 # docs/operations/CONTAINERS.md shows how to turn on keys, connect clients, restart the pods, replace

@@ -85,11 +85,11 @@ groups:
           description: 'docs/operations/OVERLOAD.md explains each circuit breaker.'
 
       - alert: QuorateDiskDamagesData
-        expr: quorate_damage_total{place!="received"} > 0
+        expr: quorate_damage_total{place!="received"} > 0 or quorate_repairs_total > 0
         labels:
           severity: warning
         annotations:
-          summary: 'Member {{ $labels.member }} of {{ $labels.group }} has found damage in its {{ $labels.place }}'
+          summary: 'Member {{ $labels.member }} of {{ $labels.group }} has found damage in its {{ or $labels.place "data" }}'
           description: 'Its log names the file or the entries. Check its disk. A restart clears this alert.'
 
       - alert: QuorateReceivesDamage

@@ -15,6 +15,8 @@ import java.nio.file.Path;
  */
 @Internal
 public final class FileErrorMessages {
+    private static final String CHECK_DISK = "check the disk";
+
     /** Work on one file. */
     @FunctionalInterface
     public interface Action {
@@ -54,6 +56,26 @@ public final class FileErrorMessages {
             return ofFile.getMessage() + ": " + reasonOf(ofFile);
         }
         return error.getMessage() == null ? error.getClass().getSimpleName() : error.getMessage();
+    }
+
+    /** Says what to do about an error, and names the disk only if that may be the cause. */
+    public static String remedy(final Throwable error) {
+        if (OsErrorClassifier.isDiskFull(error)) {
+            return "the disk is full: free some disk space";
+        } else if (error instanceof AccessDeniedException) {
+            return "check the owner and the permissions";
+        } else if (error instanceof OutOfMemoryError
+                || error.getCause() instanceof OutOfMemoryError) {
+            return "give the process more memory, or more mappings (vm.max_map_count)";
+        } else if (OsErrorClassifier.isOutOfFiles(error)) {
+            return "raise the limit of open files (ulimit -n, or LimitNOFILE for systemd)";
+        }
+        return CHECK_DISK;
+    }
+
+    /** Whether no other cause of an error is known than a failing disk. */
+    public static boolean mayBeOfDisk(final Throwable error) {
+        return remedy(error).equals(CHECK_DISK);
     }
 
     private static String reasonOf(final FileSystemException error) {

@@ -55,6 +55,8 @@ import picocli.CommandLine.Parameters;
 public final class NodeCommand extends Verb {
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long IDLE_NS = TimeUnit.MICROSECONDS.toNanos(50);
+    /** A disk that keeps damaging data needs an operator. */
+    private static final int RESTARTS_MAX = 3;
     private static final int WARMUP_LOSSES = 280;        // the compiler takes code after 256 calls
 
     @Parameters(index = "0", paramLabel = "FILE", description = "The member's configuration.")
@@ -94,13 +96,13 @@ public final class NodeCommand extends Verb {
         introduce(config);
         final Optional<MonitoringServer> monitoring =
                 ConfigFileReader.value(file, Settings.METRICS_ADDRESS).map(this::listen);
-        final RunningMember node;
+        RunningMember node;
         try {
-            node = launch(config);
-            try (node) {
-                monitoring.ifPresent(server -> server.watch(config, node.groups()));
-                tellDirectory(config, isMemberThere);
-                watch(node, config.shards() == 1 && config.threading() == Threading.INLINE, signal);
+            node = runOnce(config, monitoring, isMemberThere, signal);
+            for (int left = RESTARTS_MAX; left > 0 && config.disk().isRepaired()
+                    && isDamage(node.failure()) && !signal.isRaised(); left--) {
+                log.info("starting again to repair the damage: " + node.failure().getMessage());
+                node = runOnce(config, monitoring, true, signal);
             }
         } finally {
             monitoring.ifPresent(MonitoringServer::close);
@@ -109,6 +111,23 @@ public final class NodeCommand extends Verb {
             throw new IllegalStateException("the node has stopped: " + node.failure().getMessage(),
                     node.failure());
         }
+    }
+
+    /** Runs the member until it stops, and returns it closed. */
+    private RunningMember runOnce(final NodeConfig config,
+            final Optional<MonitoringServer> monitoring, final boolean isMemberThere,
+            final StopSignal signal) {
+        final RunningMember node = launch(config);
+        try (node) {
+            monitoring.ifPresent(server -> server.watch(config, node.groups()));
+            tellDirectory(config, isMemberThere);
+            watch(node, config, signal);
+        }
+        return node;
+    }
+
+    private static boolean isDamage(final Throwable failure) {
+        return failure instanceof StorageException e && e.isDamage();
     }
 
     private MonitoringServer listen(final String address) {
@@ -142,7 +161,9 @@ public final class NodeCommand extends Verb {
                 .collect(Collectors.joining(", "));
         log.info("Quorate " + Quorate.version() + ", member " + config.memberId() + " of cluster "
                 + config.clusterId() + ": "
-                + (config.members().size() == 1 ? "standalone" : "members " + members) + "; "
+                + (config.members().size() == 1 ? "standalone"
+                        : (config.disk().holdsMember() ? "the file lists " : "") + "members "
+                                + members) + "; "
                 + config.wire().transport() + ", " + config.disk().storage() + ", "
                 + config.disk().durability().label()
                 + (config.shards() == 1 ? "" : "; " + config.shards() + " shards"));
@@ -156,9 +177,12 @@ public final class NodeCommand extends Verb {
         }
     }
 
-    private void watch(final RunningMember node, final boolean isInline, final StopSignal signal) {
+    private void watch(final RunningMember node, final NodeConfig config, final StopSignal signal) {
+        final boolean isInline = config.shards() == 1 && config.threading() == Threading.INLINE;
+        final boolean isRepaired = config.disk().isRepaired();
         long lookAtNs = System.nanoTime();
-        while (!signal.isRaised() && !Thread.interrupted() && node.isRunning()) {
+        while (!signal.isRaised() && !Thread.interrupted() && node.isRunning()
+                && !(isRepaired && isDamage(node.failure()))) {      // of one shard
             final int work = isInline ? node.doWork() : 0;
             if (System.nanoTime() - lookAtNs >= 0) {
                 show(node);

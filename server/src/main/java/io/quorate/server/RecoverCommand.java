@@ -3,15 +3,26 @@ package io.quorate.server;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.Recovery;
+import io.quorate.port.Remains;
 import io.quorate.port.StorageException;
 import io.quorate.port.StorageInspection;
+import io.quorate.port.TransportException;
+import io.quorate.port.TransportFactory.Peer;
+import io.quorate.server.cli.CommandFailedException;
+import io.quorate.server.client.ClusterAccess;
+import io.quorate.server.client.MemberShardStatuses;
 import io.quorate.server.status.LogEnd;
-import io.quorate.server.status.SurvivorComparison;
+import io.quorate.server.status.Survivor;
+import io.quorate.server.status.SurvivorChoice;
+import io.quorate.session.HistoryState;
 import io.quorate.shard.ShardConfig;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
@@ -27,31 +38,20 @@ import picocli.CommandLine.Parameters;
         DANGER: acknowledged writes may be lost. Run the command with --dry-run first, which changes
         nothing and prints what would be kept and what would be lost.
 
-        Without --members, recover lets a member start again after it has refused its directory,
-        because a power failure or a faulty disk destroyed some of the data. The member continues
-        with whatever it can still read. Copy the directory first. If other members have the data,
-        let this member rejoin instead.
+        Without --members, recover lets a member start again with what it can still read, after it
+        has refused its directory. A member repairs damage by itself while the others have a leader,
+        so use this after a power failure with durability = page-cache, or if a majority is damaged.
+        Copy the directory first. If several members need it, recover all of them first and then
+        start them together, so that the most complete log wins.
 
-        If several members need recovery, recover all of them first and then start them together, so
-        that the most complete log wins. A majority waits only five election timeouts for the other
-        voters, or twenty if one of them has a more complete log.
-
-        With --members, recover makes the survivors of a lost majority the only voters. They may not
-        have all acknowledged writes. If members that you leave out are still running, you may get
-        two clusters that both accept writes. Use --members only if a majority of the voters is lost
-        permanently, and never if it may come back.
-
-        Run the command on the survivor with the most complete log, which
-        "quorate client FILE status" names. That is the log whose last entry has the highest term,
-        and among those the longest. Stop only that member: recover asks the other running
-        survivors, and refuses if one has a more complete log. Then start the member, and the others
-        follow it. If a lost member turns up before that start, keep this one stopped, and follow
-        "If a lost member comes back" in docs/operations/LOST-MAJORITY.md.
+        With --members, recover makes the survivors of a lost majority the only voters. Stop only
+        the member that "quorate client FILE status" names, run the command that it prints, and
+        start the member again. recover asks the other members in FILE, and refuses if one knows a
+        leader, or if a survivor has a more complete log. Members that you leave out cannot disturb
+        the recovered cluster, but a client that reaches only those still uses their old data.
 
         In both cases the cluster begins a new history, which ends all sessions, unless a majority
-        that has lost nothing elects the next leader. A member that returns later discards the
-        entries that are not in the new history, and logs a warning. If it knows that those entries
-        were committed, it stops instead, and refuses its directory from then on.
+        that has lost nothing elects the next leader. See docs/operations/LOST-MAJORITY.md.
         """,
         footer = """
 
@@ -64,6 +64,8 @@ import picocli.CommandLine.Parameters;
         Members 1 and 4 of five are left, and status names member 1:
           quorate recover 1.properties --members 1,4 --i-may-lose-acknowledged-writes""")
 public final class RecoverCommand extends Verb {
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
+
     @Parameters(index = "0", paramLabel = "FILE", description = "The member's configuration.")
     private Path file;
 
@@ -95,9 +97,6 @@ public final class RecoverCommand extends Verb {
         try {
             final NodeConfig config = NodeConfig.load(file);
             final List<Integer> chosen = shardsOf(config);
-            if (isDryRun) {
-                chosen.forEach(shard -> preview(config, shard));
-            }
             check(config, chosen);
             if (!isDryRun) {
                 chosen.forEach(shard -> recover(config, shard));
@@ -123,37 +122,66 @@ public final class RecoverCommand extends Verb {
         return (members.size() == 1 ? "start this member now"
                 : "start this member and any stopped survivors, but if you are repeating a"
                         + " recovery, first run recover on all of them")
-                + "; never start the members that you left out with their old data";
+                + "; add the members that you left out again, each with an empty directory";
     }
 
-    private void preview(final NodeConfig config, final int shard) {
-        previewLines(Recovery.inspect(ShardConfig.of(config, shard)), members)
-                .forEach(line -> out().println(prefix(config, shard) + line));
-        out().flush();
-    }
-
-    /** Refuses before the first shard is changed, if recovering any of them would be a mistake. */
+    /** Refuses before the first shard is changed, in the same way with and without a dry run. */
     private void check(final NodeConfig config, final List<Integer> chosen) {
-        if (members.isEmpty()) {
-            chosen.forEach(shard -> Recovery.requireCurrentHistory(ShardConfig.of(config, shard)));
-            return;
-        }
-        final Set<Integer> others = new TreeSet<>(members);
-        if (!others.remove(config.raft().self())) {
+        if (!members.isEmpty() && !members.contains(config.memberId())) {
             throw new BadInputException("nothing was done: --members must include this member ("
-                    + config.raft().self() + "), but lists only " + members);
+                    + config.memberId() + "), but lists only " + members);
         }
-        others.stream().filter(id -> config.raft().configuration().member(id) == null)
-                .forEach(id -> note("member " + id + " is not in " + file + "; recover refuses it"
-                        + " unless this member's log names it"));
-        final SurvivorComparison survivors =
-                SurvivorComparison.ask(file, others, chosen, this::note);
+        final Map<Integer, Remains> found = new TreeMap<>();
         for (final int shard : chosen) {
-            survivors.requireNoneMoreComplete(shard, prefix(config, shard),
-                    () -> LogEnd.of(Recovery.inspect(ShardConfig.of(config, shard))));
-            survivors.silent(shard).forEach(id -> note(prefix(config, shard) + "member " + id
-                    + " does not answer, so its log was not compared with this one"));
+            final NodeConfig group = ShardConfig.of(config, shard);
+            final Remains remains = Recovery.examine(group);
+            if (isDryRun) {
+                previewLines(remains == null ? Recovery.inspect(group) : remains.requireUsable(),
+                        members).forEach(line -> out().println(prefix(config, shard) + line));
+                out().flush();
+            }
+            Recovery.check(group, remains, members);
+            if (remains != null) {
+                found.put(shard, remains);
+            }
         }
+        if (!members.isEmpty()) {
+            final List<MemberShardStatuses> answers = askOthers(config);
+            found.forEach((shard, remains) -> compare(config, shard, remains, answers));
+        }
+        if (found.values().stream()
+                .anyMatch(remains -> remains.markedVersion() < HistoryState.FIRST_VERSION)) {
+            note("WARNING: the cluster has not run \"upgrade\", so a new history ends no session,"
+                    + " and locks are granted at once; stop all owners of locks before you start"
+                    + " this member");
+        }
+    }
+
+    /** A failure to ask is only noted, because recover must work on a host that reaches nobody. */
+    private List<MemberShardStatuses> askOthers(final NodeConfig config) {
+        final List<Peer> others =
+                config.members().stream().filter(peer -> peer.id() != config.memberId()).toList();
+        try {
+            final ClusterAccess cluster = new ClusterAccess(file, TIMEOUT).withTimeForHandshakes();
+            return others.isEmpty() ? List.of() : cluster.answers(others, cluster.timeout());
+        } catch (final BadInputException | CommandFailedException | TransportException e) {
+            note("the other members cannot be asked: " + e.getMessage());
+            return List.of();
+        }
+    }
+
+    private void compare(final NodeConfig config, final int shard, final Remains remains,
+            final List<MemberShardStatuses> answers) {
+        final List<Survivor> others = Survivor.allOf(shard, answers);
+        new SurvivorChoice(shard, config.shards() > 1, others)
+                .refusal(Survivor.of(config.memberId(), remains), members).ifPresent(reason -> {
+                    throw new BadInputException(
+                            "nothing was done: " + prefix(config, shard) + reason);
+                });
+        members.stream().filter(id -> id != config.memberId()
+                && others.stream().noneMatch(other -> other.id() == id))
+                .forEach(id -> note(prefix(config, shard) + "member " + id
+                        + " does not answer, so its log was not compared with this one"));
     }
 
     private void recover(final NodeConfig config, final int shard) {

@@ -11,6 +11,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
+import io.quorate.raft.MemberRole;
 import io.quorate.shard.ShardConfig;
 import io.quorate.shard.ShardedClient;
 import io.quorate.sockets.TcpSettings;
@@ -114,6 +115,16 @@ public final class RemoteCluster {
     /** Whether the file lists this member as an observer. */
     public boolean isObserver(final Peer member) {
         return config.roles().observers().contains(member.id());
+    }
+
+    /** The member as the file describes it; null if it is not listed. */
+    @Internal
+    public Configuration.Member listed(final int id) {
+        return members().stream().filter(member -> member.id() == id).findFirst().map(member -> {
+            final MemberRole role = isObserver(member) ? MemberRole.OBSERVER : MemberRole.VOTER;
+            return new Configuration.Member(id, 0, role, role, config.roles().priorities()
+                    .getOrDefault(id, Configuration.DEFAULT_PRIORITY), member.address());
+        }).orElse(null);
     }
 
     /** Whether the file turns security on. */

@@ -41,7 +41,7 @@ class OperationsPageTest {
             + "(put|transfer|snapshot|upgrade|skip|report|backup save|members \\w+)) ?.*");
     /** A line that waits a minute for members to start, by its option or by the verb's default. */
     private static final Pattern WAITS_A_MINUTE = Pattern.compile(
-            "(.*) --timeout 1m|(quorate client \\S+ (?:found|members (?:add|move) .*))");
+            "(.*) --timeout 1m|(quorate client \\S+ (?:found|members (?:add|move|replace) .*))");
     private static final Pattern SHELL_BLOCK = Pattern.compile("(?s)```sh\n(.*?)```");
     private static final Pattern COMMAND =
             Pattern.compile("quorate ((?:node|client|recover|backup|keygen) [^;>\n]+)");
@@ -167,6 +167,13 @@ class OperationsPageTest {
                 poisonIndex = putPoison();
                 hosts.running().forEach(hosts::kill);
             }
+            case "Add a member" -> {
+                editAll("$ a member.4 = delta:9001");
+                edit("delta", "scp alpha:/etc/quorate/member.properties ."
+                        + " && sed -i 's/^member.id.*/member.id = 4/' member.properties");
+            }
+            case "Replace a lost disk" -> editAll("/^member.4 *=/d");
+            case "Move a member" -> editAll("s/gamma:/epsilon:/");
             case "Accept the loss" -> damage("beta");
             case MAJORITY_LOST -> {
                 lead("1");                               // so the survivor has all that was written
@@ -177,6 +184,15 @@ class OperationsPageTest {
             default -> {
             }
         }
+    }
+
+    /** Changes each member's file, as the page asks in words. */
+    private void editAll(final String script) {
+        hosts.each().forEach(host -> edit(host, "sed -i '" + script + "' member.properties"));
+    }
+
+    private void edit(final String host, final String line) {
+        assertEquals(0, hosts.type(host, line).code(), line);
     }
 
     private void lead(final String id) {
@@ -197,8 +213,10 @@ class OperationsPageTest {
         hosts.type(host, "systemctl stop quorate");
         load.awaitSteps(STEPS);
         assertEquals(0, hosts.type(host, "rm /var/lib/quorate/member/log/*").code());
+        edit(host, "echo 'repair = false' >> member.properties");
         hosts.start(host);
         assertEquals(ExitCode.BAD_INPUT, hosts.awaitEnd(host));
+        edit(host, "sed -i /^repair/d member.properties");
     }
 
     private void perform(final String task, final List<Step> steps) {

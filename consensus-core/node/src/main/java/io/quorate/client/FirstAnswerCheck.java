@@ -10,11 +10,12 @@ import org.agrona.collections.IntHashSet;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Keeps a new client from trusting a lone member of another cluster, which may even lead itself.
- * The first request to a member follows a request for its members, so that costs no round trip. If
- * they lack most of those that the client was given, it is <i>in doubt</i>: it asks all the
- * others, and sends and believes nothing else. The doubt ends when one of them has a better list,
- * when most agree on a cluster, or after a short wait, as the client's file may just be old.
+ * Keeps a new client from trusting a lone member of another cluster, or members that a recovery has
+ * left out. The first request to a member follows a request for its members, so that costs no round
+ * trip. Unless they include most of those that the client was given, and all voters are up to date,
+ * the client is <i>in doubt</i>: it asks all the others, and sends and believes nothing else. The
+ * doubt ends when all have answered or refused the connection, when one has a better list of
+ * members, or after a short wait.
  */
 final class FirstAnswerCheck {
     static final long CORRELATION = Long.MIN_VALUE + 4;
@@ -26,6 +27,7 @@ final class FirstAnswerCheck {
     private final IntHashSet asked = new IntHashSet();
     private boolean isOver;
     private boolean isInDoubt;
+    private boolean isPoor;                      // the list of the client's present cluster
     private long untilNs;
 
     FirstAnswerCheck(final ClientTransport transport, final ClientSettings settings) {
@@ -65,14 +67,18 @@ final class FirstAnswerCheck {
         }
         final boolean hasList =
                 reply.correlation() == CORRELATION && reply.outcome() == Outcome.ANSWERED.code();
-        final boolean isPoor = hasList && lacksMostMembers(MemberListPoller.configurationIn(reply));
+        final boolean isItsPoor =
+                hasList && lacksMostMembers(MemberListPoller.configurationIn(reply));
         if (isInDoubt) {
-            untilNs = hasList && !isPoor ? nowNs : untilNs;
-            return hasList && !isPoor;
+            final boolean isBetter = isPoor && hasList && !isItsPoor;
+            untilNs = isBetter ? nowNs : untilNs;
+            return isBetter;
         }
-        isInDoubt = isPoor;
-        isOver = !isPoor;
-        untilNs = nowNs + Math.min(settings.responseNs() / 2, settings.callNs() / 3);
+        isPoor = isItsPoor;
+        isInDoubt = isPoor || hasList
+                && !Configuration.isMarkedComplete(reply.buffer(), ClientReply.bodyOffset());
+        isOver = !isInDoubt;
+        untilNs = nowNs + Math.min(settings.responseNs() / (isPoor ? 2 : 5), settings.callNs() / 3);
         return false;
     }
 
@@ -81,13 +87,18 @@ final class FirstAnswerCheck {
                 < settings.members().size();
     }
 
+    /** Whether the cluster that has answered lacks most of the client's members. */
+    boolean isPoor() {
+        return isPoor;
+    }
+
     boolean isInDoubt() {
         return isInDoubt;
     }
 
     /** Call it while in doubt; returns whether that has ended. */
-    boolean endsDoubt(final boolean doMostAgree, final long nowNs) {
-        isOver = doMostAgree || nowNs - untilNs >= 0;
+    boolean endsDoubt(final boolean areAllHeard, final long nowNs) {
+        isOver = areAllHeard || nowNs - untilNs >= 0;
         isInDoubt = !isOver;
         return isOver;
     }

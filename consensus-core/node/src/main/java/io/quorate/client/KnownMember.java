@@ -18,6 +18,7 @@ final class KnownMember {
     boolean hasEnded;                    // its process
     boolean hasLostRequests;             // with a connection or a process, and is to be reported
     boolean hasTurnedAway;               // a request, as a member of another cluster; likewise
+    boolean isLeftOut;                   // its newest message is of a history that was replaced
     long pollDueNs;
     boolean isAsked;                     // by a poll, since askedNs, and has sent nothing since
     long askedNs;

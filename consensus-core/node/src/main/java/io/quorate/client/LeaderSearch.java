@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.Internal;
+import io.quorate.node.ClusterHealth;
 import io.quorate.node.ConfigException;
 import io.quorate.node.MemberStatus;
 import io.quorate.node.MembershipView;
@@ -28,7 +29,8 @@ import org.agrona.concurrent.NanoClock;
  *
  * <p>An operator's file may be outdated. One client is not enough then, because it trusts the first
  * cluster that answers, and any process that answers at a member's address. The file means the
- * cluster that most of its addresses answer for, or else the only one that answers.
+ * cluster that most of its addresses answer for, or else the only one that answers. Of that
+ * cluster it means the newest history, so it waits for the silent ones unless no voter is missing.
  */
 @Internal
 public final class LeaderSearch implements AutoCloseable {
@@ -216,7 +218,8 @@ public final class LeaderSearch implements AutoCloseable {
         for (final Map.Entry<Long, Long> named : addresses.entrySet()) {
             if (2 * named.getValue() > inFile.size()) {
                 cluster = named.getKey();
-                return isComplete || !wantsAll;
+                return isComplete || !wantsAll && answers.stream().anyMatch(answer ->
+                        answer.isOf(cluster) && answer.status.cluster() == ClusterHealth.GREEN);
             }
         }
         addresses.remove(0L);
@@ -267,10 +270,18 @@ public final class LeaderSearch implements AutoCloseable {
      */
     private Optional<Answer> best() {
         return asked.values().stream().map(member -> member.answer)
-                .filter(answer -> answer != null && answer.isOf(cluster))
+                .filter(answer -> answer != null && counts(answer))
                 .max(Comparator.<Answer>comparingLong(answer ->
                         answer.status.role() == Role.LEADER ? answer.status.term() : 0)
                         .thenComparingLong(answer -> answer.view.index()));
+    }
+
+    /** Whether an answer is of the file's cluster, and no other shows that it was left out. */
+    private boolean counts(final Answer answer) {
+        return answer.isOf(cluster) && asked.values().stream().map(member -> member.answer)
+                .noneMatch(other -> other != null && other.isOf(cluster)
+                        && other.view.configuration().overrules(answer.status.id(),
+                                answer.view.configuration().recoveries()));
     }
 
     /** The members that have answered with the members of that view. */
@@ -278,7 +289,7 @@ public final class LeaderSearch implements AutoCloseable {
         final Map<Integer, Peer> byId = new TreeMap<>();
         for (final Asked member : asked.values()) {
             final Answer answer = member.answer;
-            if (answer != null && answer.isOf(cluster)
+            if (answer != null && counts(answer)
                     && answer.view.configuration().members().equals(view.configuration().members())
                     && (answer.status.role() == Role.LEADER
                             || !byId.containsKey(member.peer.id()))) {
@@ -299,7 +310,7 @@ public final class LeaderSearch implements AutoCloseable {
         final Map<Integer, Peer> byId = new TreeMap<>();
         agreeingWith(view).forEach(peer -> byId.put(peer.id(), peer));
         for (final Asked member : asked.values()) {
-            if (member.answer != null && member.answer.isOf(cluster)
+            if (member.answer != null && counts(member.answer)
                     && view.configuration().member(member.peer.id()) != null) {
                 byId.putIfAbsent(member.peer.id(), member.peer);
             }
@@ -323,6 +334,7 @@ public final class LeaderSearch implements AutoCloseable {
                 : answer == null ? "does not answer"
                 : answer.view == null ? "has no cluster log yet"
                 : isForeign(member) ? "belongs to another cluster"
+                : !counts(answer) ? "has its data from before \"quorate recover\""
                 : answer.status.leaderId() == 0 ? "knows no leader"
                 : "follows member " + answer.status.leaderId();
         return name(member) + " " + said;

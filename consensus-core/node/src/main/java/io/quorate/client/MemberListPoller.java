@@ -34,6 +34,7 @@ final class MemberListPoller {
     private final long responseNs;
     private final Learning learning;
     private final ClientRequest request = ClientRequest.allocated();
+    private Configuration newest = Configuration.EMPTY;
     private long configurationIndex;
     private long tendedNs;
 
@@ -136,10 +137,10 @@ final class MemberListPoller {
             onEmptyMember(reply);
         } else if (isNews && reply.index() > 0 && reply.outcome() == Outcome.ANSWERED.code()) {
             configurationIndex = reply.index();
-            final Configuration configuration = configurationIn(reply);
-            voterCount = votersOf(configuration);
+            newest = configurationIn(reply);
+            voterCount = votersOf(newest);
             if (learning != Learning.NOTHING) {
-                follow(configuration);
+                follow(newest);
             }
         }
     }
@@ -195,7 +196,15 @@ final class MemberListPoller {
     /** Lets the next list count, however old it is, because the last one was another cluster's. */
     void onOtherCluster() {
         configurationIndex = 0;
+        newest = Configuration.EMPTY;
         askSoon();
+    }
+
+    /** Whether the list has this member at the address in use, whatever its count of recoveries. */
+    boolean vouchesFor(final KnownMember member, final int itsRecoveries) {
+        final Configuration.Member listed = newest.member(member.id);
+        return listed != null && !newest.overrules(member.id, itsRecoveries)
+                && (listed.address().isEmpty() || listed.address().equals(member.address));
     }
 
     /** Whether a member has sent its list, or none is wanted. */

@@ -249,7 +249,8 @@ final class MemberTable {
     public String toString() {
         final StringJoiner text = new StringJoiner(", ", "asked: ", "");
         for (final KnownMember member : all) {
-            final String last = member.id != channel.foreignMember() ? member.said
+            final String last = member.isLeftOut ? "has its data from before \"quorate recover\""
+                    : member.id != channel.foreignMember() ? member.said
                     : "is skipped because it belongs to another cluster with the same cluster.id:"
                             + " check its address";
             text.add(name(member.id) + (last.isEmpty() ? "" : ", which " + last));

@@ -27,7 +27,8 @@ import org.agrona.DirectBuffer;
  *
  * <p>Two clusters may by mistake have the same {@code cluster.id} and share an address. The first
  * that answers is the client's, and stays so once it has named a leader. Until then nothing was
- * executed, so the client changes to a cluster for which most of the members answer.
+ * executed, so the client changes to a cluster for which most of the members answer. Within its
+ * cluster it changes at any time to a history that has replaced the one it knows, and never back.
  */
 final class NetworkChannel implements Channel {
     private static final int LIMIT = 256;
@@ -47,6 +48,7 @@ final class NetworkChannel implements Channel {
     private Map<Integer, String> connected;      // the members that the transport knows
     private ReplyHandler handler;
     private volatile long cluster;               // its identity; 0 until a member has told it
+    private int recoveries;                      // of its newest history
     private int leader;                          // the newest that was named; 0 before the first
     private long change = LeaderNotice.POLL;     // the correlation of the newest change of members
     private boolean hasAnswer;
@@ -99,7 +101,7 @@ final class NetworkChannel implements Channel {
         noticeBreaks();
         if (check.isInDoubt()) {
             members.all.forEach(member -> check.ask(member.id));
-            if (check.endsDoubt(isOfMostMembers(cluster), members.nowNs)) {
+            if (check.endsDoubt(areAllHeard(), members.nowNs)) {
                 members.all.forEach(member -> member.hasLostRequests = true);
             }
         }
@@ -192,17 +194,29 @@ final class NetworkChannel implements Channel {
         } else if (sender.cluster != cluster && leader == 0 && isOfMostMembers(sender.cluster)) {
             adopt(sender.cluster);
         }
-        sender.hasTurnedAway = sender.cluster != cluster;
+        if (sender.cluster == cluster && replies.recoveries() > recoveries) {
+            adopt(cluster);
+        }
+        sender.isLeftOut = sender.cluster == cluster && replies.recoveries() < recoveries
+                && !poller.vouchesFor(sender, replies.recoveries());
+        sender.hasTurnedAway = sender.cluster != cluster || sender.isLeftOut;
         return !sender.hasTurnedAway;
     }
 
+    /** Changes to the cluster and the history of the message that is being read. */
     private void adopt(final long identity) {
+        recoveries = Math.max(identity == cluster ? recoveries : 0, replies.recoveries());
         cluster = identity;
         poller.onOtherCluster();
         for (final KnownMember member : members.all) {
-            member.hasTurnedAway = false;
+            member.hasTurnedAway = member.id != replies.from() && leader != 0;
             members.onAlive(member.id);
         }
+    }
+
+    private boolean areAllHeard() {
+        return members.all.stream().allMatch(member -> member.cluster != 0 || member.messages > 0
+                || member.failures > 0 || !check.isPoor() && transport.isRefusedBy(member.id));
     }
 
     private boolean isOfMostMembers(final long identity) {

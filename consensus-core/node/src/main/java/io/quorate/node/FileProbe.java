@@ -108,7 +108,7 @@ public final class FileProbe implements DiskProbe {
     private static void warn(final IOException error) {
         System.getLogger(FileProbe.class.getName()).log(Level.WARNING, "the disk probe failed ("
                 + FileErrorMessages.describe(error) + "), so this member counts as"
-                + " unhealthy; check the disk and the permissions");
+                + " unhealthy; " + FileErrorMessages.remedy(error));
     }
 
     private void sleep(final long untilNs) {

@@ -81,10 +81,11 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
 
     /**
      * Storage and durability; see {@link StorageFactory.Settings}. {@code probeNs} is the interval
-     * of the disk probe; 0 turns it off.
+     * of the disk probe; 0 turns it off. With {@code isRepaired} the other members restore a
+     * damaged log or snapshot.
      */
     public record Disk(String storage, Path directory, Durability durability, boolean isBootstrap,
-            int segmentBytes, long probeNs) {
+            int segmentBytes, long probeNs, boolean isRepaired) {
         static final String MEMORY = "memory";
 
         /**
@@ -101,6 +102,12 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
                 throw new ConfigException("directory is missing; set it to where this member stores"
                         + " its files, such as directory = /var/lib/quorate/1");
             }
+        }
+
+        /** The same with repairs. */
+        public Disk(final String storage, final Path directory, final Durability durability,
+                final boolean isBootstrap, final int segmentBytes, final long probeNs) {
+            this(storage, directory, durability, isBootstrap, segmentBytes, probeNs, true);
         }
 
         /** Whether the directory contains a member's files; if not, a new member begins there. */
@@ -216,7 +223,7 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
         require(ids.contains(memberId), "member.id = " + memberId + " is not one of the"
                 + " members listed; add member." + memberId + " = host:port, or choose from "
                 + ids.stream().sorted().toList());
-        roles.check(members, memberId, disk.isBootstrap);
+        roles.check(members, memberId);
     }
 
     /** The same without keys. */
@@ -297,8 +304,7 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
     public StorageFactory.Settings storageSettings() {
         final Path directory = disk.directory == null ? null : disk.directory.toAbsolutePath();
         return new StorageFactory.Settings(directory, clusterId, memberId, disk.durability,
-                disk.isBootstrap || roles.isJoining(), disk.segmentBytes, longestPayload(),
-                members.size() == 1 && !roles.isJoining());
+                disk.isBootstrap || roles.isJoining(), disk.segmentBytes, longestPayload());
     }
 
     private int longestPayload() {

@@ -333,7 +333,7 @@ public final class NodeConfigBuilder {
                     ? get(Settings.STORAGE) : MemberDirectory.storageOf(directory), directory,
                     isUnspoken ? Durability.MEMORY : get(Settings.DURABILITY),
                     get(Settings.BOOTSTRAP), get(Settings.SEGMENT).intValue(),
-                    get(Settings.HEALTH_PROBE));
+                    get(Settings.HEALTH_PROBE), get(Settings.REPAIR));
         }
 
         NodeConfig.Limits limits() {

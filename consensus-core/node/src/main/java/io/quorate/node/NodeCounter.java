@@ -185,7 +185,11 @@ public enum NodeCounter {
     /** 1 if its settings name keys but lack {@code security}, so that nothing is protected. */
     KEYS_UNUSED("security: keys are unused"),
     /** TCP connections that it has closed or refused: too many, foreign, mute or not reading. */
-    TRANSPORT_EXPELLED("transport: expelled connections");
+    TRANSPORT_EXPELLED("transport: expelled connections"),
+    /** Repairs of its damaged log or snapshot that this process has begun or continued. */
+    REPAIRS("damage: repairs"),
+    /** 1 while it is getting back what a repair has cut off. */
+    REPAIRING("damage: repairing");
 
     private final String label;
 

@@ -73,7 +73,8 @@ public final class RaftNode implements AutoCloseable {
 
     /**
      * Starts a member. It first applies the committed entries of its log, then takes part in the
-     * cluster. An interrupt of the caller stays set, and does not harm the start.
+     * cluster. An interrupt of the caller stays set, and does not harm the start. If its log or
+     * snapshot is damaged, it waits up to twenty election timeouts for a leader that can repair it.
      *
      * @param stateMachine called by the node's thread alone. If it is a
      *                     {@link io.quorate.port.CloseableStateMachine} the node closes it, also if
@@ -82,7 +83,8 @@ public final class RaftNode implements AutoCloseable {
      *                     its files are closed; it may end the process by {@link System#exit}
      * @throws ConfigException                    if storage or transport are not found, or the log
      *                                            belongs to other members
-     * @throws io.quorate.port.StorageException   if another member uses the directory
+     * @throws io.quorate.port.StorageException   if another member uses the directory, or it is
+     *                                            damaged and cannot be repaired
      * @throws io.quorate.port.TransportException if the address cannot be used
      * @throws IllegalStateException              if the JVM lacks a flag; the message names it
      */
@@ -215,6 +217,7 @@ public final class RaftNode implements AutoCloseable {
                 : ageNs > electionNs ? "the member's loop has not run for "
                         + TimeUnit.NANOSECONDS.toMillis(ageNs) + " ms"
                 : leaderId() == 0 ? "no leader is known"
+                : counters.get(NodeCounter.REPAIRING) == 1 ? "the member is repairing its log"
                 : agent.hasCaughtUp() ? null : "the member has not caught up since it started");
     }
 

@@ -3,6 +3,7 @@ package io.quorate.node;
 import io.quorate.Internal;
 import io.quorate.node.config.MemberDirectory;
 import io.quorate.port.LogStorage;
+import io.quorate.port.Remains;
 import io.quorate.port.Snapshot;
 import io.quorate.port.Storage;
 import io.quorate.port.StorageException;
@@ -12,6 +13,7 @@ import io.quorate.port.VoteStore;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.LastResort;
 import io.quorate.wire.EntryFrame;
+import java.util.List;
 import java.util.Set;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -33,7 +35,7 @@ public final class Recovery {
      */
     public static Configuration force(final NodeConfig config, final Set<Integer> survivors) {
         try {
-            checkWithoutLoss(config, survivors);
+            check(config, examine(config), survivors);
             try (Storage storage = open(config)) {
                 LastResort.prepare(config.raft(), storage, survivors);
             }
@@ -48,17 +50,50 @@ public final class Recovery {
         }
     }
 
-    /** Refuses wrong survivors before a loss is accepted, if the storage opens without one. */
-    private static void checkWithoutLoss(final NodeConfig config, final Set<Integer> survivors) {
-        final Storage storage;
+    /**
+     * Reads a stopped member's directory for {@link #check}; null if its storage cannot do that.
+     *
+     * @throws StorageException if the directory belongs to another member or is in use
+     */
+    @Internal
+    public static Remains examine(final NodeConfig config) {
+        return storageOf(config).examine(existing(config));
+    }
+
+    /**
+     * Throws what {@link #force} would throw for those survivors, or {@link #acceptLoss} if there
+     * are none. Changes nothing.
+     */
+    @Internal
+    public static void check(final NodeConfig config, final Remains remains,
+            final Set<Integer> survivors) {
+        if (survivors.isEmpty()) {
+            requireCurrentHistory(config);
+        }
+        if (remains == null) {
+            return;                          // opening the storage finds the rest
+        }
+        final StorageInspection found = remains.requireUsable();
+        if (!remains.canGoOn()) {
+            throw lacksSnapshot(config, found.firstIndex());
+        }
+        final List<Configuration> logged = LastResort.logged(remains);
+        final boolean isRepeated = !logged.isEmpty()
+                && LastResort.isTermOfForce(found.termBeforeLast(), found.lastTerm());
         try {
-            storage = storageOf(config).open(existing(config));
-        } catch (final StorageException refused) {
-            return;                          // the next opening reports it, or accepts the loss
+            if (!survivors.isEmpty()) {
+                LastResort.voters(config.raft(), logged.subList(isRepeated ? 1 : 0, logged.size()),
+                        survivors);
+            }
+        } catch (final IllegalArgumentException e) {
+            throw new ConfigException(config.disk().directory() + ": " + e.getMessage(), e);
         }
-        try (storage) {
-            LastResort.check(config.raft(), storage, survivors);
-        }
+    }
+
+    private static ConfigException lacksSnapshot(final NodeConfig config, final long firstIndex) {
+        return new ConfigException(config.disk().directory() + ": the log begins with entry "
+                + firstIndex + " and no snapshot covers the earlier entries; put the original"
+                + " snapshots/ back, or restore a backup");
     }
 
     /**
@@ -78,14 +113,12 @@ public final class Recovery {
      *                                          use
      */
     public static String acceptLoss(final NodeConfig config) {
-        requireCurrentHistory(config);
+        check(config, examine(config), Set.of());
         try (Storage storage = open(config)) {
             final LogStorage log = storage.log();
             final Snapshot snapshot = storage.snapshots().newest();
             if (snapshot == null && log.firstIndex() > 1) {
-                throw new ConfigException(config.disk().directory() + ": the log begins with entry "
-                        + log.firstIndex() + " and no snapshot covers the earlier entries; put the"
-                        + " original snapshots/ back, or restore a backup");
+                throw lacksSnapshot(config, log.firstIndex());
             }
             final VoteStore votes = storage.votes();
             if (votes.lossTerm() == 0) {     // a storage of the application's own
@@ -146,6 +179,6 @@ public final class Recovery {
     private static StorageFactory.Settings existing(final NodeConfig config) {
         final StorageFactory.Settings all = config.storageSettings();
         return new StorageFactory.Settings(all.directory(), all.clusterId(), all.memberId(),
-                all.durability(), false, all.segmentBytes(), all.maxPayloadLength(), all.isAlone());
+                all.durability(), false, all.segmentBytes(), all.maxPayloadLength());
     }
 }

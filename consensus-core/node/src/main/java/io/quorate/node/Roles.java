@@ -35,7 +35,7 @@ public record Roles(Set<Integer> observers, Map<Integer, Integer> priorities, bo
                 peer.address());
     }
 
-    void check(final List<Peer> members, final int self, final boolean isBootstrap) {
+    void check(final List<Peer> members, final int self) {
         for (final int id : priorities.keySet()) {
             require(members.stream().anyMatch(peer -> peer.id() == id), "priority." + id
                     + " does not refer to a listed member; add member." + id
@@ -43,9 +43,6 @@ public record Roles(Set<Integer> observers, Map<Integer, Integer> priorities, bo
         }
         require(!isJoining || members.size() > 1, "join = true needs a cluster to join; list its"
                 + " current members, such as member.1 = localhost:9001");
-        require(!isJoining || !isBootstrap, "join = true and bootstrap = true contradict each"
-                + " other; use join to add a member to an existing cluster, and bootstrap for the"
-                + " first start of a new cluster");
         final List<Integer> voters = members.stream().map(Peer::id)
                 .filter(id -> !observers.contains(id) && !(isJoining && id == self)).toList();
         require(!voters.isEmpty(), "every listed member is an observer; make at least one a voter"

@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import org.agrona.MutableDirectBuffer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -38,6 +39,7 @@ class ForeignClusterTest {
     private final NetworkChannel channel = new NetworkChannel(new Wire(), Liveness.NONE,
             Keyring.OFF, ScriptedClient.settings(Map.of(1, "a:1", 2, "b:2", 3, "c:3")),
             Learning.FROM_LOG, 0);
+    private int recovered;
 
     /** Records the cluster identity of requests, and delivers the frames of the test. */
     private final class Wire implements ClientTransport {
@@ -84,7 +86,10 @@ class ForeignClusterTest {
     }
 
     private void lists(final int member, final long identity, final List<Integer> voters) {
-        final DirectBuffer list = Configuration.ofVoters(voters).encode();
+        lists(member, identity, Configuration.ofVoters(voters).encode());
+    }
+
+    private void lists(final int member, final long identity, final DirectBuffer list) {
         final UnsafeBuffer body =
                 new UnsafeBuffer(new byte[ClientReplies.lengthOf(list.capacity())]);
         ClientReplies.write(body, 0, Outcome.ANSWERED.code(), 1, FirstAnswerCheck.CORRELATION, 1,
@@ -97,6 +102,7 @@ class ForeignClusterTest {
         final ClientReplies message = ClientReplies.allocated();
         message.speaker(CLUSTER, member, 1);
         message.cluster(identity, isCommitted);
+        message.recoveries(member == recovered ? 1 : 0);
         message.body(body, body.capacity());
         message.seal(body.capacity());
         final UnsafeBuffer frame =
@@ -152,6 +158,44 @@ class ForeignClusterTest {
         assertEquals(OWN, asks());
         assertEquals(List.of(), heard);
         assertTrue(channel.hasDisconnected(1), "its calls are sent again");
+    }
+
+    @Test
+    void aNewClientPrefersARecoveredMemberToAMajorityThatAnswersFirst() {
+        recovered = 3;
+        asks();
+        lists(1, OWN, List.of(1, 2, 3));
+        answers(1, OWN, true, 1);
+        lists(2, OWN, List.of(1, 2, 3));
+        lists(3, OWN, List.of(3));
+        answers(1, OWN, true, 1);
+        answers(3, OWN, true, 3);
+
+        assertEquals(List.of(3), heard);
+        assertTrue(channel.isGone(1));
+        assertTrue(failure().contains("which has its data from before"), failure());
+    }
+
+    @Test
+    void aRunningClientChangesToARecoveredHistoryAndNeverBack() {
+        recovered = 3;
+        answers(1, OWN, true, 1);
+        answers(3, OWN, true, 3);
+        answers(2, OWN, true, 1);
+
+        assertEquals(List.of(1, 3), heard);
+        assertTrue(channel.isGone(1));
+    }
+
+    @Test
+    void aClusterThatMissesNoVoterIsBelievedAtOnce() {
+        final MutableDirectBuffer list = Configuration.ofVoters(List.of(1, 2, 3)).encode();
+        Configuration.markComplete(list);
+        asks();
+        lists(1, OWN, list);
+        answers(1, OWN, true, 1);
+
+        assertEquals(List.of(1), heard);
     }
 
     @Test

@@ -250,7 +250,6 @@ class NodeConfigTest {
             member.9 = h:9 witness                       | member.9    | host:port observer
             priority.7 = 1                               | priority.7  | add member.7
             priority.1 = -1                              | priority.1  | 0 to
-            bootstrap=true; join=true                    | join        | contradict
             priority.1=0; priority.2=0; priority.3=0     | priority.1  | raise one
             """)
     void rolesThatMakeNoSenseAreRefused(final String lines, final String key, final String what) {

@@ -33,6 +33,12 @@ public interface ClientTransport extends Wakeable, AutoCloseable {
         return 0;
     }
 
+    /** Whether the last attempt to connect to a member has failed at once: no process listens. */
+    @Internal
+    default boolean isRefusedBy(final int member) {
+        return false;
+    }
+
     /**
      * Returns how long the bytes of an incomplete message of that member have been arriving, from
      * the first to the newest; 0 if there is none. A client keeps waiting while this grows.

@@ -1,5 +1,7 @@
 package io.quorate.port;
 
+import io.quorate.Internal;
+
 /** Passes every call on to another vote store. Extend it to change some of the calls. */
 public abstract class ForwardingVotes implements VoteStore {
     /** The vote store that gets the calls. */
@@ -68,6 +70,18 @@ public abstract class ForwardingVotes implements VoteStore {
     @Override
     public long lossTerm() {
         return votes.lossTerm();
+    }
+
+    @Internal
+    @Override
+    public boolean isRepairing() {
+        return votes.isRepairing();
+    }
+
+    @Internal
+    @Override
+    public void endRepair() {
+        votes.endRepair();
     }
 
     @Override

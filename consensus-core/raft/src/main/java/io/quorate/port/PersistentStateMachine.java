@@ -18,6 +18,7 @@ import org.agrona.DirectBuffer;
  *
  * <p>The node refuses to start with a store of another cluster or shard, or with one that has
  * entries which the log has lost. A cluster that is restored from a backup is another cluster.
+ * If the member repairs a damaged log, it clears a store that is ahead of it, and fills it again.
  */
 public interface PersistentStateMachine {
     /**

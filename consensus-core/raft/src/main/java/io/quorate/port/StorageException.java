@@ -1,11 +1,15 @@
 package io.quorate.port;
 
+import io.quorate.Internal;
+
 /**
  * Storage cannot be opened, or can no longer be trusted. The message is one sentence for the user:
  * what is wrong, with which file, and what to do.
  */
 public final class StorageException extends RuntimeException {
     private static final long serialVersionUID = 1L;
+
+    private boolean isDamage;
 
     /** Creates an exception with a sentence for the user. */
     public StorageException(final String message) {
@@ -15,6 +19,20 @@ public final class StorageException extends RuntimeException {
     /** Creates an exception with a sentence for the user, and its cause. */
     public StorageException(final String message, final Throwable cause) {
         super(message, cause);
+    }
+
+    /** Creates the exception for a log or snapshot that is damaged, while the votes are intact. */
+    @Internal
+    public static StorageException ofDamage(final String message) {
+        final StorageException damage = new StorageException(message);
+        damage.isDamage = true;
+        return damage;
+    }
+
+    /** Whether the member has found damage that the other members may be able to repair. */
+    @Internal
+    public boolean isDamage() {
+        return isDamage;
     }
 
     /**

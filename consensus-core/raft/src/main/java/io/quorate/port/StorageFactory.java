@@ -1,5 +1,6 @@
 package io.quorate.port;
 
+import io.quorate.Internal;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -67,6 +68,27 @@ public interface StorageFactory {
     }
 
     /**
+     * Reads a stopped member's directory like {@link #inspect}, but also if only its hard state is
+     * left.
+     *
+     * @return null if this kind of storage cannot do that, and so cannot be repaired
+     * @throws StorageException if the hard state cannot be used
+     */
+    @Internal
+    default Remains examine(final Settings settings) {
+        return null;
+    }
+
+    /**
+     * Opens what is left of a damaged log and its snapshots, and keeps the rest aside. Before it
+     * changes them, it durably sets {@link VoteStore#isRepairing}. Term and vote stay.
+     */
+    @Internal
+    default Storage openForRepair(final Settings settings) {
+        return open(settings);
+    }
+
+    /**
      * What storage to open, and how.
      *
      * @param directory the directory of its files; ignored by {@code memory}
@@ -77,7 +99,7 @@ public interface StorageFactory {
      * @param segmentBytes length of a segment file of the log, in bytes: a power of two, at least
      *                     64 KiB
      * @param maxPayloadLength the longest payload of an entry, in bytes
-     * @param isAlone whether no other member could restore lost data; only changes messages
+     * @param isAlone ignored, because only the log tells whether there are other members
      */
     record Settings(Path directory, long clusterId, int memberId, Durability durability,
             boolean isBootstrap, int segmentBytes, int maxPayloadLength, boolean isAlone) {

@@ -1,5 +1,7 @@
 package io.quorate.port;
 
+import io.quorate.Internal;
+
 /**
  * Stores Raft's hard state: the current term and the vote in it. It also stores the longest lease
  * promise that the member gave a leader, and the identity of the storage.
@@ -83,6 +85,21 @@ public interface VoteStore extends AutoCloseable {
      */
     default long lossTerm() {
         return 0;
+    }
+
+    /**
+     * Whether {@link StorageFactory#openForRepair} has cut off data, and {@link #endRepair} was not
+     * called since. The member may then lack entries that it has acknowledged.
+     */
+    @Internal
+    default boolean isRepairing() {
+        return false;
+    }
+
+    /** Durably ends a repair, because the log has what it lacked. */
+    @Internal
+    default void endRepair() {
+        // no repair was begun
     }
 
     /** Whether everything stored so far is durable at the configured durability level. */

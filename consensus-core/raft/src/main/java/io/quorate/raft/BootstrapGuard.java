@@ -173,6 +173,9 @@ final class BootstrapGuard {
         if (state.lastIndex() > 0) {
             return VoteRefusal.LOG_BEHIND;
         }
+        if (state.repair.isUnderWay()) {
+            return VoteRefusal.REPAIRING;
+        }
         if (!state.membership.hasBeenMember()) {
             return VoteRefusal.NOT_NAMED;
         }
@@ -186,7 +189,7 @@ final class BootstrapGuard {
             return Answer.HAS_LOG;
         }
         return switch (reply.refusal()) {
-            case ANOTHER_HAS_LOG, HEARS_LEADER, PROMISED -> Answer.KNOWS_LOG;
+            case ANOTHER_HAS_LOG, HEARS_LEADER, PROMISED, REPAIRING -> Answer.KNOWS_LOG;
             case NOT_NAMED -> Answer.JOINS;
             default -> reply.listDigest() == 0 || reply.listDigest() == listDigest ? Answer.EMPTY
                     : Answer.LISTS_OTHERS;

@@ -14,6 +14,8 @@ final class Candidacy {
         NO_VOTER,
         /** The configuration names another storage for it. */
         OTHER_STORAGE,
+        /** It may lack entries that it had acknowledged; see {@link Repair}. */
+        REPAIRING,
         /** Its log is empty, and another member has one; see {@link BootstrapGuard}. */
         LOG_ELSEWHERE,
         /** It has given way as leader; see {@link StalledLeadership}. */
@@ -60,6 +62,8 @@ final class Candidacy {
             return Obstacle.NO_VOTER;
         } else if (state.isDisplaced()) {
             return Obstacle.OTHER_STORAGE;
+        } else if (state.repair.isUnderWay()) {
+            return Obstacle.REPAIRING;
         } else if (cause == RoleChangeReason.TRANSFER) {
             return Obstacle.NONE;                     // the leader has chosen, and has no lease
         } else if (cause == RoleChangeReason.FORCED_BOOTSTRAP) {

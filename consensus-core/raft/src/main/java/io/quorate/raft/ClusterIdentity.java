@@ -13,7 +13,11 @@ import java.util.List;
  *
  * <p>Once that entry is committed, every later leader has it (§5.4). A member that knows this
  * rejects leaders with another number or none. Before, it follows any elected leader, as the entry
- * may still be replaced. Only the node's thread may call this.
+ * may still be replaced.
+ *
+ * <p>It also fences a history that {@link LastResort} has begun from the one that it replaces. A
+ * member that was left out gets no answer, so it can neither depose a leader nor learn its term.
+ * Only the node's thread may call this.
  */
 @Internal
 public final class ClusterIdentity {
@@ -28,6 +32,9 @@ public final class ClusterIdentity {
     private long version = -1;
     private long identity;
     private boolean isCommitted;
+    private int recoveries;
+    private int leftOutMember;
+    private long leftOutNs;
     private int foreignMember;
     private long foreignNs;
 
@@ -42,6 +49,7 @@ public final class ClusterIdentity {
      */
     public <M extends Message> M stamp(final M message) {
         message.cluster(identity, isCommitted);
+        message.recoveries(recoveries);
         stamped.add(message);
         return message;
     }
@@ -55,11 +63,14 @@ public final class ClusterIdentity {
         final Configuration current = membership.current();
         final boolean isSafe = current.clusterIdentity() != UNKNOWN
                 && (current.isClusterIdentityCommitted() || membership.index() <= commitIndex);
-        if (identity != current.clusterIdentity() || isCommitted != isSafe) {
+        if (identity != current.clusterIdentity() || isCommitted != isSafe
+                || recoveries != current.recoveries()) {
+            recoveries = current.recoveries();
             identity = current.clusterIdentity();
             isCommitted = isSafe;
             for (final Message message : stamped) {
                 message.cluster(identity, isCommitted);
+                message.recoveries(recoveries);
             }
         }
     }
@@ -69,7 +80,7 @@ public final class ClusterIdentity {
         return identity;
     }
 
-    /** Returns false if a message is known to come from another cluster. */
+    /** Returns false if a message is known to come from another cluster, or a replaced history. */
     boolean isOwn(final Message message) {
         final long its = message.clusterIdentity();
         if (its != identity) {
@@ -80,8 +91,29 @@ public final class ClusterIdentity {
         if (!isOwn) {
             foreignMember = message.from();
             foreignNs = state.nowNs();
+        } else if (isOfReplacedHistory(message)) {
+            leftOutMember = message.from();
+            leftOutNs = state.nowNs();
+            return false;
         }
         return isOwn;
+    }
+
+    /**
+     * A sender whose log lacks the newest recovery may still follow: if it was named as a survivor,
+     * or was added while it had no log. The leader has bound its storage then.
+     */
+    private boolean isOfReplacedHistory(final Message message) {
+        final Configuration current = membership.current();
+        final boolean leads = isSentByLeaders(message.type());
+        if (message.recoveries() >= current.recoveries()
+                || !leads && message.clusterIdentity() == UNKNOWN) {
+            return false;
+        }
+        final Configuration.Member sender = current.member(message.from());
+        return sender == null || sender.identity() == Configuration.UNBOUND && !sender.isVoter()
+                || (leads || message.type() == MessageType.REQUEST_VOTE)
+                        && current.overrules(message.from(), message.recoveries());
     }
 
     /** Whether only leaders send messages of this type. */
@@ -98,5 +130,10 @@ public final class ClusterIdentity {
     /** A member of another cluster that has recently sent messages here; 0 if there was none. */
     public int foreignMember() {
         return state.nowNs() - foreignNs <= RECENT_NS ? foreignMember : 0;
+    }
+
+    /** A member of a replaced history that has recently sent messages here; 0 if there was none. */
+    public int leftOutMember() {
+        return state.nowNs() - leftOutNs <= RECENT_NS ? leftOutMember : 0;
     }
 }

@@ -30,6 +30,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  *                                   8 = in a snapshot: it is of an upgraded cluster, and the
  *                                       second byte counts its wire versions beyond 5
  *                                  16 = a restore's floor of tokens comes last, 8 bytes
+ *                                  32 = in a reply to a client: all voters are up to date
+ *                                  bits 16 to 23 count the {@link #recoveries}
+ *                                  bit 31 = no older build has run since the last of them
  *  0        4      5      6        8                16       20       24
  *  +--------+------+------+--------+----------------+--------+--------+------------------+
  *  |   id   |before| after| length |    identity    |priority|reserved| address, padded  |
@@ -64,6 +67,11 @@ public final class Configuration {
     private static final int AGREED = 4;
     private static final int UPGRADED = 8;
     private static final int FLOORED = 16;
+    private static final int COMPLETE = 32;
+    private static final int RECOVERIES_SHIFT = 16;
+    private static final int RECOVERIES_MAX = 255;
+    private static final int ALL_COUNT = 1 << 31;
+    private static final int HISTORY = RECOVERIES_MAX << RECOVERIES_SHIFT | ALL_COUNT;
 
     /**
      * One member.
@@ -100,6 +108,11 @@ public final class Configuration {
             return new Member(id, identity, from, to, priority, address);
         }
 
+        /** The same member with another storage. */
+        Member withIdentity(final long storage) {
+            return new Member(id, storage, before, after, priority, address);
+        }
+
         private int length() {
             return MEMBER_LENGTH + BitUtil.align(
                     address.getBytes(StandardCharsets.UTF_8).length, Long.BYTES);
@@ -112,15 +125,13 @@ public final class Configuration {
     private final long clusterIdentity;
     private final boolean isClusterIdentityCommitted;
     private final long floorMs;
+    private final int history;                           // the flags of HISTORY
 
     private Configuration(final List<Member> members, final boolean isForced,
-            final long clusterIdentity, final boolean isIdentityAgreed) {
-        this(members, isForced, clusterIdentity, isIdentityAgreed, 0);
-    }
-
-    private Configuration(final List<Member> members, final boolean isForced,
-            final long clusterIdentity, final boolean isIdentityAgreed, final long floorMs) {
+            final long clusterIdentity, final boolean isIdentityAgreed, final long floorMs,
+            final int history) {
         this.floorMs = floorMs;
+        this.history = history;
         this.members = members;
         this.isForced = isForced;
         this.clusterIdentity = clusterIdentity;
@@ -150,7 +161,8 @@ public final class Configuration {
 
     /** The same members of the same cluster, as the beginning of a new history. */
     Configuration asNewHistory() {
-        return new Configuration(members, true, clusterIdentity, isClusterIdentityCommitted);
+        return new Configuration(members, true, clusterIdentity, isClusterIdentityCommitted, 0,
+                history);
     }
 
     private static Configuration checked(final Collection<Member> given, final boolean isForced) {
@@ -163,7 +175,7 @@ public final class Configuration {
         require(voters(members, Member::before).size() <= VOTERS_MAX
                 && voters(members, Member::after).size() <= VOTERS_MAX,
                 "a cluster can have at most " + VOTERS_MAX + " voters");
-        return new Configuration(members, isForced, ClusterIdentity.UNKNOWN, false);
+        return new Configuration(members, isForced, ClusterIdentity.UNKNOWN, false, 0, 0);
     }
 
     /** Returns the ids of the members whose {@code role} is voter, in ascending order. */
@@ -202,11 +214,11 @@ public final class Configuration {
             throw new IllegalStateException("a configuration entry of " + length + " bytes cannot"
                     + " hold " + count + " members");
         }
-        return checked(members, (flags & FORCED) != 0).withClusterIdentity(
+        return new Configuration(of(members).members, (flags & FORCED) != 0,
                 isIdentified ? payload.getLong(offset + at, LITTLE_ENDIAN)
                         : ClusterIdentity.UNKNOWN,
-                (flags & AGREED) != 0)
-                .withFloorMs(hasFloor ? payload.getLong(offset + floorAt, LITTLE_ENDIAN) : 0);
+                (flags & AGREED) != 0,
+                hasFloor ? payload.getLong(offset + floorAt, LITTLE_ENDIAN) : 0, flags & HISTORY);
     }
 
     private static Member memberAt(final DirectBuffer payload, final int at, final int limit) {
@@ -230,8 +242,8 @@ public final class Configuration {
         final UnsafeBuffer payload = new UnsafeBuffer(new byte[HEADER_LENGTH + length]);
         payload.putInt(0, members.size(), LITTLE_ENDIAN);
         payload.putInt(4, (isForced ? FORCED : 0) | (isIdentified ? IDENTIFIED : 0)
-                | (isClusterIdentityCommitted ? AGREED : 0) | (floorMs != 0 ? FLOORED : 0),
-                LITTLE_ENDIAN);
+                | (isClusterIdentityCommitted ? AGREED : 0) | (floorMs != 0 ? FLOORED : 0)
+                | history, LITTLE_ENDIAN);
         int at = HEADER_LENGTH;
         for (final Member member : members) {
             payload.putInt(at, member.id, LITTLE_ENDIAN);
@@ -274,7 +286,54 @@ public final class Configuration {
      * @param isCommitted whether an earlier, committed entry has it
      */
     Configuration withClusterIdentity(final long identity, final boolean isCommitted) {
-        return new Configuration(members, isForced, identity, isCommitted);
+        return new Configuration(members, isForced, identity, isCommitted, 0, history);
+    }
+
+    /** The same members in the history of an earlier configuration. */
+    Configuration inHistoryOf(final Configuration before) {
+        return new Configuration(members, isForced, clusterIdentity, isClusterIdentityCommitted,
+                floorMs, before.history);
+    }
+
+    /**
+     * The same members in the history that replaces that of {@code before}.
+     *
+     * @param isCountedByAll whether the log keeps out older builds, which do not know the count
+     */
+    Configuration replacing(final Configuration before, final boolean isCountedByAll) {
+        return new Configuration(members, isForced, before.clusterIdentity,
+                before.isClusterIdentityCommitted, 0, (isCountedByAll ? ALL_COUNT : 0)
+                        | Math.min(before.recoveries() + 1, RECOVERIES_MAX) << RECOVERIES_SHIFT);
+    }
+
+    /**
+     * How often {@code recover --members} has replaced this cluster's history. With the cluster's
+     * identity it names a history, which replaces all with a lower count. It stops at 255.
+     */
+    @Internal
+    public int recoveries() {
+        return history >> RECOVERIES_SHIFT & RECOVERIES_MAX;
+    }
+
+    /**
+     * Whether a member whose log has that count of {@link #recoveries} must not speak for the
+     * cluster. While older builds may take part, one of these members may just not know the count.
+     */
+    @Internal
+    public boolean overrules(final int id, final int itsRecoveries) {
+        return itsRecoveries < recoveries() && ((history & ALL_COUNT) != 0 || member(id) == null);
+    }
+
+    /** Marks an encoded configuration for a client: all its voters are up to date. */
+    @Internal
+    public static void markComplete(final MutableDirectBuffer encoded) {
+        encoded.putInt(4, encoded.getInt(4, LITTLE_ENDIAN) | COMPLETE, LITTLE_ENDIAN);
+    }
+
+    /** Whether an encoded configuration has the mark of {@link #markComplete}. */
+    @Internal
+    public static boolean isMarkedComplete(final DirectBuffer encoded, final int offset) {
+        return (encoded.getInt(offset + 4, LITTLE_ENDIAN) & COMPLETE) != 0;
     }
 
     /** Returns the random number that identifies the cluster; 0 in older logs. */
@@ -286,7 +345,7 @@ public final class Configuration {
     /** The same with a {@link #floorMs}, which only wire version 6 and later ones can read. */
     Configuration withFloorMs(final long ms) {
         return new Configuration(members, isForced, clusterIdentity, isClusterIdentityCommitted,
-                ms);
+                ms, history);
     }
 
     /** The millisecond from which a restored cluster's tokens start at the least; 0 for none. */
@@ -344,8 +403,8 @@ public final class Configuration {
      */
     Configuration bindIdentities(final LongUnaryOperator reported) {
         return new Configuration(members.stream().map(m -> m.identity != UNBOUND ? m
-                : new Member(m.id, reported.applyAsLong(m.id), m.before, m.after, m.priority,
-                        m.address)).toList(), false, clusterIdentity, isClusterIdentityCommitted);
+                : m.withIdentity(reported.applyAsLong(m.id))).toList(), false, clusterIdentity,
+                isClusterIdentityCommitted, 0, history);
     }
 
     /** Whether a member with that id may use a storage with that identity. */

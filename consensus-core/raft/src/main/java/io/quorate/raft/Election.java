@@ -17,7 +17,7 @@ import io.quorate.wire.VoteReply;
  * </pre>
  * A pre-vote comes first (thesis §9.6), so that a member raises its term only if it can win. All
  * decisions are made here. The extensions only delay or forbid a step: {@link Candidacy}, {@link
- * LeaderStickiness}, {@link BootstrapGuard} and {@link VotesAfterLoss}.
+ * LeaderStickiness}, {@link BootstrapGuard}, {@link VotesAfterLoss} and {@link Repair}.
  */
 final class Election {
     final ElectionTimer timer;
@@ -182,7 +182,11 @@ final class Election {
     /** Answers a vote request. A voter that still has a leader refuses, and keeps its term. */
     void onRequestVote(final RequestVote request, final int slot) {
         final boolean isTransfer = request.isTransfer() && !request.isPreVote();
-        if (request.isInquiry()) {
+        if (request.isForRepair()) {
+            replies.add(request, slot,
+                    state.repair.canRestore(request) ? VoteRefusal.CAN_RESTORE
+                            : VoteRefusal.ONLY_ASKED);
+        } else if (request.isInquiry()) {
             replies.add(request, slot, bootstrap.answerInquiry(request));
         } else if (!isTransfer && stickiness.remainingNs() > 0) {
             replies.add(request, slot, stickiness.refusal());
@@ -213,7 +217,10 @@ final class Election {
     }
 
     private VoteRefusal refusal(final RequestVote request) {
-        if (!state.membership.hasBeenMember()) {
+        if (!state.repair.allowsVote(request)) {
+            return VoteRefusal.REPAIRING;
+        }
+        if (!state.membership.hasBeenMember() && !state.repair.isUnderWay()) {
             return VoteRefusal.NOT_NAMED;
         }
         final boolean isFounding = request.lastIndex() == 0 && state.lastIndex() == 0;

@@ -173,7 +173,8 @@ final class Follower {
         }
         reply.term(state.term()).match(match, agreedIndex).round(round)
                 .identity(state.identity()).receiving(isReceiving)
-                .unfit(state.fitness() != Fitness.FIT || state.isStalled || majority.isMissing())
+                .unfit(state.fitness() != Fitness.FIT || state.isStalled || majority.isMissing()
+                        || state.repair.isUnderWay())
                 .restoring(isRestoring.getAsBoolean())
                 .accepted().stateLimit(state.stateLimits.own())
                 .appliedIndex(state.isStalled ? 0 : state.appliedIndex);   // it can serve nothing

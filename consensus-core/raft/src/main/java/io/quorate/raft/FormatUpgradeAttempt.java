@@ -101,9 +101,11 @@ public final class FormatUpgradeAttempt {
         if (!old.isEmpty()) {
             reasons.add(named(old) + (old.size() == 1 ? " runs" : " run") + " an old build");
         }
-        if (!silent.isEmpty()) {
-            reasons.add(named(silent) + " did not answer, and may be unable to read the new"
-                    + " formats");
+        for (final int id : silent) {
+            reasons.add(upgrade.name(id) + (state.membership.hasOtherStorage(
+                    state.membership.slots.slotOf(id), id)
+                            ? " has lost its disk, and needs \"members replace " + id + "\""
+                            : " did not answer, and may be unable to read the new formats"));
         }
         refusal = reasons.toString();
         return State.REFUSED;

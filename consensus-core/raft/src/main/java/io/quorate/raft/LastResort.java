@@ -3,18 +3,23 @@ package io.quorate.raft;
 import static io.quorate.raft.Configuration.require;
 
 import io.quorate.Internal;
+import io.quorate.port.Remains;
 import io.quorate.port.Snapshot;
 import io.quorate.port.Storage;
 import io.quorate.port.VoteStore;
 import io.quorate.wire.EntryType;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 
 /**
  * Recovers a cluster that has permanently lost a majority of its voters: an operator decides which
- * members go on. Acknowledged commands may be lost. If a member that was left out is still running
- * with others, there may be two clusters.
+ * members go on. Acknowledged commands may be lost. Members that were left out may still form a
+ * cluster of their own, from which {@link ClusterIdentity} fences the recovered one.
  */
 @Internal
 public final class LastResort {
@@ -22,6 +27,8 @@ public final class LastResort {
     private static final long BLOCK = 1_000;
     /** The last terms of a skipped block are for forced entries, one for each member. */
     private static final long FORCED_TERMS = 100;
+    /** The wire version from which every build knows {@link Configuration#recoveries}. */
+    private static final int FIRST_COUNTING_VERSION = 7;
 
     private LastResort() {
     }
@@ -36,7 +43,8 @@ public final class LastResort {
      */
     public static void prepare(final RaftConfig config, final Storage disk,
             final Set<Integer> survivors) {
-        final RaftLog log = open(config, disk, survivors);
+        final RaftLog log = RaftLog.open(disk, config);
+        voters(config, log.membership.upTo(lastIndexToKeep(log, disk)), survivors);
         final VoteStore votes = disk.votes();
         final long block = Math.max(votes.term(), log.lastTerm()) / BLOCK + 3;
         final long drawn = votes.term() % (BLOCK / 2);      // keeps the random part of a loss term
@@ -44,13 +52,38 @@ public final class LastResort {
     }
 
     /**
-     * Checks that the survivors are members, and that this one is among them.
+     * Returns the members that {@link #force} would write, apart from this member's storage. Each
+     * survivor is taken from the newest configuration that has it, as it may be leaving. If all
+     * have priority 0, they get the default priority, as no other member is left to lead.
      *
+     * @param logged the configurations in the log, newest first
      * @throws IllegalArgumentException naming a survivor that is no member
      */
-    public static void check(final RaftConfig config, final Storage disk,
-            final Set<Integer> survivors) {
-        open(config, disk, survivors);
+    public static List<Configuration.Member> voters(final RaftConfig config,
+            final List<Configuration> logged, final Set<Integer> survivors) {
+        require(survivors.contains(config.self()), "member " + config.self() + ", which owns this"
+                + " log, must be among the survivors: " + survivors);
+        final List<Configuration.Member> left = new ArrayList<>();
+        for (final int id : survivors) {
+            final Optional<Configuration.Member> known = Stream.concat(logged.stream(),
+                    id == config.self() || logged.isEmpty() ? Stream.of(config.configuration())
+                            : Stream.empty())
+                    .map(members -> members.member(id)).filter(Objects::nonNull).findFirst();
+            require(known.isPresent() || id == config.self(), "member " + id + " is not among the"
+                    + " members of this log: " + logged.stream().findFirst()
+                            .orElse(config.configuration()));
+            left.add(known.orElse(Configuration.Member.of(id, MemberRole.VOTER, "")));
+        }
+        final boolean hasPriority = left.stream().anyMatch(member -> member.priority() > 0);
+        return left.stream().map(member -> new Configuration.Member(member.id(), member.identity(),
+                MemberRole.VOTER, MemberRole.VOTER, hasPriority ? member.priority()
+                        : Configuration.DEFAULT_PRIORITY, member.address())).toList();
+    }
+
+    /** The configurations in a stopped member's log, newest first. */
+    public static List<Configuration> logged(final Remains remains) {
+        return remains.configurations().stream()
+                .map(payload -> Configuration.decode(payload, 0, payload.capacity())).toList();
     }
 
     /** The voters by the log of a stopped member, as it would start with them. */
@@ -59,24 +92,11 @@ public final class LastResort {
                 .filter(Configuration.Member::isVoter).map(Configuration.Member::id).toList();
     }
 
-    private static RaftLog open(final RaftConfig config, final Storage disk,
-            final Set<Integer> survivors) {
-        final RaftLog log = RaftLog.open(disk, config);
-        final Configuration now = log.membership.asOf(lastIndexToKeep(log, disk));
-        for (final int id : survivors) {
-            require(now.member(id) != null, "member " + id
-                    + " is not among the members of this log: " + now);
-        }
-        require(survivors.contains(config.self()), "member " + config.self() + ", which owns this"
-                + " log, must be among the survivors: " + survivors);
-        return log;
-    }
-
     /**
      * Appends a configuration with the survivors as the only voters to the log of a stopped member.
      * This is the second recovery step. The other survivors follow this member once it runs again.
-     * If all survivors have priority 0, they get the default priority, as no other member is left
-     * to lead.
+     * This member gets the storage that is being recovered, because a log from before a change of
+     * its disk names another, with which it could not lead.
      *
      * <p>It replaces the entry of an earlier recovery that no leader has followed, or each
      * repetition would make this log look more complete.
@@ -93,12 +113,14 @@ public final class LastResort {
      */
     public static Configuration force(final RaftConfig config, final Storage disk,
             final Set<Integer> survivors) {
-        final RaftLog log = open(config, disk, survivors);
+        final RaftLog log = RaftLog.open(disk, config);
         final long kept = lastIndexToKeep(log, disk);
         final Configuration now = log.membership.asOf(kept);
+        final long identity = disk.votes().identity();
         final Configuration forced = Configuration
-                .forced(voters(now, survivors, config.self(), disk.votes().identity()))
-                .withClusterIdentity(now.clusterIdentity(), now.isClusterIdentityCommitted());
+                .forced(voters(config, log.membership.upTo(kept), survivors).stream()
+                        .map(m -> m.id() == config.self() ? m.withIdentity(identity) : m).toList())
+                .replacing(now, log.upgrades.versionAt(kept) >= FIRST_COUNTING_VERSION);
         final long term =
                 (disk.votes().term() / BLOCK - 1) * BLOCK + placeInBlock(now, config.self());
         if (!isTermOfForce(log.lastTerm(), term) || disk.votes().votedFor() != VoteStore.NOBODY) {
@@ -120,7 +142,8 @@ public final class LastResort {
 
     /** Where in its block the term of the forced entry lies that member {@code id} writes. */
     private static long placeInBlock(final Configuration before, final int id) {
-        return BLOCK - FORCED_TERMS + before.members().indexOf(before.member(id));
+        return BLOCK - FORCED_TERMS + (before.member(id) == null ? Configuration.MEMBERS_MAX
+                : before.members().indexOf(before.member(id)));
     }
 
     /**
@@ -148,6 +171,11 @@ public final class LastResort {
      */
     public static boolean isTermOfForce(final long termBefore, final long term) {
         return term - termBefore > BLOCK && term % BLOCK >= BLOCK - FORCED_TERMS;
+    }
+
+    /** Whether two terms are so far apart that a recovery must have come between them. */
+    static boolean liesBetween(final long term, final long other) {
+        return Math.abs(term - other) > BLOCK;
     }
 
     /** Whether a log ends with the entry of {@link #force}. */
@@ -184,20 +212,5 @@ public final class LastResort {
      */
     static long lastTermForVotes(final RaftLog log) {
         return hasWrittenEndOf(log) ? log.termBeforeLast() + BLOCK : log.lastTerm();
-    }
-
-    /**
-     * The survivors as voters. Member {@code self} gets the storage that is being recovered,
-     * because a log from before a change of its disk names another, with which it could not lead.
-     */
-    private static List<Configuration.Member> voters(final Configuration now,
-            final Set<Integer> survivors, final int self, final long storageIdentity) {
-        final List<Configuration.Member> left = now.members().stream()
-                .filter(member -> survivors.contains(member.id())).toList();
-        final boolean hasPriority = left.stream().anyMatch(member -> member.priority() > 0);
-        return left.stream().map(member -> new Configuration.Member(member.id(),
-                member.id() == self ? storageIdentity : member.identity(),
-                MemberRole.VOTER, MemberRole.VOTER, hasPriority ? member.priority()
-                        : Configuration.DEFAULT_PRIORITY, member.address())).toList();
     }
 }

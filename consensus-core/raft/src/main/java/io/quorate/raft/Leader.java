@@ -186,9 +186,13 @@ final class Leader {
                 || reply.round() > lease.rounds.newest();
     }
 
-    /** Records a follower's request for a read index. */
+    /**
+     * Records a follower's request for a read index. It counts only once this leader has forgotten
+     * what the follower's earlier process had acknowledged, which {@link Repair} relies on.
+     */
     void onReadRequest(final ReadRequest request, final int slot) {
-        if (tracker.progress(slot, request.from()) != null) {
+        final ReplicationProgress peer = tracker.progress(slot, request.from());
+        if (peer != null && peer.incarnation() == request.incarnation()) {
             readRequests.onReadRequest(request, slot, lease.readIndex(state.commitIndex()));
         }
     }

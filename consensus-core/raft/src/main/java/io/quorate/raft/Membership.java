@@ -170,6 +170,12 @@ public final class Membership {
         return entryAsOf(index).configuration();
     }
 
+    /** The configurations of the log's entries up to {@code index}, newest first. */
+    List<Configuration> upTo(final long index) {
+        return entries.stream().filter(entry -> entry.index() > 0 && entry.index() <= index)
+                .map(Entry::configuration).toList();
+    }
+
     /** The entry at which the log's newest history begins; 0 if it knows of none. */
     public long historyIndex() {
         return historyIndex;

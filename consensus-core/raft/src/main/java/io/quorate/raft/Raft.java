@@ -181,6 +181,11 @@ public final class Raft {
         return state.damage;
     }
 
+    /** Returns whether this member is getting back what it has cut off a damaged log. */
+    public Repair repair() {
+        return state.repair;
+    }
+
     /** Returns the damage that this member has found in entries and snapshots from others. */
     public ReceivedDamage receivedDamage() {
         return state.receivedDamage;
@@ -236,6 +241,7 @@ public final class Raft {
      */
     public int onTime(final long nowNs) {
         state.nowNs(nowNs);
+        state.repair.onTime(reads);
         election.runTimer();
         leader.transfer.onTime(nowNs);
         final Role roleBefore = state.role();

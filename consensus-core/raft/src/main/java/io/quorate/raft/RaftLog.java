@@ -66,8 +66,7 @@ final class RaftLog {
         if (index < before) {
             throw new IllegalStateException("the newest snapshot ends at entry " + index
                     + ", but the log begins after entry " + before + ", so the entries in between"
-                    + " are lost; move this member's directory away and let it rejoin as"
-                    + " docs/operations/MEMBERS.md describes");
+                    + " are lost; keep the directory, and follow docs/operations/DAMAGE.md");
         }
         if (index == before || index > storage.lastIndex()) {
             return index == before && storage.termBeforeFirst() == term;

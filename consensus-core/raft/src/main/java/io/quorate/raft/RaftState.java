@@ -19,6 +19,7 @@ final class RaftState {
     final StateSizeLimits stateLimits;
     final ClusterIdentity cluster;
     final StoredDamage damage;
+    final Repair repair;
     final ReceivedDamage receivedDamage = new ReceivedDamage(this);
     /** Messages ignored as their entries or snapshot chunks were damaged or impossible. */
     long malformed;
@@ -68,6 +69,7 @@ final class RaftState {
         durableIndex = log.storage.durableIndex();
         cluster = new ClusterIdentity(this);
         damage = new StoredDamage(this, disk.snapshots());
+        repair = new Repair(this, votes);
     }
 
     /** Fills in this member as the sender of a reusable message. */
@@ -250,11 +252,11 @@ final class RaftState {
     }
 
     /**
-     * Whether this member is displaced by a log that it can trust. After an accepted loss, the
+     * Whether this member is displaced by a log that it can trust. After a loss, the
      * entry that admitted its storage may be among the lost ones, so only other members can tell.
      */
     boolean isSurelyDisplaced() {
-        return isDisplaced() && !mayLackEntries();
+        return isDisplaced() && !mayLackEntries() && !repair.isUnderWay();
     }
 
     // ---- time and health ------------------------------------------------------------------------

@@ -227,7 +227,8 @@ final class Reconfiguration {
         Invariants.require(state.hasCommittedInTerm() && state.isConfigurationCommitted(),
                 "a configuration before the last one is committed (thesis §4.1)", state);
         final Configuration before = state.configuration();
-        if (!state.log.append(state.term(), withClusterIdentity(next, before.clusterIdentity()))) {
+        if (!state.log.append(state.term(),
+                withClusterIdentity(next, before.clusterIdentity()).inHistoryOf(before))) {
             return false;
         }
         tracker.update(before, lease.rounds.newest() + 1, state.nowNs());

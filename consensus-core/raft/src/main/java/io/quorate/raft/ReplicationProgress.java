@@ -333,6 +333,10 @@ final class ReplicationProgress {
         return isNews;
     }
 
+    int incarnation() {
+        return incarnation;
+    }
+
     long identity() {
         return identity;
     }

@@ -4,7 +4,9 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.Internal;
 import io.quorate.port.Snapshot;
+import io.quorate.port.StorageException;
 import io.quorate.wire.SnapshotBlock;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Reads a snapshot block by block, and checks each block's checksum again. Not thread safe. */
@@ -24,7 +26,7 @@ public class SnapshotBlockReader {
     /**
      * Moves to the next block; false after the last.
      *
-     * @throws IllegalStateException if the block has been damaged since the snapshot was written
+     * @throws StorageException if the block has been damaged since the snapshot was written
      */
     public boolean next() {
         if (position == snapshot.length()) {
@@ -46,10 +48,10 @@ public class SnapshotBlockReader {
         return true;
     }
 
-    private IllegalStateException damaged() {
-        return new IllegalStateException(snapshot.name() + " was intact earlier, but is now damaged"
-                + " at byte " + position + "; check the disk, and then restart this member or let"
-                + " it rejoin as docs/operations/MEMBERS.md describes");
+    private StorageException damaged() {
+        return StorageException.ofDamage(snapshot.name() + " was intact earlier, but is now damaged"
+                + " at byte " + position + "; check the disk. At its next start this member repairs"
+                + " itself from the others");
     }
 
     /** Returns the offset in the snapshot at which this block ends. */
@@ -91,8 +93,15 @@ public class SnapshotBlockReader {
         reader.next();
         final long index = reader.buffer().getLong(reader.offset() + CONFIGURATION_INDEX,
                 LITTLE_ENDIAN);
+        final DirectBuffer encoded = configuration(snapshot);
+        membership.resetTo(index, Configuration.decode(encoded, 0, encoded.capacity()));
+    }
+
+    /** Reads the encoded configuration in a snapshot. */
+    public static DirectBuffer configuration(final Snapshot snapshot) {
+        final SnapshotBlockReader reader = new SnapshotBlockReader(snapshot);
         reader.next();
-        membership.resetTo(index, Configuration.decode(reader.buffer(), reader.offset(),
-                reader.length()));
+        reader.next();
+        return new UnsafeBuffer(reader.buffer(), reader.offset(), reader.length());
     }
 }

@@ -199,10 +199,9 @@ public final class StoredDamage {
         }
 
         private StorageException damaged() {
-            return new StorageException("member " + state.id + " has found damage in "
-                    + state.damage.logFinding()
-                    + ", and stops instead of applying damaged data; check its disk,"
-                    + " and let it rejoin as docs/operations/MEMBERS.md describes");
+            return StorageException.ofDamage("member " + state.id + " has found damage in "
+                    + state.damage.logFinding() + ", and stops instead of applying damaged data;"
+                    + " check its disk. At its next start it repairs itself from the others");
         }
     }
 }

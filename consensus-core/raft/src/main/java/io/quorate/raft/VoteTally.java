@@ -153,6 +153,7 @@ final class VoteTally {
                         .transfer(!isPreVote && isTransfer())
                         .askedAll(!isPreVote && state.lastIndex() == 0)
                         .ordered(bootstrap.isOrdered())
+                        .ofTwoVoters(state.repair.isOneOfTwoVoters())
                         .identity(state.identity());
                 request.version(isPreVote ? Message.VERSION : state.upgrade.foundingVersion());
                 if (outbound.send(slots.idOf(slot), request)) {

@@ -1,7 +1,5 @@
 package io.quorate.wire;
 
-import static java.nio.ByteOrder.LITTLE_ENDIAN;
-
 import io.quorate.Internal;
 
 /**
@@ -28,7 +26,10 @@ public final class AppendEntries extends Message {
     private static final int STARVED = 2;                // older builds read it as BEHIND
     private static final int TROUBLE_SHIFT = 6;          // two flags
     private static final int TAG_SHIFT = 8;              // the flags' higher byte
-    private static final int ROUND_TRIP = 10;            // two bytes that the header leaves free
+    private static final int ROUND_TRIP = 10;            // a byte that the header leaves free
+    private static final int FINE_UNITS = 128;           // each further step is COARSE_STEP units
+    private static final int COARSE_STEP = 8;
+    private static final int STEPS_MAX = 255;
     private static final long ROUND_TRIP_UNIT_NS = 1_000_000;
     private static final int PREV_INDEX = 48;
     private static final int PREV_TERM = 56;
@@ -78,13 +79,15 @@ public final class AppendEntries extends Message {
      * followers space their elections by it.
      */
     public long roundTripNs() {
-        return buffer().getShort(ROUND_TRIP, LITTLE_ENDIAN) * ROUND_TRIP_UNIT_NS;
+        final int steps = Byte.toUnsignedInt(buffer().getByte(ROUND_TRIP));
+        return (steps + Math.max(0, steps - FINE_UNITS) * (COARSE_STEP - 1L)) * ROUND_TRIP_UNIT_NS;
     }
 
     /** Sets {@link #roundTripNs()}. */
     public AppendEntries roundTripNs(final long ns) {
-        buffer().putShort(ROUND_TRIP, (short) Math.min(ns / ROUND_TRIP_UNIT_NS, Short.MAX_VALUE),
-                LITTLE_ENDIAN);
+        final long units = ns / ROUND_TRIP_UNIT_NS;
+        buffer().putByte(ROUND_TRIP, (byte) Math.min(STEPS_MAX, units <= FINE_UNITS ? units
+                : FINE_UNITS + (units - FINE_UNITS + COARSE_STEP - 1) / COARSE_STEP));
         return this;
     }
 

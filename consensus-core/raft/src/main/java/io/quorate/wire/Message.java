@@ -2,6 +2,7 @@ package io.quorate.wire;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.quorate.Internal;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -9,9 +10,9 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * The common header of all messages between members, and between clients and members.
  * <pre>
- *  0        4    5    6        8    9    10       12       16       20       24               32
+ *  0        4    5    6        8    9    10   11  12       16       20       24               32
  *  +--------+----+----+--------+----+----+--------+--------+--------+--------+----------------+--
- *  | length | v  |type| flags  |new |com |   0    |  from  | incarn.| crc32c |   cluster id   |
+ *  | length | v  |type| flags  |new |com | 0  |rec|  from  | incarn.| crc32c |   cluster id   |
  *  +--------+----+----+--------+----+----+--------+--------+--------+--------+----------------+--
  *  |cluster identity|  term ...
  *  +----------------+---------- 40
@@ -25,6 +26,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * is remembered of a peer is valid for one incarnation.
  * <li>The cluster id is set by users. The cluster identity is a random number from the cluster's
  * log, 0 while unknown; {@code com} is 1 if its entry is known to be committed.
+ * <li>{@code rec} counts how often {@code recover --members} has replaced the history in the
+ * sender's log. Builds before wire version 7 send 0.
  * <li>The checksum covers the header (except itself) and the fixed fields of the message; entries
  * in a body have their own. It detects damage, not attacks.
  * </ul>
@@ -46,6 +49,7 @@ public abstract class Message {
     static final int FLAGS = 6;
     static final int NEWEST_VERSION_AT = 8;
     static final int IDENTITY_COMMITTED = 9;
+    static final int RECOVERIES = 11;
     static final int FROM = 12;
     static final int INCARNATION = 16;
     static final int CRC = 20;
@@ -233,6 +237,18 @@ public abstract class Message {
     /** Whether the sender knows that the entry with {@link #clusterIdentity} is committed. */
     public final boolean isIdentityCommitted() {
         return buffer.getByte(IDENTITY_COMMITTED) == 1;
+    }
+
+    /** How often {@code recover --members} has replaced the history in the sender's log. */
+    @Internal
+    public final int recoveries() {
+        return Byte.toUnsignedInt(buffer.getByte(RECOVERIES));
+    }
+
+    /** Sets {@link #recoveries()}. */
+    @Internal
+    public final void recoveries(final int count) {
+        buffer.putByte(RECOVERIES, (byte) count);
     }
 
     /** Whether this is a message between members, not one from or to a client. */

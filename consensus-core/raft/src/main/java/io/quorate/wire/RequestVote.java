@@ -22,6 +22,8 @@ public final class RequestVote extends Message {
     private static final int INQUIRY = 4;
     private static final int ASKED_ALL = 8;
     private static final int ORDERED = 16;
+    private static final int FOR_REPAIR = 32;
+    private static final int OF_TWO_VOTERS = 64;
     private static final int LAST_INDEX = 48;
     private static final int LAST_TERM = 56;
     private static final int ELECTION_NUMBER = 64;
@@ -73,6 +75,16 @@ public final class RequestVote extends Message {
         return flag(ORDERED);
     }
 
+    /** Whether this inquiry asks if the sender, whose data is damaged, can be restored. */
+    public boolean isForRepair() {
+        return flag(FOR_REPAIR);
+    }
+
+    /** Whether the candidate is one of only two voters, and so has every committed entry. */
+    public boolean isOfTwoVoters() {
+        return flag(OF_TWO_VOTERS);
+    }
+
     /** The index of the candidate's last entry (§5.4.1). */
     public long lastIndex() {
         return getLong(LAST_INDEX);
@@ -120,6 +132,18 @@ public final class RequestVote extends Message {
     /** Sets {@link #isOrdered}. */
     public RequestVote ordered(final boolean ordered) {
         putFlag(ORDERED, ordered);
+        return this;
+    }
+
+    /** Sets {@link #isForRepair}. */
+    public RequestVote forRepair(final boolean forRepair) {
+        putFlag(FOR_REPAIR, forRepair);
+        return this;
+    }
+
+    /** Sets {@link #isOfTwoVoters}. */
+    public RequestVote ofTwoVoters(final boolean ofTwoVoters) {
+        putFlag(OF_TWO_VOTERS, ofTwoVoters);
         return this;
     }
 

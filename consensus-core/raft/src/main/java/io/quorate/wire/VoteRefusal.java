@@ -22,7 +22,11 @@ public enum VoteRefusal {
     /** Both logs are empty and another member has entries: a second cluster must not start. */
     ANOTHER_HAS_LOG("also has an empty log, but knows a member whose log has entries"),
     /** The voter's log is empty, and it was only asked whether it is. */
-    ONLY_ASKED("also has an empty log");
+    ONLY_ASKED("also has an empty log"),
+    /** The voter repairs its log, and the candidate may lack entries that it had acknowledged. */
+    REPAIRING("is repairing its log, which may have been newer"),
+    /** The answer to an inquiry for a repair: the sender can restore what the asker has lost. */
+    CAN_RESTORE("can restore this member");
 
     private static final VoteRefusal[] ALL = values();
 

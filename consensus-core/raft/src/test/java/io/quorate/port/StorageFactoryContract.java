@@ -211,7 +211,7 @@ public abstract class StorageFactoryContract {
     void aLogWithoutHardStateIsRefused() throws IOException {
         begin();
         Files.delete(directory().resolve("hard-state"));
-        assertRefused(settings(true), "hard-state", "rejoin");
+        assertRefused(settings(true), "hard-state", "keep the directory");
     }
 
     @Test

@@ -42,6 +42,50 @@ class LastResortTest {
         assertTrue(cluster.member(2).raft().commitIndex() > last);
     }
 
+    @Test
+    void aMajorityThatWasLeftOutNeitherDeposesTheSurvivorNorLearnsItsTerm() {
+        final TestMember survivor = cluster.member(1);
+        force(survivor, Set.of(1));
+        survivor.restart();
+        cluster.run(20 * TestMember.TIMEOUT_MAX);
+
+        assertEquals(2, cluster.leaders().size());
+        assertEquals(Role.LEADER, survivor.raft().role());
+        assertEquals(1, survivor.raft().configuration().recoveries());
+        assertTrue(cluster.member(2).raft().term() < 1_000);
+        assertTrue(survivor.raft().cluster().leftOutMember() > 1);
+    }
+
+    @Test
+    void aMemberThatWasLeftOutCannotBeAddedWithItsOldLog() {
+        final TestMember survivor = cluster.member(1);
+        force(survivor, Set.of(1));
+        survivor.restart();
+        List.of(3, 4, 5).forEach(cluster::isolate);
+        cluster.run(5 * TestMember.TIMEOUT_MAX);
+        final List<Long> old = cluster.member(2).log.terms();
+
+        survivor.raft().change(MembershipChange.of(survivor.raft().configuration(),
+                survivor.raft().configurationIndex()).add(2, MemberRole.VOTER, ""));
+        cluster.run(20 * TestMember.TIMEOUT_MAX);
+
+        assertEquals(ChangeState.ABORTED, survivor.raft().changeState());
+        assertEquals(old, cluster.member(2).log.terms());
+        assertEquals(2, survivor.raft().cluster().leftOutMember());
+    }
+
+    @Test
+    void aSurvivorWhoseLogHasItsRemovalGoesOn() {
+        final TestMember survivor = cluster.member(1);
+        survivor.raft().change(MembershipChange.of(survivor.raft().configuration(),
+                survivor.raft().configurationIndex()).remove(1));
+        cluster.runUntil("the removal", () -> survivor.raft().membership().excludesSelf());
+
+        assertEquals("forced 1:voter", force(survivor, Set.of(1)).toString());
+        survivor.restart();
+        cluster.runUntil("leader", () -> survivor.raft().role() == Role.LEADER);
+    }
+
     /** Closing the storage between the two steps is what makes the term durable. */
     @Test
     void aCrashBetweenTheStepsChangesNothing() {

@@ -18,6 +18,7 @@ final class TestVotes implements VoteStore {
     private long durablePromiseNs;
     private boolean isDiskStalled;
     private long lossTerm;
+    boolean isRepairing;
     private int markedVersion;
     private int durableVersion;
 
@@ -50,6 +51,16 @@ final class TestVotes implements VoteStore {
     void acceptLoss() {
         lossTerm = (term / 1_000 + 3 + 1_000 * (identity % 7)) * 1_000;
         store(lossTerm, NOBODY, promiseNs);
+    }
+
+    @Override
+    public boolean isRepairing() {
+        return isRepairing;
+    }
+
+    @Override
+    public void endRepair() {
+        isRepairing = false;
     }
 
     @Override

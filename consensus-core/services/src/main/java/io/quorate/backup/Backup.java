@@ -1,5 +1,6 @@
 package io.quorate.backup;
 
+import io.quorate.node.Roles;
 import io.quorate.FileErrorMessages;
 import io.quorate.Uninterrupted;
 import io.quorate.client.QuorateClient;
@@ -130,12 +131,20 @@ public final class Backup {
     public BackupInfo restore(final List<NodeConfig> members, final String name) {
         return run("restored", () -> {
             try (BackupReader reader = new BackupReader(file)) {
-                final List<NodeConfig> copy = List.copyOf(members);
+                final List<NodeConfig> copy = members.stream().map(Backup::asFounder).toList();
                 new BackupRestorer(reader, copy,
                         new RestorePlan(reader.index(), copy, name, tokenFloor), progress).run();
                 return reader.index().info();
             }
         });
+    }
+
+    /** A restored member belongs to the cluster from the start, even with {@code join = true}. */
+    private static NodeConfig asFounder(final NodeConfig c) {
+        return new NodeConfig(c.clusterId(), c.memberId(), c.members(),
+                new Roles(c.roles().observers(), c.roles().priorities(), false), c.timing(),
+                c.disk(), c.wire(), c.limits(), c.snapshots(), c.health(), c.threading(), c.idle(),
+                c.seed(), c.shards(), c.keyring());
     }
 
     private interface Work {

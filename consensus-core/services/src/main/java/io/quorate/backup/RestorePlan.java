@@ -67,8 +67,6 @@ final class RestorePlan {
         require(member.disk().durability() != Durability.MEMORY,
                 who + " keeps nothing on disk; configure a directory and a file-based storage"
                         + " for it");
-        require(!member.roles().isJoining(), who + " has join = true; remove that line, because a"
-                + " restored member belongs to the cluster from the start");
         require(member.shards() == index.shards().size(), who + " has shards = " + member.shards()
                 + ", but the backup has " + index.shards().size() + "; set shards to match the"
                 + " backup");

@@ -98,7 +98,7 @@ public final class ShardConfig {
         return new NodeConfig.Disk(disk.storage(), directory(disk.directory(), shard),
                 disk.durability(), disk.isBootstrap(),
                 Math.min(disk.segmentBytes(), Math.max(share, least)),
-                disk.probeNs() * node.shards());
+                disk.probeNs() * node.shards(), disk.isRepaired());
     }
 
     private static Path directory(final Path ofNode, final int shard) {

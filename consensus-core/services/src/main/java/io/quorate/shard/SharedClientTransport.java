@@ -123,6 +123,11 @@ final class SharedClientTransport implements TransportFactory, Wakeable {
         }
 
         @Override
+        public boolean isRefusedBy(final int member) {
+            return transport.isRefusedBy(member);
+        }
+
+        @Override
         public int unlistedMember() {
             final int found = transport.unlistedMember();
             unlisted = found == 0 ? unlisted : found;

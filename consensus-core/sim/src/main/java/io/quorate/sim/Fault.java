@@ -148,7 +148,9 @@ public enum Fault {
     /** A founder that was ordered to give up a lost log ended before it had sent its own. */
     FAILED_FOUNDER(0.1),
     /** A call of a state machine took up to several timeouts, while a second thread stood in. */
-    SLOW_CALL(0.3);
+    SLOW_CALL(0.3),
+    /** A member found its log or snapshot damaged, and repaired itself from the others. */
+    DAMAGED_FILE(0.6);
 
     private final double share;
     private final boolean hasSwitch;

@@ -19,6 +19,7 @@ import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.faults.AddressChanges;
 import io.quorate.sim.faults.BootstrapFaults;
+import io.quorate.sim.faults.DamagedFiles;
 import io.quorate.sim.faults.DiskReplacements;
 import io.quorate.sim.faults.DiskRollbacks;
 import io.quorate.sim.faults.FailedFounder;
@@ -164,6 +165,7 @@ final class SimulationRun {
         new PartialLinks(sim).begin();
         losses.begin();
         new DiskRollbacks(sim, checks.commitment, losses).begin();
+        new DamagedFiles(sim).begin();
         moves.begin();
         upgrade.begin();
         final SimulatedClient client = new SimulatedClient(sim, checks.replies, workload);

@@ -7,6 +7,7 @@ import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.wire.AppendEntries;
 import io.quorate.wire.Message;
 import io.quorate.wire.ReadReply;
+import io.quorate.wire.RequestVote;
 import io.quorate.wire.VoteRefusal;
 import io.quorate.wire.VoteReply;
 import org.junit.jupiter.api.Tag;
@@ -69,6 +70,30 @@ class PlantedRecoveryTest {
                 return message.refusal() != VoteRefusal.LOG_BEHIND;
             }
         });
+    }
+
+    @Test
+    void aLeftOutMemberThatIsAnsweredIsFound(final TestInfo test) {
+        assertFound(test, "(left out have disturbed|which was abandoned)", new MessageForger() {
+            @Override
+            boolean forge(final SimulatedNode node, final RequestVote message) {
+                message.recoveries(node.raft().configuration().recoveries());
+                return true;
+            }
+        });
+    }
+
+    @Test
+    void aRepairThatVotesTooEarlyIsFound(final TestInfo test) {
+        final PlantedBug votesAtOnce = new MessageForger() {
+            @Override
+            boolean forge(final SimulatedNode node, final RequestVote message) {
+                message.ofTwoVoters(true);
+                return true;
+            }
+        };
+        new BugHunt(test).assertFound("I4 leader completeness.*", seed -> Simulation.of(seed)
+                .minutes(1).with(Fault.DAMAGED_FILE).plant(votesAtOnce));
     }
 
     /** Whether the sender's log lacks the last entry that the node has committed. */

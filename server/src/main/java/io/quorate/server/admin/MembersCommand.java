@@ -9,15 +9,19 @@ import io.quorate.server.cli.Json;
 import io.quorate.server.client.ClientVerb;
 import io.quorate.server.client.ClusterAccess;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import picocli.CommandLine.Command;
 
 /** {@code quorate client FILE members}: prints the configuration. */
 @Command(name = "members", subcommands = {MembershipChangeCommand.Add.class,
-    MembershipChangeCommand.Remove.class,
+    MembershipChangeCommand.Remove.class, MembershipChangeCommand.Replace.class,
     MembershipChangeCommand.Move.class, MembershipChangeCommand.Promote.class,
     MembershipChangeCommand.Demote.class}, header = "Lists or changes the members of the cluster.",
-        customSynopsis = "quorate client FILE members [add|remove|move|promote|demote ...]",
+        customSynopsis = "quorate client FILE members [add|remove|replace|move|promote|demote ...]",
         commandListHeading = "%nChanges:%n",
         description = """
 
@@ -45,21 +49,56 @@ public final class MembersCommand extends ClientVerb {
 
     @Override
     protected void run(final ClusterAccess cluster, final CommandOutput out) {
-        print(cluster.membership(), out);
+        if (cluster.shards() == 1) {
+            print(cluster.membership(), out);
+        } else {
+            printShards(cluster.memberships(), out);
+        }
+    }
+
+    /** Prints one table for all shards that have the same members. */
+    private static void printShards(final List<MembershipView> views, final CommandOutput out) {
+        final Map<String, List<Integer>> shards = new LinkedHashMap<>();
+        for (int shard = 0; shard < views.size(); shard++) {
+            shards.computeIfAbsent(json(views.get(shard)).toString(), any -> new ArrayList<>())
+                    .add(shard);
+            out.add("shards",
+                    new Json().with("shard", shard).with("members", json(views.get(shard))));
+        }
+        out.set("members", json(views.get(0)));
+        for (final List<Integer> same : shards.values()) {
+            if (shards.size() > 1) {
+                out.print("shards " + same + ":");
+            }
+            out.print(table(views.get(same.get(0))));
+        }
+        out.note(shards.size() == 1 ? "all " + views.size() + " shards have these members"
+                : "the shards have different members; run the last change again to finish it");
     }
 
     static void print(final MembershipView view, final CommandOutput out) {
+        out.set("members", json(view));
+        out.print(table(view));
+    }
+
+    private static Columns table(final MembershipView view) {
         final Columns table = new Columns("member", "role", "priority", "address");
-        for (final Configuration.Member member : view.configuration().members()) {
-            final boolean isChanging = member.before() != member.after();
-            table.row(member.id(), words(member.before())
-                    + (isChanging ? ", becomes " + words(member.after()) : ""), member.priority(),
-                    member.address());
-            out.add("members", new Json().with("id", member.id()).with("role", member.before())
-                    .with("becomes", isChanging ? member.after() : null)
-                    .with("priority", member.priority()).with("address", member.address()));
-        }
-        out.print(table);
+        view.configuration().members().forEach(member -> table.row(member.id(),
+                words(member.before())
+                        + (isChanging(member) ? ", becomes " + words(member.after()) : ""),
+                member.priority(), member.address()));
+        return table;
+    }
+
+    private static List<Json> json(final MembershipView view) {
+        return view.configuration().members().stream().map(member -> new Json()
+                .with("id", member.id()).with("role", member.before())
+                .with("becomes", isChanging(member) ? member.after() : null)
+                .with("priority", member.priority()).with("address", member.address())).toList();
+    }
+
+    private static boolean isChanging(final Configuration.Member member) {
+        return member.before() != member.after();
     }
 
     private static String words(final MemberRole role) {

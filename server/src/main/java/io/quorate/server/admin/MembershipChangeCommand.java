@@ -2,7 +2,10 @@ package io.quorate.server.admin;
 
 import io.quorate.client.AdminClient;
 import io.quorate.client.ClientException;
+import io.quorate.client.QuorateClient;
 import io.quorate.node.MembershipView;
+import io.quorate.port.TransportFactory.Peer;
+import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
 import io.quorate.server.BadInputException;
@@ -11,7 +14,9 @@ import io.quorate.server.client.ClientVerb;
 import io.quorate.server.client.ClusterAccess;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -22,6 +27,8 @@ abstract class MembershipChangeCommand extends ClientVerb {
     @Parameters(index = "0", paramLabel = "ID", description = "The member's id.")
     int id;
 
+    /** The member as the file describes it. */
+    Optional<Configuration.Member> listed;
     private boolean isChanged;
     private MembershipView after;                // of the first shard
 
@@ -46,6 +53,7 @@ abstract class MembershipChangeCommand extends ClientVerb {
 
     @Override
     protected final void run(final ClusterAccess cluster, final CommandOutput out) {
+        listed = cluster.listed(id);
         if (cluster.shards() > 1) {
             cluster.eachLeader(out, shard -> order(shard, out) ? "done" : "no change needed");
         } else {
@@ -71,7 +79,7 @@ abstract class MembershipChangeCommand extends ClientVerb {
      */
     private boolean order(final ClusterAccess group, final CommandOutput out) {
         final boolean isSent = group.administer(admin -> {
-            final boolean isNeeded = change(admin, out);
+            final boolean isNeeded = change(group, admin, out);
             if (group.shardNumber() == 0) {
                 after = membersAfterChange(admin);
             }
@@ -81,11 +89,17 @@ abstract class MembershipChangeCommand extends ClientVerb {
         return isSent;
     }
 
-    private boolean change(final AdminClient admin, final CommandOutput out) {
+    /** Changes the members of one group; returns whether that was needed. */
+    boolean change(final ClusterAccess group, final AdminClient admin, final CommandOutput out) {
+        return change(admin, this::wanted, out);
+    }
+
+    static boolean change(final AdminClient admin, final UnaryOperator<MembershipChange> wanted,
+            final CommandOutput out) {
         try {
-            return admin.change(this::wantedOrRefused, abort -> out.note("still trying until the"
-                    + " timeout, so you need not run the command again yet; an attempt ended with "
-                    + abort.getMessage()));
+            return admin.change(members -> wantedOrRefused(wanted, members),
+                    abort -> out.note("still trying until the timeout, so you need not run the"
+                            + " command again yet; an attempt ended with " + abort.getMessage()));
         } finally {
             if (admin.mayHaveActed()) {
                 out.markPartlyDone();
@@ -93,9 +107,10 @@ abstract class MembershipChangeCommand extends ClientVerb {
         }
     }
 
-    private MembershipChange wantedOrRefused(final MembershipChange members) {
+    private static MembershipChange wantedOrRefused(final UnaryOperator<MembershipChange> wanted,
+            final MembershipChange members) {
         try {
-            return wanted(members);
+            return wanted.apply(members);
         } catch (final IllegalArgumentException e) {
             throw new BadInputException(e.getMessage(), e);
         }
@@ -120,6 +135,10 @@ abstract class MembershipChangeCommand extends ClientVerb {
                 description = "Adds the member as an observer, which does not vote.")
         private String observer;
 
+        @Option(names = "--priority", paramLabel = "N",
+                description = "The member's priority. Default: its priority.ID in FILE, or else 1.")
+        private Integer priority;
+
         @Override
         MembershipChange wanted(final MembershipChange members) {
             if (observer != null && !observer.equals("observer")) {
@@ -127,15 +146,61 @@ abstract class MembershipChangeCommand extends ClientVerb {
                         + " or omit it to add a voter");
             }
             final MemberRole role = observer == null ? MemberRole.VOTER : MemberRole.OBSERVER;
-            return in(members)
+            final MembershipChange added = in(members)
                     .filter(member -> member.role() == role && member.address().equals(address))
                     .isPresent() ? members : members.add(id, role, address);
+            final int wanted = priority != null ? priority
+                    : in(members).map(MembershipChange.Wanted::priority)
+                            .or(() -> listed.map(Configuration.Member::priority))
+                            .orElse(Configuration.DEFAULT_PRIORITY);
+            return in(added).orElseThrow().priority() == wanted ? added
+                    : added.priority(id, wanted);
         }
 
         @Override
         String whyUnchanged() {
             return "member " + id + " is already in the cluster; if it has a new, empty directory,"
-                    + " remove it first, then add it";
+                    + " run \"members replace " + id + "\"";
+        }
+    }
+
+    /** {@code members replace}. */
+    @Command(name = "replace", header = "Takes a member back that has lost its disk.",
+            description = "Start the member with an empty directory first. It keeps its address,"
+            + " role and priority. If the command is cut off, run it again: it takes from FILE"
+            + " what the cluster has forgotten by then.")
+    static final class Replace extends MembershipChangeCommand {
+        private MembershipChange.Wanted kept;
+
+        @Override
+        boolean change(final ClusterAccess group, final AdminClient admin,
+                final CommandOutput out) {
+            final Optional<MembershipChange.Wanted> present = in(admin.findLeader().change());
+            kept = present.filter(member -> member.role() != MemberRole.LEARNER)
+                    .or(() -> present.map(learner -> new MembershipChange.Wanted(id,
+                            MemberRole.VOTER, learner.priority(), learner.address())))
+                    .or(() -> listed.map(member -> new MembershipChange.Wanted(id, member.after(),
+                            member.priority(), member.address())))
+                    .orElseThrow(() -> new BadInputException("there is no member " + id + " in the"
+                            + " cluster or in the file; use \"members add\""));
+            final boolean isEmpty = group.askMember(new Peer(id, kept.address()),
+                    QuorateClient::status).positions().last() == 0;
+            if (isEmpty) {
+                change(admin, members -> in(members).isEmpty() ? members : members.remove(id), out);
+            }
+            return super.change(group, admin, out);
+        }
+
+        @Override
+        MembershipChange wanted(final MembershipChange members) {
+            return in(members).isPresent() ? inRole(members, kept.role())
+                    : members.add(id, kept.role(), kept.address()).priority(id, kept.priority());
+        }
+
+        @Override
+        String whyUnchanged() {
+            return "member " + id + " has data and is in the cluster; to replace its disk, start it"
+                    + " with an empty directory first";
         }
     }
 

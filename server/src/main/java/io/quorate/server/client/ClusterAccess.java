@@ -7,6 +7,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.node.ConfigException;
 import io.quorate.node.MembershipView;
 import io.quorate.port.TransportFactory.Peer;
+import io.quorate.raft.Configuration;
 import io.quorate.server.BadInputException;
 import io.quorate.server.RemoteCluster;
 import io.quorate.server.cli.CommandFailedException;
@@ -14,14 +15,17 @@ import io.quorate.server.cli.CommandFailureCode;
 import io.quorate.server.cli.CommandOutput;
 import io.quorate.shard.ShardMap;
 import io.quorate.shard.ShardedClient;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * Calls of an operator or client to the cluster that a file names: to its leader, or to one member.
@@ -198,6 +202,14 @@ public final class ClusterAccess {
         return search(LeaderSearch::newestView);
     }
 
+    /** The same for each shard. It finds out only once which addresses are of use. */
+    public List<MembershipView> memberships() {
+        final List<Peer> answering = search(LeaderSearch::allThatAnswer);
+        return IntStream.range(0, shards())
+                .mapToObj(next -> new ClusterAccess(cluster, timeout, next, answering).membership())
+                .toList();
+    }
+
     private <T> T search(final Function<LeaderSearch, T> use) {
         try (LeaderSearch search =
                 new LeaderSearch(searched, member -> connect(List.of(member)), timeout)) {
@@ -267,9 +279,20 @@ public final class ClusterAccess {
      * {@code silence}.
      */
     public List<MemberShardStatuses> answers(final Duration silence) {
-        return MemberShardStatuses.ofAll(cluster,
+        return answers(cluster.members(), silence);
+    }
+
+    /** The same for some of the members. */
+    public List<MemberShardStatuses> answers(final List<Peer> members, final Duration silence) {
+        return MemberShardStatuses.of(cluster, members,
                 silence.plus(cluster.hasEntrance() ? OTHER_ENTRANCE
-                        : cluster.mayFallBack() ? FALLBACK : Duration.ZERO));
+                        : cluster.mayFallBack() ? FALLBACK : Duration.ZERO),
+                InetAddress::getAllByName);
+    }
+
+    /** Returns the role and the priority that the file gives a member, if it lists it. */
+    public Optional<Configuration.Member> listed(final int id) {
+        return Optional.ofNullable(cluster.listed(id));
     }
 
     /** A client of all shards that asks that member alone. */

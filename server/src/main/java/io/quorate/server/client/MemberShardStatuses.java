@@ -6,6 +6,7 @@ import io.quorate.node.Explanation;
 import io.quorate.node.MemberStatus;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
+import io.quorate.raft.Configuration;
 import io.quorate.security.SecurityStatus;
 import io.quorate.server.BadInputException;
 import io.quorate.server.RemoteCluster;
@@ -19,6 +20,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
@@ -33,9 +35,11 @@ import java.util.stream.IntStream;
  * @param why     its explanation of the first shard that is not green, or else of a clone, by
  *                shard; empty if there is neither
  * @param security what it says of its keys and connections; null if it did not answer
+ * @param members  the members in its log, by shard; a shard is missing if it has not told them
  */
 public record MemberShardStatuses(Peer member, List<MemberStatus> shards, String problem,
-        Map<Integer, Explanation> why, SecurityStatus security) {
+        Map<Integer, Explanation> why, SecurityStatus security,
+        Map<Integer, Configuration> members) {
     /** A host that needs no name server: none, or an address of IPv4 or IPv6. */
     private static final Pattern NO_NAME = Pattern.compile("[\\d.]*|.*:.*");
     /** A name server may block its caller for many seconds, so each task has a thread. */
@@ -50,6 +54,13 @@ public record MemberShardStatuses(Peer member, List<MemberStatus> shards, String
             final String problem,
             final Map<Integer, Explanation> why) {
         this(member, shards, problem, why, null);
+    }
+
+    /** The same of a member that has not told the members in its log. */
+    public MemberShardStatuses(final Peer member, final List<MemberStatus> shards,
+            final String problem, final Map<Integer, Explanation> why,
+            final SecurityStatus security) {
+        this(member, shards, problem, why, security, Map.of());
     }
 
     /** Finds the addresses of a host. */
@@ -71,7 +82,12 @@ public record MemberShardStatuses(Peer member, List<MemberStatus> shards, String
     public static List<MemberShardStatuses> ofAll(final RemoteCluster cluster,
             final Duration timeout,
             final NameService names) {
-        final List<CompletableFuture<MemberShardStatuses>> asked = cluster.members().stream()
+        return of(cluster, cluster.members(), timeout, names);
+    }
+
+    static List<MemberShardStatuses> of(final RemoteCluster cluster, final List<Peer> members,
+            final Duration timeout, final NameService names) {
+        final List<CompletableFuture<MemberShardStatuses>> asked = members.stream()
                 .map(member -> CompletableFuture
                         .supplyAsync(() -> ask(cluster, member, timeout, names), THREADS))
                 .toList();
@@ -106,10 +122,23 @@ public record MemberShardStatuses(Peer member, List<MemberStatus> shards, String
                     client.shard(0).security().exceptionally(silence -> null);
             final List<MemberStatus> shards = asked.stream().map(CompletableFuture::join).toList();
             return new MemberShardStatuses(member, shards, null, why(client, shards),
-                    security.join());
+                    security.join(), membersIn(client, shards));
         } catch (final TransportException e) {
             return new MemberShardStatuses(member, List.of(), e.getMessage(), Map.of());
         }
+    }
+
+    private static Map<Integer, Configuration> membersIn(final ShardedClient client,
+            final List<MemberStatus> shards) {
+        final Map<Integer, Configuration> found = new ConcurrentHashMap<>();
+        IntStream.range(0, shards.size())
+                .filter(shard -> shards.get(shard) != null
+                        && shards.get(shard).positions().configuration() > 0)
+                .mapToObj(shard -> client.shard(shard).members()
+                        .thenAccept(view -> found.put(shard, view.configuration()))
+                        .exceptionally(silence -> null))
+                .toList().forEach(CompletableFuture::join);
+        return found;
     }
 
     private static Map<Integer, Explanation> why(final ShardedClient client,
@@ -155,6 +184,11 @@ public record MemberShardStatuses(Peer member, List<MemberStatus> shards, String
     /** The status of the member's copy of a shard; null if it did not answer. */
     public MemberStatus of(final int shard) {
         return shards.isEmpty() ? null : shards.get(shard);
+    }
+
+    /** The members in the member's log of a shard; none if it has not told them. */
+    public Configuration membersOf(final int shard) {
+        return members.getOrDefault(shard, Configuration.EMPTY);
     }
 
     /** The member's version of Quorate, if it has told it. */

@@ -3,6 +3,7 @@ package io.quorate.server.status;
 import io.quorate.node.ClusterHealth;
 import io.quorate.node.Explanation;
 import io.quorate.node.MemberStatus;
+import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.Role;
 import io.quorate.server.cli.CommandFailedException;
@@ -41,6 +42,7 @@ public record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
                 .ifPresent(advice -> out.note("\n" + advice)));
         answers.forEach(answer -> noteLoading(answer, out));
         answers.forEach(answer -> noteLearner(answer, out));
+        answers.forEach(answer -> noteOutsider(answer, out));
         SecurityStatusText.of(answers).forEach(out::note);
         upgradeAdvice(shards, answers).ifPresent(out::note);
         answers.stream().map(MemberShardStatuses::problem).filter(Objects::nonNull)
@@ -49,19 +51,20 @@ public record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
 
     private Json shardJson(final int shard) {
         final Optional<MemberStatus> witness = witness(shard);
-        final Optional<Integer> best = choice(shard).flatMap(SurvivorChoice::best);
+        final Optional<Integer> best = choice(shard).flatMap(SurvivorChoice::best)
+                .map(Survivor::id);
         return new Json().with("shard", shard)
                 .with("health", witness.map(MemberStatus::cluster).orElse(ClusterHealth.RED))
                 .with("leader", witness.map(MemberStatus::leaderId).orElse(null))
                 .with("mostComplete", best.orElse(null))
-                .with("recover", best.flatMap(id -> choice(shard)).map(SurvivorChoice::command)
-                        .orElse(null));
+                .with("recover", choice(shard).flatMap(SurvivorChoice::command).orElse(null));
     }
 
     /** The choice among the survivors of a shard; empty while it has a leader. */
     private Optional<SurvivorChoice> choice(final int shard) {
         return witness(shard).isPresent() ? Optional.empty()
-                : Optional.of(SurvivorChoice.of(shard, shards, answers));
+                : Optional.of(
+                        new SurvivorChoice(shard, shards > 1, Survivor.allOf(shard, answers)));
     }
 
     /**
@@ -69,10 +72,46 @@ public record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
      * member which knows that leader.
      */
     private Optional<MemberStatus> witness(final int shard) {
-        return answers.stream().map(answer -> answer.of(shard))
+        return answers.stream().filter(answer -> !isLeftOut(answer, shard))
+                .map(answer -> answer.of(shard))
                 .filter(copy -> copy != null && copy.leaderId() != 0)
                 .max(Comparator.comparingLong(MemberStatus::term)
                         .thenComparing(copy -> copy.leaderId() == copy.id()));
+    }
+
+    /** Whether another member's log shows that a recovery has left this one out. */
+    private boolean isLeftOut(final MemberShardStatuses answer, final int shard) {
+        final Configuration own = answer.membersOf(shard);
+        return own.clusterIdentity() != 0 && answers.stream().map(other -> other.membersOf(shard))
+                .anyMatch(newer -> newer.clusterIdentity() == own.clusterIdentity()
+                        && newer.recoveries() > own.recoveries()
+                        && !hasDisk(newer, own.member(answer.member().id())));
+    }
+
+    private static boolean hasDisk(final Configuration members, final Configuration.Member disk) {
+        return disk != null && members.member(disk.id()) != null
+                && members.member(disk.id()).identity() == disk.identity();
+    }
+
+    /** Whether each shard has a leader whose log lacks that member. */
+    private boolean isNoMember(final MemberShardStatuses answer) {
+        return IntStream.range(0, shards).allMatch(shard -> witness(shard).isPresent()
+                && answers.stream().filter(other -> witness(shard).get().equals(other.of(shard)))
+                        .map(other -> other.membersOf(shard))
+                        .anyMatch(members -> !members.members().isEmpty()
+                                && members.member(answer.member().id()) == null));
+    }
+
+    private void noteOutsider(final MemberShardStatuses answer, final CommandOutput out) {
+        final String member = "member " + answer.member().id();
+        if (IntStream.range(0, shards).anyMatch(shard -> isLeftOut(answer, shard))) {
+            out.note(member + " was left out by \"quorate recover\", but runs with its old data;"
+                    + " stop it, keep its directory, and start it with an empty one before you add"
+                    + " it");
+        } else if (isNoMember(answer)) {
+            out.note(member + " is in the file, but not in the cluster; add it, or delete its"
+                    + " line");
+        }
     }
 
     private static void noteLoading(final MemberShardStatuses answer, final CommandOutput out) {
@@ -91,9 +130,9 @@ public record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
         }
     }
 
-    /** The ids of the members that did not answer. */
+    /** The ids of the cluster's members that did not answer. */
     public List<Integer> silent() {
-        return answers.stream().filter(MemberShardStatuses::isSilent)
+        return answers.stream().filter(answer -> answer.isSilent() && !isNoMember(answer))
                 .map(answer -> answer.member().id())
                 .toList();
     }

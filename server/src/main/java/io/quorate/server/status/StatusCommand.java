@@ -21,8 +21,8 @@ import picocli.CommandLine.Command;
 
         Standard error shows the members' TCP ports for clients, which members keep the cluster from
         being GREEN and why, and the progress of a member that is loading a snapshot. For each shard
-        without a leader, it names the member with the most complete log, and the recover command
-        for that member.
+        without a leader, it names the member with the most complete log, and, if a majority is
+        missing, the recover command for that member.
 
         Exits with code 1 if there is no leader, a member does not answer, or a member refuses its
         list of keys. With --json or --exit-codes, these cases have the codes 5, 6 and 11.

@@ -1,78 +1,137 @@
 package io.quorate.server.status;
 
-import io.quorate.node.MemberStatus;
-import io.quorate.raft.MemberRole;
-import io.quorate.server.client.MemberShardStatuses;
+import io.quorate.raft.Configuration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Chooses the member with the most complete log of a shard that has no leader, as the one on which
- * to run {@code recover --members}.
+ * Decides on which member {@code recover --members} may run, and with which survivors. The real
+ * run, the dry run and the advice of {@code status} all ask {@link #refusal}.
  *
  * @param shard     the shard, from 0
  * @param isSharded whether the cluster has several
- * @param survivors what the members of the shard that answer have said
+ * @param answers   the members of the shard that answer
  */
-record SurvivorChoice(int shard, boolean isSharded, List<MemberStatus> survivors) {
-    /**
-     * Leaves out those that are no members by their own logs, which recover would refuse. Also
-     * leaves out empty members, because the vote of one that has lost its disk does not count.
-     */
-    static SurvivorChoice of(final int shard, final int shards,
-            final List<MemberShardStatuses> answers) {
-        return new SurvivorChoice(shard, shards > 1, answers.stream()
-                .map(answer -> answer.of(shard))
-                .filter(copy -> copy != null && copy.memberRole() != MemberRole.NONE)
-                .filter(copy -> copy.positions().last() > 0).toList());
+public record SurvivorChoice(int shard, boolean isSharded, List<Survivor> answers) {
+    /** Says why {@code own} must not be recovered with those survivors; empty if it may. */
+    public Optional<String> refusal(final Survivor own, final Set<Integer> named) {
+        return answers.stream().filter(other -> other.id() != own.id())
+                .sorted(Comparator.comparing((Survivor other) -> other.leaderId() != 0)
+                        .thenComparing(Survivor::end).reversed())
+                .flatMap(other -> objection(own, other, named.contains(other.id())).stream())
+                .findFirst();
     }
 
-    /** The chosen member, the lowest id among equals; empty if the logs cannot be compared. */
-    Optional<Integer> best() {
-        return survivors.size() > 1 && !oldBuilds().isEmpty() ? Optional.empty()
-                : survivors.stream().max(Comparator.<MemberStatus, LogEnd>comparing(LogEnd::of)
-                        .thenComparing(MemberStatus::id, Comparator.reverseOrder()))
-                        .map(MemberStatus::id);
+    private static Optional<String> objection(final Survivor own, final Survivor other,
+            final boolean isNamed) {
+        final String member = "member " + other.id();
+        if (other.leaderId() != 0 && other.leaderId() != own.id() && !other.isForeignTo(own)) {
+            return Optional.of(member + (other.leaderId() == other.id() ? " is the leader"
+                    : " follows member " + other.leaderId()) + ", so no majority is lost; start"
+                    + " this member, or replace its disk. To give up their data instead, stop the"
+                    + " other members first");
+        } else if (!isNamed) {
+            return Optional.empty();
+        } else if (other.isForeignTo(own)) {
+            return Optional.of(member + " belongs to another cluster; leave it out of --members");
+        } else if (other.end().index() == 0 || other.hasOtherDiskThanIn(own)) {
+            return Optional.of(member + " does not have the data that this log expects of it, so"
+                    + " its vote would not count; leave it out of --members, and add it later");
+        } else if (other.end().isKnown() && other.end().compareTo(own.end()) > 0) {
+            return Optional.of(member + " has a more complete log, which ends with " + other.end()
+                    + ", while this one ends with " + own.end() + "; stop " + member + " and run"
+                    + " recover there. If this member was recovered before, then repeat recover"
+                    + " here too, before you start either");
+        } else if (!other.end().isKnown()
+                && new LogEnd(other.term(), other.end().index()).compareTo(own.end()) > 0) {
+            return Optional.of(member + " runs an old build, which does not report how complete its"
+                    + " log is; stop it, run \"quorate recover FILE --dry-run\" of this build"
+                    + " there, and recover that member if its log has a higher last term than "
+                    + own.end() + ", or the same and more entries");
+        }
+        return Optional.empty();
     }
 
-    private List<MemberStatus> oldBuilds() {
-        return survivors.stream().filter(copy -> !LogEnd.of(copy).isKnown()).toList();
+    private List<Survivor> withLogs() {
+        return answers.stream().filter(copy -> copy.end().index() > 0).toList();
     }
 
-    /** The command for the chosen member's host, where FILE is that member's configuration. */
-    String command() {
-        return "quorate recover FILE --members " + ids(survivors, ",")
-                + (isSharded ? " --shards " + shard : "") + " --i-may-lose-acknowledged-writes";
+    /** The most complete log, the lowest id among equals; empty if they cannot be compared. */
+    Optional<Survivor> best() {
+        return withLogs().size() > 1 && !oldBuilds().isEmpty() || hasSeveralClusters()
+                ? Optional.empty()
+                : withLogs().stream().max(Comparator.comparing(Survivor::end)
+                        .thenComparing(Survivor::id, Comparator.reverseOrder()));
     }
 
-    /** Returns the advice for an operator; empty if no member answers. */
+    private List<Survivor> oldBuilds() {
+        return withLogs().stream().filter(copy -> !copy.end().isKnown()).toList();
+    }
+
+    private boolean hasSeveralClusters() {
+        return answers.stream().anyMatch(one -> answers.stream().anyMatch(one::isForeignTo));
+    }
+
+    /** The chosen member, and those of its log's members that recover accepts beside it. */
+    private List<Survivor> survivorsOf(final Survivor best) {
+        return withLogs().stream().filter(other -> other.id() == best.id()
+                || best.members().member(other.id()) != null
+                        && refusal(best, Set.of(other.id())).isEmpty()).toList();
+    }
+
+    /** Whether a majority of the voters answers, before and after any change of members. */
+    private boolean hasMajority(final Survivor best) {
+        final List<Integer> present = survivorsOf(best).stream().map(Survivor::id).toList();
+        final List<Integer> voters = best.members().members().stream()
+                .filter(Configuration.Member::isVoter).map(Configuration.Member::id).toList();
+        return best.members().isJoint() ? present.containsAll(voters)
+                : 2 * voters.stream().filter(present::contains).count() > voters.size();
+    }
+
+    /** The command for the chosen member's host; empty unless a majority is missing. */
+    Optional<String> command() {
+        return best().filter(best -> !hasMajority(best))
+                .map(best -> "quorate recover FILE --members " + ids(survivorsOf(best), ",")
+                        + (isSharded ? " --shards " + shard : "")
+                        + " --i-may-lose-acknowledged-writes");
+    }
+
+    /** Returns the advice for an operator; empty if no member with a log answers. */
     Optional<String> advice() {
-        if (survivors.isEmpty()) {
+        if (withLogs().isEmpty()) {
             return Optional.empty();
         }
         return Optional.of((isSharded ? "shard " + shard + " has no leader" : "there is no leader")
-                + ", and the logs end with: " + survivors.stream()
-                        .map(copy -> "member " + copy.id() + ", " + LogEnd.of(copy))
+                + ", and the logs end with: " + withLogs().stream()
+                        .map(copy -> "member " + copy.id() + ", " + copy.end())
                         .collect(Collectors.joining("; "))
                 + "\n" + best().map(this::adviceFor).orElseGet(this::adviceWithoutChoice));
     }
 
-    private String adviceFor(final int id) {
-        return "member " + id + " has the most complete log of those that answer. Only if a"
-                + " majority of the voters is lost permanently, stop member " + id
-                + " and run this with its FILE:\n  " + command();
+    private String adviceFor(final Survivor best) {
+        return command().map(command -> "member " + best.id() + " has the most complete log of"
+                + " those that answer. Only if a majority of the voters is lost permanently, stop"
+                + " member " + best.id() + " and run this with its FILE:\n  " + command)
+                .orElse("a majority of the voters answers, so no member needs to be left out; if"
+                        + " they elect no leader soon, \"explain\" shows what they wait for");
     }
 
     private String adviceWithoutChoice() {
+        if (hasSeveralClusters()) {
+            return "these members belong to different clusters, as happens if they are restored"
+                    + " from different backups or under different names; restore one backup on all"
+                    + " of them, with the same name";
+        }
         return "the most complete log is not known, because an old build (member "
                 + ids(oldBuilds(), ", ") + ") does not report the term of its last entry. Before"
                 + " you recover, stop each such member and run \"quorate recover FILE --dry-run\""
                 + " of this build with its FILE. The highest term wins, then the highest entry";
     }
 
-    private static String ids(final List<MemberStatus> members, final String separator) {
+    private static String ids(final List<Survivor> members, final String separator) {
         return members.stream().map(member -> Integer.toString(member.id()))
                 .collect(Collectors.joining(separator));
     }

@@ -1,8 +1,8 @@
 package io.quorate.server.status;
 
 import static io.quorate.node.MemberStatus.UNKNOWN_TERM;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.ClusterHealth;
@@ -10,12 +10,11 @@ import io.quorate.node.Health;
 import io.quorate.node.MemberStatus;
 import io.quorate.node.UpgradeState;
 import io.quorate.port.TransportFactory.Peer;
+import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.Role;
-import io.quorate.server.BadInputException;
 import io.quorate.server.cli.CommandOutput;
 import io.quorate.server.client.MemberShardStatuses;
-import io.quorate.server.client.ParallelMemberQuery.Said;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.List;
@@ -26,6 +25,7 @@ import org.junit.jupiter.api.Test;
 /** Which survivor {@code status} names, and which one {@code recover --members} refuses. */
 class SurvivorChoiceTest {
     private static final long TERM = 9;
+    private static final Configuration FIVE = Configuration.ofVoters(List.of(1, 2, 3, 4, 5));
 
     private static MemberStatus copy(final int id, final int leader, final long lastTerm,
             final long last) {
@@ -41,7 +41,20 @@ class SurvivorChoiceTest {
     }
 
     private static MemberShardStatuses member(final MemberStatus... shards) {
-        return new MemberShardStatuses(peer(shards[0].id()), List.of(shards), null, Map.of());
+        return member(FIVE, shards);
+    }
+
+    private static MemberShardStatuses member(final Configuration members,
+            final MemberStatus... shards) {
+        return new MemberShardStatuses(peer(shards[0].id()), List.of(shards), null, Map.of(), null,
+                Map.of(0, members, 1, members, 2, members));
+    }
+
+    /** Voters 1 to 5, of which member 4 has that storage. */
+    private static Configuration withDiskOfFour(final long identity) {
+        return Configuration.of(FIVE.members().stream().map(member -> new Configuration.Member(
+                member.id(), member.id() == 4 ? identity : 1, MemberRole.VOTER, MemberRole.VOTER, 1,
+                "")).toList());
     }
 
     private static Peer peer(final int id) {
@@ -62,9 +75,11 @@ class SurvivorChoiceTest {
         assertTrue(text.contains(words), text);
     }
 
-    private static void compare(final LogEnd own, final MemberStatus other) {
-        new SurvivorComparison(Set.of(other.id()), List.of(new Said<>(peer(other.id()), 0, other)))
-                .requireNoneMoreComplete(0, "", () -> own);
+    /** Why member 1 may not be recovered with those survivors; empty if it may. */
+    private static String refusal(final LogEnd own, final MemberStatus other,
+            final Integer... named) {
+        return new SurvivorChoice(0, false, Survivor.allOf(0, List.of(member(other))))
+                .refusal(new Survivor(1, own, TERM, 0, FIVE), Set.of(named)).orElse("");
     }
 
     @Test
@@ -90,7 +105,7 @@ class SurvivorChoiceTest {
 
         assertHas("member 1, entry 8 of term 2; member 4, entry 9 of term 2\nmember 4 has the most",
                 status(member(recovered), member(copy(4, 0, 2, 9))));
-        compare(new LogEnd(2, 8), recovered);
+        assertEquals("", refusal(new LogEnd(2, 8), copy(2, 0, 2, 2_901, 9), 1, 2));
     }
 
     @Test
@@ -117,18 +132,36 @@ class SurvivorChoiceTest {
 
     @Test
     void recoverRefusesOnlyALogThatIsLessCompleteThanAnothers() {
-        compare(new LogEnd(2, 9), copy(2, 0, 1, 200));
-        compare(new LogEnd(2, 9), copy(2, 0, 2, 9));
-
-        assertHas("stop member 2 and run recover there", assertThrows(BadInputException.class,
-                () -> compare(new LogEnd(1, 200), copy(2, 0, 2, 9))).getMessage());
+        assertEquals("", refusal(new LogEnd(2, 9), copy(2, 0, 1, 200), 1, 2));
+        assertEquals("", refusal(new LogEnd(2, 9), copy(2, 0, 2, 9), 1, 2));
+        assertHas("stop member 2 and run recover there",
+                refusal(new LogEnd(1, 200), copy(2, 0, 2, 9), 1, 2));
     }
 
     @Test
     void recoverRefusesBesideAnOldBuildUnlessItsLogCannotBeMoreComplete() {
-        compare(new LogEnd(TERM, 9), copy(2, 0, UNKNOWN_TERM, 9));
+        assertEquals("", refusal(new LogEnd(TERM, 9), copy(2, 0, UNKNOWN_TERM, 9), 1, 2));
+        assertHas("member 2 runs an old build",
+                refusal(new LogEnd(1, 200), copy(2, 0, UNKNOWN_TERM, 9), 1, 2));
+    }
 
-        assertHas("member 2 runs an old build", assertThrows(BadInputException.class,
-                () -> compare(new LogEnd(1, 200), copy(2, 0, UNKNOWN_TERM, 9))).getMessage());
+    @Test
+    void recoverRefusesWhileAMemberThatItLeavesOutKnowsALeader() {
+        assertHas("member 2 follows member 3", refusal(new LogEnd(2, 9), copy(2, 3, 2, 9), 1));
+    }
+
+    @Test
+    void noCommandIsPrintedWhileAMajorityAnswers() {
+        final String status = status(member(copy(1, 0, 2, 9)), member(copy(2, 0, 2, 9)),
+                member(copy(3, 0, 2, 9)));
+
+        assertHas("a majority of the voters answers", status);
+        assertFalse(status.contains("--members"), status);
+    }
+
+    @Test
+    void theCommandLeavesOutThoseThatRecoverWouldRefuse() {
+        assertHas("--members 1 --i-may", status(member(withDiskOfFour(7), copy(1, 0, 2, 9)),
+                member(withDiskOfFour(8), copy(4, 0, 2, 5)), member(copy(6, 0, 2, 5))));
     }
 }

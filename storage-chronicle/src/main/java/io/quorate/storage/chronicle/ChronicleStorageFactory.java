@@ -1,7 +1,9 @@
 package io.quorate.storage.chronicle;
 
+import io.quorate.Internal;
 import io.quorate.JvmFlags;
 import io.quorate.port.Lendable;
+import io.quorate.port.Remains;
 import io.quorate.port.Storage;
 import io.quorate.port.StorageFactory;
 import io.quorate.port.StorageInspection;
@@ -47,5 +49,19 @@ public final class ChronicleStorageFactory implements StorageFactory, Lendable {
     public StorageInspection inspect(final Settings settings) {
         JvmFlags.requireCore(PACKAGES);
         return SegmentedStorage.inspect(settings, NAME, ChronicleSegments::new);
+    }
+
+    @Internal
+    @Override
+    public Remains examine(final Settings settings) {
+        JvmFlags.requireCore(PACKAGES);
+        return SegmentedStorage.examine(settings, NAME, ChronicleSegments::new);
+    }
+
+    @Internal
+    @Override
+    public Storage openForRepair(final Settings settings) {
+        JvmFlags.requireCore(PACKAGES);
+        return SegmentedStorage.openForRepair(settings, NAME, ChronicleSegments::new);
     }
 }

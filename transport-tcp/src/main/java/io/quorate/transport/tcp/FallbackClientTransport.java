@@ -87,6 +87,11 @@ final class FallbackClientTransport implements ClientTransport {
     }
 
     @Override
+    public boolean isRefusedBy(final int member) {
+        return tcp.isRefusedBy(member);
+    }
+
+    @Override
     public int breaksOf(final int member) {
         return tcp.breaksOf(member) + returns.get(member)
                 + (viaOther.contains(member) ? other.breaksOf(member) : 0);

@@ -7,6 +7,7 @@ import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
 import io.quorate.sockets.AddressResolver;
+import io.quorate.transport.tcp.Connection.End;
 import io.quorate.wire.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -171,6 +172,12 @@ final class TcpClientTransport implements ClientTransport {
         } catch (final TransportException warnedOfAlready) {
             return "";
         }
+    }
+
+    @Override
+    public boolean isRefusedBy(final int member) {
+        final OutgoingLink link = byMember.get(member);
+        return link != null && !link.wasEverWelcome && link.lastEnd == End.BROKEN;
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.quorate.storage.mapped;
 
+import io.quorate.Internal;
 import io.quorate.port.Lendable;
+import io.quorate.port.Remains;
 import io.quorate.port.Storage;
 import io.quorate.port.StorageFactory;
 import io.quorate.port.StorageInspection;
@@ -35,5 +37,17 @@ public final class MappedStorageFactory implements StorageFactory, Lendable {
     @Override
     public StorageInspection inspect(final Settings settings) {
         return SegmentedStorage.inspect(settings, NAME, MappedSegmentDirectory::new);
+    }
+
+    @Internal
+    @Override
+    public Remains examine(final Settings settings) {
+        return SegmentedStorage.examine(settings, NAME, MappedSegmentDirectory::new);
+    }
+
+    @Internal
+    @Override
+    public Storage openForRepair(final Settings settings) {
+        return SegmentedStorage.openForRepair(settings, NAME, MappedSegmentDirectory::new);
     }
 }

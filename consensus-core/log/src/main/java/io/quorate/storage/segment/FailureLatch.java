@@ -1,5 +1,6 @@
 package io.quorate.storage.segment;
 
+import io.quorate.FileErrorMessages;
 import io.quorate.OsErrorClassifier;
 import io.quorate.port.StorageException;
 
@@ -11,8 +12,8 @@ import io.quorate.port.StorageException;
 final class FailureLatch {
     /** What an operator must know before the next start. */
     static final String AFTER_IO_ERROR = "After an I/O error with durability = page-cache,"
-            + " replace the disk or run \"quorate recover\", because the kernel may have dropped"
-            + " writes";
+            + " the kernel may have dropped writes, so keep the directory, and follow"
+            + " docs/operations/DAMAGE.md";
 
     private final String what;
     private volatile Throwable cause;
@@ -53,6 +54,10 @@ final class FailureLatch {
         if (OsErrorClassifier.isDiskFull(cause)) {
             return new StorageException("the disk is full: there is no space for " + what + " ("
                     + cause + "); free some disk space and start this member again", cause);
+        }
+        if (!FileErrorMessages.mayBeOfDisk(cause)) {
+            return new StorageException(what + " failed (" + cause + "); "
+                    + FileErrorMessages.remedy(cause) + ", and start this member again", cause);
         }
         final String reason = (cause instanceof InternalError
                 ? "cannot write a page of a mapped file, because the disk is full or faulty: " : "")

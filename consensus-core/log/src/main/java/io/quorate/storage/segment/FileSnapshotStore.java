@@ -76,9 +76,9 @@ final class FileSnapshotStore implements SnapshotStore {
                     + " was abandoned, because it cannot be written to " + directory.path() + " ("
                     + FileErrorMessages.describe(FileErrorMessages.naming(directory.unfinished(),
                             e))
-                    + "); the log is not compacted until a snapshot succeeds; free some disk space"
-                    + " or check the disk; the next attempt is in " + pauseNs / FIRST_PAUSE_NS
-                    + " s");
+                    + "); the log is not compacted until a snapshot succeeds; "
+                    + FileErrorMessages.remedy(e) + "; the next attempt is in "
+                    + pauseNs / FIRST_PAUSE_NS + " s");
             notBeforeNs = System.nanoTime() + pauseNs;
             pauseNs = Math.min(2 * pauseNs, LONGEST_PAUSE_NS);
             current.fail();

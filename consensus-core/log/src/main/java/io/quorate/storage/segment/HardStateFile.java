@@ -1,11 +1,14 @@
 package io.quorate.storage.segment;
 
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import io.quorate.port.Durability;
 import io.quorate.port.StorageException;
 import io.quorate.port.VoteStore;
 import io.quorate.storage.Disk;
 import io.quorate.storage.segment.HardState.Stop;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import org.agrona.CloseHelper;
@@ -21,6 +24,7 @@ import org.agrona.CloseHelper;
  */
 final class HardStateFile implements VoteStore, LogEndRecorder {
     private static final int FIRST_UPGRADE = 5;          // its wire version
+    private static final String REPAIRING = "repairing";
 
     private final Path file;
     private final FailureLatch failure;
@@ -37,6 +41,7 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     private volatile boolean isFormat2Written;
     private volatile boolean isFormat2;      // as both slots have it on the disk
     private long lossTerm;
+    private boolean isRepairing;
     private boolean isEachWriteSynced;
     private StorageThread sync;              // null until the run starts
     private boolean isStarted;
@@ -52,14 +57,15 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
      * @param directoryLock closed together with this file
      * @throws StorageException if neither slot is whole
      */
-    HardStateFile(final Path file, final int upgradedLogVersion, final DamagedStorageAdvice advice,
-            final AutoCloseable directoryLock) throws IOException {
+    HardStateFile(final Path file, final int upgradedLogVersion, final AutoCloseable directoryLock)
+            throws IOException {
         this.file = file;
         this.upgradedLogVersion = upgradedLogVersion;
         this.directoryLock = directoryLock;
         failure = new FailureLatch("the hard state in " + file);
-        state = HardStateSlots.read(file, advice);
+        state = HardStateSlots.read(file);
         lossTerm = LossTermFile.read(file, state);
+        isRepairing = !Files.notExists(file.resolveSibling(REPAIRING));
         slots = new HardStateSlots(file);
     }
 
@@ -79,6 +85,31 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
         state.setTermAndVote(lossTerm, NOBODY, promiseNs());
         write(true);
         LossTermFile.write(file, state.identity, lossTerm);
+        endRepair();                         // the rules for an accepted loss take over
+    }
+
+    /** Durably sets {@link #isRepairing}. Call it before anything is cut off. */
+    void beginRepair() throws IOException {
+        Disk.replace(file.resolveSibling(REPAIRING), US_ASCII.encode("This member is getting back"
+                + " what it has cut off its damaged log. Do not delete this file.\n"));
+        isRepairing = true;
+    }
+
+    @Override
+    public boolean isRepairing() {
+        return isRepairing;
+    }
+
+    @Override
+    public void endRepair() {
+        try {
+            if (Files.deleteIfExists(file.resolveSibling(REPAIRING))) {
+                Disk.forceDirectory(file.getParent());
+            }
+        } catch (final IOException e) {
+            throw failure.set(e);
+        }
+        isRepairing = false;
     }
 
     /**

@@ -37,6 +37,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * and for the term the low half of the sequence.
  */
 final class HardStateSlots implements AutoCloseable {
+    /** The advice for a directory whose votes are unknown. It may still hold the only copy. */
+    static final String WITHOUT_VOTES = "keep the directory; if the other members have a leader,"
+            + " replace this member's disk, and otherwise follow docs/operations/DAMAGE.md";
 
     private static final int SLOT_BYTES = 4 << 10;
     private static final int FILE_BYTES = 2 * SLOT_BYTES;
@@ -77,9 +80,9 @@ final class HardStateSlots implements AutoCloseable {
      *
      * @throws StorageException if neither is whole, or if this build cannot read them or the log
      */
-    static HardState read(final Path file, final DamagedStorageAdvice advice) throws IOException {
+    static HardState read(final Path file) throws IOException {
         if (Files.size(file) != FILE_BYTES) {
-            throw damaged(file, advice);
+            throw damaged(file);
         }
         final UnsafeBuffer slots = new UnsafeBuffer(ByteBuffer.allocate(FILE_BYTES));
         try (UninterruptibleFile disk = UninterruptibleFile.toRead(file)) {
@@ -93,7 +96,7 @@ final class HardStateSlots implements AutoCloseable {
             }
         }
         if (newest == null) {
-            throw unreadable(file, slots, advice);
+            throw unreadable(file, slots);
         }
         if (newest.logVersion() > HardState.LOG_VERSION) {
             throw newer(file, "a log of format " + newest.logVersion(), HardState.LOG_VERSION);
@@ -114,8 +117,7 @@ final class HardStateSlots implements AutoCloseable {
         return unknown;
     }
 
-    private static StorageException unreadable(final Path file, final DirectBuffer slots,
-            final DamagedStorageAdvice advice) {
+    private static StorageException unreadable(final Path file, final DirectBuffer slots) {
         final int version =
                 Math.max(HardState.version(slots, 0), HardState.version(slots, SLOT_BYTES));
         if (version > HardState.NEWEST_VERSION) {
@@ -123,15 +125,14 @@ final class HardStateSlots implements AutoCloseable {
         }
         if (HardState.isOutdated(slots, 0) && HardState.isOutdated(slots, SLOT_BYTES)) {
             return new StorageException(file + " was written by a version of Quorate that uses a"
-                    + " different storage format; open it with that version, or "
-                    + advice.replace());
+                    + " different storage format; open it with that version");
         }
-        return damaged(file, advice);
+        return damaged(file);
     }
 
-    private static StorageException damaged(final Path file, final DamagedStorageAdvice advice) {
+    private static StorageException damaged(final Path file) {
         return new StorageException(file + " is damaged in both of its copies, so this member's"
-                + " votes are unknown; " + advice.replace());
+                + " votes are unknown; " + WITHOUT_VOTES);
     }
 
     private static StorageException newer(final Path file, final String what, final int known) {

@@ -190,15 +190,13 @@ final class LogDamageClassifier {
     StorageException exception(final int numberBefore) {
         final long next = recovery.lastIndex() + 1;
         if (isAfterGap()) {
-            return new StorageException(recovery.missing(numberBefore, segment.number())
+            return StorageException.ofDamage(recovery.missing(numberBefore, segment.number())
                     + ", so entries " + next + " to " + (Batch.firstIndex(memory, at) - 1)
-                    + " of the log are missing; nothing was changed: put the original file back,"
-                    + " or " + recovery.advice().restore());
+                    + " of the log are missing; nothing was changed");
         }
-        return new StorageException(segment.file() + " is damaged at byte " + at + ", at entry "
-                + next + " of the log, so only entries " + recovery.firstIndex() + " to "
-                + recovery.lastIndex() + " can be read; nothing was changed: "
-                + recovery.advice().restore());
+        return StorageException.ofDamage(segment.file() + " is damaged at byte " + at
+                + ", at entry " + next + " of the log, so only entries " + recovery.firstIndex()
+                + " to " + recovery.lastIndex() + " can be read; nothing was changed");
     }
 
     /** Whether this segment is intact, but entries are missing before its first one. */

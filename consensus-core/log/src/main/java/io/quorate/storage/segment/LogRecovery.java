@@ -1,17 +1,22 @@
 package io.quorate.storage.segment;
 
+import io.quorate.FileErrorMessages;
 import io.quorate.port.StorageException;
 import io.quorate.port.StorageInspection.Loss;
 import io.quorate.storage.LogChunks;
 import io.quorate.wire.EntryFrame;
+import io.quorate.wire.EntryType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Reads the segments of earlier runs and checks every checksum.
@@ -30,7 +35,7 @@ final class LogRecovery implements AutoCloseable {
 
     private final Segments segments;
     private final long identity;
-    private final DamagedStorageAdvice advice;
+    private final Opening opening;
     private final PreviousRunInfo lastRun;
     private final List<SealedSegment> sealed;
     private final LogChunks<IndexedSegment> kept = new LogChunks<>();
@@ -40,6 +45,7 @@ final class LogRecovery implements AutoCloseable {
     private int begin;
     private LogResumption resumption;                   // in that segment; null if none was needed
     private final List<Loss> losses = new ArrayList<>();
+    private final NavigableMap<Long, DirectBuffer> configurations = new TreeMap<>();
     private long termBeforeFirst;
     private long lastIndex;
     private long lastTerm;
@@ -60,11 +66,11 @@ final class LogRecovery implements AutoCloseable {
 
     /** Opens the segments; {@link #scan} must follow. */
     LogRecovery(final Segments segments, final long identity,
-            final DamagedStorageAdvice advice, final PreviousRunInfo lastRun) throws IOException {
+            final Opening opening, final PreviousRunInfo lastRun) throws IOException {
         this.lastRun = lastRun;
         this.segments = segments;
         this.identity = identity;
-        this.advice = advice;
+        this.opening = opening;
         this.sealed = segments.sealed();
     }
 
@@ -128,7 +134,7 @@ final class LogRecovery implements AutoCloseable {
     /**
      * Reads all segments.
      *
-     * @throws StorageException naming file, position and remedy if they are damaged, unless the
+     * @throws StorageException naming file and position if they are damaged, unless the
      *         operator accepts the loss: then the log ends before the damage
      */
     LogRecovery scan() {
@@ -147,9 +153,8 @@ final class LogRecovery implements AutoCloseable {
                 + failure.getCause().getMessage() + ")";
         try {
             if (!resume(failure.ordinal + 1, 0, sealed.get(failure.ordinal), problem)) {
-                throw new StorageException(problem + ", so the disk is failing; nothing was"
-                        + " changed: copy the directory to a healthy disk while you still can, or "
-                        + advice.restore(), failure.getCause());
+                throw new StorageException(problem + "; nothing was changed: "
+                        + FileErrorMessages.remedy(failure.getCause()), failure.getCause());
             }
             readSegments();
         } catch (final UnreadableSegment next) {
@@ -223,6 +228,7 @@ final class LogRecovery implements AutoCloseable {
         superseded.forEach(IndexedSegment::free);
         superseded.clear();
         tails.clear();
+        configurations.clear();
     }
 
     /**
@@ -246,7 +252,7 @@ final class LogRecovery implements AutoCloseable {
      */
     private SegmentTail tailAfterEnd(final SealedSegment segment) {
         final SegmentTail tail = tailOf(segment, 0);
-        return advice.isLossAccepted() && tail.endsLog() ? tail.whole() : tail;
+        return opening.isLossAccepted() && tail.endsLog() ? tail.whole() : tail;
     }
 
     /** Returns what follows position {@code from} in a segment. */
@@ -322,7 +328,7 @@ final class LogRecovery implements AutoCloseable {
         if (damage.isTornTail(lastRun, end, newer) || damage.isCovered(lastRun, end, newer)) {
             return tail;
         }
-        if (!advice.isLossAccepted()) {
+        if (!opening.isLossAccepted()) {
             throw damage.exception(ordinal == 0 ? 0 : sealed.get(ordinal - 1).number());
         }
         return tail.whole();
@@ -351,7 +357,7 @@ final class LogRecovery implements AutoCloseable {
      * gives up a log that does not continue the snapshot.
      */
     private boolean beginsLog(final int ordinal, final long first) {
-        final boolean isGivenUp = advice.isLossAccepted() && lastRun.snapshotIndex() > 0
+        final boolean isGivenUp = opening.isLossAccepted() && lastRun.snapshotIndex() > 0
                 && first > lastRun.snapshotIndex() + 1;
         return first == 1 || (ordinal == begin && first > 1 && !isGivenUp);
     }
@@ -400,6 +406,9 @@ final class LogRecovery implements AutoCloseable {
         if (kept.size() == 0 || kept.last() != chunk) {
             startSegment(chunk, first, from.termBefore());
         }
+        if (!configurations.isEmpty() && configurations.lastKey() >= first) {
+            configurations.tailMap(first).clear();
+        }
         chunk.truncateFrom(first);
         kept.last().beginRun();
         final int end = Batch.end(memory, at);
@@ -409,6 +418,11 @@ final class LogRecovery implements AutoCloseable {
                 position += EntryFrame.frameLengthAt(memory, position)) {
             chunk.add(position, EntryFrame.count(memory, position));
             lastTerm = EntryFrame.term(memory, position);
+            if (EntryFrame.type(memory, position) == EntryType.CONFIGURATION) {
+                final byte[] payload = new byte[EntryFrame.payloadLength(memory, position)];
+                memory.getBytes(position + EntryFrame.HEADER_LENGTH, payload);
+                configurations.put(chunk.last(), new UnsafeBuffer(payload));
+            }
         }
         lastIndex = chunk.last();
         return end;
@@ -442,7 +456,8 @@ final class LogRecovery implements AutoCloseable {
                         + segments.fileOf(last)) + " is missing";
     }
 
-    DamagedStorageAdvice advice() {
-        return advice;
+    /** The payloads of the log's configuration entries after that index, newest first. */
+    List<DirectBuffer> configurationsAfter(final long index) {
+        return List.copyOf(configurations.tailMap(index, false).descendingMap().values());
     }
 }

@@ -1,10 +1,11 @@
 package io.quorate.storage.segment;
 
 import io.quorate.FileErrorMessages;
-import io.quorate.OsErrorClassifier;
+import io.quorate.Internal;
 import io.quorate.Uninterrupted;
 import io.quorate.port.Durability;
 import io.quorate.port.LogStorage;
+import io.quorate.port.Remains;
 import io.quorate.port.Storage;
 import io.quorate.port.StorageException;
 import io.quorate.port.StorageFactory.Settings;
@@ -14,7 +15,6 @@ import io.quorate.storage.Identity;
 import io.quorate.storage.segment.HardState.Stop;
 import io.quorate.wire.EntryFrame;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.function.Function;
 import org.agrona.CloseHelper;
@@ -27,17 +27,17 @@ public final class SegmentedStorage {
     private final Settings settings;
     private final String name;
     private final Function<StorageDirectory, PageCacheId> pageCache;
-    private final DamagedStorageAdvice advice;
+    private final Opening opening;
     private final StorageDirectory directory;
     private final Segments segments;
 
     SegmentedStorage(final Settings settings, final String name, final Segments.Opener opener,
-            final Function<StorageDirectory, PageCacheId> pageCache, final boolean isLossAccepted) {
+            final Function<StorageDirectory, PageCacheId> pageCache, final Opening opening) {
         this.settings = settings;
         this.name = name;
         this.pageCache = pageCache;
-        this.advice = new DamagedStorageAdvice(settings.isAlone(), isLossAccepted);
-        this.directory = new StorageDirectory(settings.directory(), advice);
+        this.opening = opening;
+        this.directory = new StorageDirectory(settings.directory());
         this.segments = opener.open(directory.log(), settings.segmentBytes(),
                 settings.durability());
     }
@@ -51,7 +51,8 @@ public final class SegmentedStorage {
      */
     public static Storage open(final Settings settings, final String name,
             final Segments.Opener opener) {
-        return new SegmentedStorage(settings, name, opener, PageCacheId::of, false).open();
+        return new SegmentedStorage(settings, name, opener, PageCacheId::of, Opening.AS_IT_IS)
+                .open();
     }
 
     /**
@@ -62,7 +63,24 @@ public final class SegmentedStorage {
      */
     public static Storage openDespiteLoss(final Settings settings, final String name,
             final Segments.Opener opener) {
-        return new SegmentedStorage(settings, name, opener, PageCacheId::of, true).open();
+        return new SegmentedStorage(settings, name, opener, PageCacheId::of, Opening.DESPITE_LOSS)
+                .open();
+    }
+
+    /** See {@link io.quorate.port.StorageFactory#openForRepair}. */
+    @Internal
+    public static Storage openForRepair(final Settings settings, final String name,
+            final Segments.Opener opener) {
+        return new SegmentedStorage(settings, name, opener, PageCacheId::of, Opening.FOR_REPAIR)
+                .open();
+    }
+
+    /** See {@link io.quorate.port.StorageFactory#examine}. */
+    @Internal
+    public static Remains examine(final Settings settings, final String name,
+            final Segments.Opener opener) {
+        return new SegmentedStorage(settings, name, opener, PageCacheId::of, Opening.DESPITE_LOSS)
+                .examine();
     }
 
     /**
@@ -72,7 +90,7 @@ public final class SegmentedStorage {
      */
     public static StorageInspection inspect(final Settings settings, final String name,
             final Segments.Opener opener) {
-        return new SegmentedStorage(settings, name, opener, PageCacheId::of, true).inspect();
+        return examine(settings, name, opener).requireUsable();
     }
 
     /**
@@ -82,8 +100,7 @@ public final class SegmentedStorage {
      */
     public static String nameOf(final Path directory) {
         try {
-            return HardStateSlots.read(new StorageDirectory(directory, DamagedStorageAdvice.REJOIN)
-                    .hardState(), DamagedStorageAdvice.REJOIN).storageName();
+            return HardStateSlots.read(new StorageDirectory(directory).hardState()).storageName();
         } catch (final IOException | StorageException e) {
             return null;
         }
@@ -100,7 +117,7 @@ public final class SegmentedStorage {
     }
 
     /** Reads the storage on a thread of its own, like {@link #open()}. */
-    StorageInspection inspect() {
+    Remains examine() {
         checkSettings();
         return Uninterrupted.onNewThread("quorate-inspect " + settings.directory(), () -> {
             try (directory) {
@@ -108,15 +125,15 @@ public final class SegmentedStorage {
                     throw refusal("does not contain a member's data; check the directory setting");
                 }
                 directory.lockToRead();
-                return inspectLocked();
+                return examineLocked();
             } catch (final IOException e) {
                 throw unusable(e);
             }
         });
     }
 
-    private StorageInspection inspectLocked() throws IOException {
-        final HardState state = HardStateSlots.read(directory.hardState(), advice);
+    private Remains examineLocked() throws IOException {
+        final HardState state = HardStateSlots.read(directory.hardState());
         checkOwner(state);
         if (LocalizedFileNameMigration.isPending(directory.log(), directory.snapshots())) {
             throw refusal("has files with digits of another locale in their names, which must be"
@@ -124,16 +141,41 @@ public final class SegmentedStorage {
                     + " renames them");
         }
         final PageCacheId cache = pageCache.apply(directory);
-        try (StorageScan scan = new StorageScan(directory, segments, state,
-                new DamagedStorageAdvice(settings.isAlone(), false))) {
+        try (StorageScan scan = new StorageScan(directory, segments, state, Opening.AS_IT_IS)) {
             scan.read(cache);
-            return scan.inspection(null);
+            return remains(state, scan, scan.inspection(null), null);
         } catch (final StorageException refusal) {
-            try (StorageScan scan = new StorageScan(directory, segments, state, advice)) {
-                scan.read(cache);
-                return scan.inspection(refusal.getMessage());
-            }
+            return examineDespiteLoss(state, cache, refusal.getMessage());
         }
+    }
+
+    private Remains examineDespiteLoss(final HardState state, final PageCacheId cache,
+            final String refusal) throws IOException {
+        try (StorageScan scan = new StorageScan(directory, segments, state, Opening.DESPITE_LOSS)) {
+            final String whyUnusable = damageIn(scan, cache);
+            return remains(state, scan, whyUnusable == null ? scan.inspection(refusal) : null,
+                    whyUnusable);
+        }
+    }
+
+    /** Reads everything, and returns the damage that stops the scan; null if there is none. */
+    private static String damageIn(final StorageScan scan, final PageCacheId cache)
+            throws IOException {
+        try {
+            scan.read(cache);
+            return null;
+        } catch (final StorageException e) {
+            if (!e.isDamage()) {
+                throw e;
+            }
+            return e.getMessage();
+        }
+    }
+
+    private static Remains remains(final HardState state, final StorageScan scan,
+            final StorageInspection inspection, final String whyUnusable) {
+        return new Remains(state.identity, state.termAndVote.term(), state.markedWireVersion(),
+                scan.configurations(), inspection, whyUnusable);
     }
 
     /** Makes all checks that need no lock on the directory. Changes nothing. */
@@ -166,11 +208,9 @@ public final class SegmentedStorage {
     }
 
     private StorageException unusable(final IOException reason) {
-        final String remedy = OsErrorClassifier.isDiskFull(reason)
-                ? "the disk is full: free some disk space"
-                : isSynced() || reason instanceof AccessDeniedException
-                        ? "check the disk and the permissions"
-                : "check the disk and the permissions. " + FailureLatch.AFTER_IO_ERROR;
+        final String remedy = FileErrorMessages.remedy(reason) + (isSynced()
+                || !FileErrorMessages.mayBeOfDisk(reason) ? ""
+                        : ". " + FailureLatch.AFTER_IO_ERROR);
         return new StorageException("the storage in " + settings.directory()
                 + " cannot be opened (" + FileErrorMessages.describe(reason) + "); " + remedy,
                 reason);
@@ -179,9 +219,9 @@ public final class SegmentedStorage {
     private void requireBootstrap(final boolean isNew) {
         if (isNew && !settings.isBootstrap()) {
             throw new StorageException(settings.directory() + " does not contain a member's data;"
-                    + " set bootstrap = true if this is the cluster's first start; otherwise let"
-                    + " the member rejoin as a new member with join = true, as"
-                    + " docs/operations/MEMBERS.md describes");
+                    + " set bootstrap = true if this is the cluster's first start; otherwise check"
+                    + " that the right disk is mounted, or set join = true and replace the lost"
+                    + " disk as docs/operations/MEMBERS.md describes");
         }
     }
 
@@ -208,14 +248,17 @@ public final class SegmentedStorage {
                     () -> HardStateSlots.create(directory.hardState(), newState()));
         }
         final HardStateFile votes = new HardStateFile(directory.hardState(),
-                segments.reusesFiles() ? 2 : 1, advice, directory);
-        final StorageScan scan = new StorageScan(directory, segments, votes.state(), advice);
+                segments.reusesFiles() ? 2 : 1, directory);
+        final StorageScan scan = new StorageScan(directory, segments, votes.state(), opening);
         LogStorage log = null;
         FileSnapshotStore files = null;
         try {
             checkOwner(votes.state());
             LocalizedFileNameMigration.rename(directory.log(), directory.snapshots());
             final PageCacheId cache = pageCache.apply(directory);
+            if (opening == Opening.FOR_REPAIR) {
+                beginRepair(votes, cache);
+            }
             scan.read(cache);
             directory.syncNames();
             final int synced = repair(scan, votes);
@@ -232,6 +275,20 @@ public final class SegmentedStorage {
         }
     }
 
+    /** Marks the storage, and sets all data aside if no part of it can be used. */
+    private void beginRepair(final HardStateFile votes, final PageCacheId cache)
+            throws IOException {
+        final boolean isUsable;
+        try (StorageScan scan = new StorageScan(directory, segments, votes.state(), opening)) {
+            isUsable = damageIn(scan, cache) == null && !scan.lacksSnapshot();
+        }
+        votes.beginRepair();
+        if (!isUsable) {
+            StorageLogger.warn("no part of the log and the snapshots can be used, so they are set"
+                    + " aside in " + directory.setDataAside());
+        }
+    }
+
     /**
      * Removes what is not part of the log, and syncs what may not be on the disk.
      *
@@ -241,12 +298,12 @@ public final class SegmentedStorage {
         final HardState before = votes.state().copy();
         final LogRecovery recovery = scan.log();
         final SegmentRepair repair = recovery.repairs();
-        if (advice.isLossAccepted()) {
+        if (opening == Opening.DESPITE_LOSS) {
             votes.raiseTermAfterLoss(Math.max(recovery.lastTerm(), scan.snapshots().highestTerm()));
         }
         scan.losses().forEach(loss -> StorageLogger.warn(loss.description()));
         final int unsynced = rewrite(repair, recovery, before);
-        if (advice.isLossAccepted()) {
+        if (opening.isLossAccepted()) {
             votes.acceptLoss(recovery.newestKept(), recovery.lastIndex());
         }
         votes.beforeRepair(recovery.newestKept(), recovery.newestFound());

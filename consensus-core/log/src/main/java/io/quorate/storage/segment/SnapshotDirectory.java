@@ -44,16 +44,16 @@ final class SnapshotDirectory {
 
     private final Path path;
     private final long clusterId;
-    private final DamagedStorageAdvice advice;
+    private final Opening opening;
     private final List<Loss> damaged = new ArrayList<>();       // newest first
     private final List<Path> older = new ArrayList<>();
     private SnapshotFile newest;
     private long highestTerm;
 
-    SnapshotDirectory(final Path path, final long clusterId, final DamagedStorageAdvice advice) {
+    SnapshotDirectory(final Path path, final long clusterId, final Opening opening) {
         this.path = path;
         this.clusterId = clusterId;
-        this.advice = advice;
+        this.opening = opening;
     }
 
     Path path() {
@@ -127,8 +127,7 @@ final class SnapshotDirectory {
             }
         } catch (final IOException e) {
             throw new StorageException(file + " cannot be read (" + FileErrorMessages.describe(e)
-                    + "), so either the disk is failing or this user lacks permission; nothing was"
-                    + " changed: fix the cause, or " + advice.restore(), e);
+                    + "); nothing was changed: " + FileErrorMessages.remedy(e), e);
         }
     }
 
@@ -176,7 +175,7 @@ final class SnapshotDirectory {
             throw refusal("the log begins with entry " + firstIndex);
         }
         if (!damaged.isEmpty()
-                && (advice.isLossAccepted() ? found == 0 : found < damaged.get(0).lastIndex())) {
+                && (opening.isLossAccepted() ? found == 0 : found < damaged.get(0).lastIndex())) {
             throw refusal("the remaining data ends with entry " + found);
         }
     }
@@ -185,9 +184,7 @@ final class SnapshotDirectory {
         final String what = damaged.isEmpty()
                 ? path + " has no snapshot beyond entry " + lastIndex()
                 : damaged.get(0).file() + " is damaged";
-        return new StorageException(what + ", and " + rest + "; nothing was changed: put the"
-                + " original snapshot back, or " + (advice.isLossAccepted() ? advice.replace()
-                        : advice.restore()));
+        return StorageException.ofDamage(what + ", and " + rest + "; nothing was changed");
     }
 
     /**

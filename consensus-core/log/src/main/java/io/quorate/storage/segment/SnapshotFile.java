@@ -1,5 +1,6 @@
 package io.quorate.storage.segment;
 
+import io.quorate.FileErrorMessages;
 import io.quorate.port.Snapshot;
 import io.quorate.port.StorageException;
 import io.quorate.storage.UninterruptibleFile;
@@ -80,8 +81,8 @@ final class SnapshotFile implements Snapshot {
             }
         } catch (final IOException e) {
             throw new StorageException("the snapshot " + file + " cannot be read near byte "
-                    + position + " (" + e.getMessage() + "); check the disk and start this member"
-                    + " again", e);
+                    + position + " (" + e.getMessage() + "); " + FileErrorMessages.remedy(e)
+                    + " and start this member again", e);
         }
     }
 

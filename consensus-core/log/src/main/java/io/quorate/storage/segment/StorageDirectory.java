@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -22,6 +23,8 @@ import org.agrona.CloseHelper;
  *  hard-state    identity, term, vote; made last, so that storage without it never began
  *  boot-clock    tells a restart of the host where its boot id does not
  *  loss-term     the term of the last accepted loss, if there was one
+ *  repairing     exists while the member may lack entries that a repair has cut off
+ *  damaged-N/    a log and snapshots of which a repair could use nothing
  *  log/          the segments
  *  snapshots/    what stands in for the log's purged beginning
  * </pre>
@@ -39,12 +42,10 @@ final class StorageDirectory implements AutoCloseable {
             RebootCheckByClocks.FILE, "transport", "unfinished-restore");
 
     private final Path path;
-    private final DamagedStorageAdvice advice;
     private DirectoryLock lock;
 
-    StorageDirectory(final Path path, final DamagedStorageAdvice advice) {
+    StorageDirectory(final Path path) {
         this.path = path;
-        this.advice = advice;
     }
 
     Path path() {
@@ -82,7 +83,7 @@ final class StorageDirectory implements AutoCloseable {
         }
         if (exists(log()) && !names(log()).isEmpty()) {
             throw new StorageException(path + " holds a log but no " + HARD_STATE + ", so this"
-                    + " member's votes are unknown; " + advice.replace());
+                    + " member's votes are unknown; " + HardStateSlots.WITHOUT_VOTES);
         }
         final Set<String> others = names(path);
         others.removeAll(BEFORE_BEGINNING);
@@ -146,6 +147,23 @@ final class StorageDirectory implements AutoCloseable {
         Files.createDirectories(snapshots());
         Disk.forceDirectory(path);
         forceAncestors();
+    }
+
+    /** Moves log and snapshots into a new directory, and leaves empty ones; returns that. */
+    Path setDataAside() throws IOException {
+        int number = 1;
+        while (exists(path.resolve("damaged-" + number))) {
+            number++;
+        }
+        final Path aside = Files.createDirectory(path.resolve("damaged-" + number));
+        for (final String name : List.of(SNAPSHOTS, LOG)) {
+            if (exists(path.resolve(name))) {
+                Files.move(path.resolve(name), aside.resolve(name));
+            }
+        }
+        Disk.forceDirectory(aside);
+        prepare();
+        return aside;
     }
 
     /**

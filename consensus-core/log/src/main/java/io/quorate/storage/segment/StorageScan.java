@@ -3,11 +3,14 @@ package io.quorate.storage.segment;
 import io.quorate.port.StorageException;
 import io.quorate.port.StorageInspection.Loss;
 import io.quorate.port.StorageInspection;
+import io.quorate.raft.SnapshotBlockReader;
 import io.quorate.storage.segment.HardState.Stop;
 import io.quorate.storage.segment.PageCacheId.Fate;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
+import org.agrona.DirectBuffer;
 
 /**
  * Reads the snapshots and the log of a locked directory, and finds every reason to refuse them.
@@ -17,19 +20,19 @@ final class StorageScan implements AutoCloseable {
     private final StorageDirectory directory;
     private final Segments segments;
     private final HardState state;
-    private final DamagedStorageAdvice advice;
+    private final Opening opening;
     private final SnapshotDirectory snapshots;
     private PreviousRunInfo lastRun;
     private LogRecovery log;
 
     /** Prepares to read what the run has left that wrote {@code state}. */
     StorageScan(final StorageDirectory directory, final Segments segments, final HardState state,
-            final DamagedStorageAdvice advice) {
+            final Opening opening) {
         this.directory = directory;
         this.segments = segments;
         this.state = state;
-        this.advice = advice;
-        snapshots = new SnapshotDirectory(directory.snapshots(), state.clusterId, advice);
+        this.opening = opening;
+        snapshots = new SnapshotDirectory(directory.snapshots(), state.clusterId, opening);
     }
 
     SnapshotDirectory snapshots() {
@@ -50,14 +53,17 @@ final class StorageScan implements AutoCloseable {
     void read(final PageCacheId cache) throws IOException {
         final Fate fate = state.stop == Stop.CLEAN ? Fate.KEPT
                 : cache.fateOfLastRun(directory.hardState(), state);
-        if (state.usedPageCache && !advice.isLossAccepted()) {
+        if (state.usedPageCache && !opening.isLossAccepted()) {
             requirePageCache(fate, cache);
         }
         snapshots.scan();
+        if (Files.notExists(directory.log())) {
+            throw StorageException.ofDamage(directory.log() + " is missing; nothing was changed");
+        }
         lastRun = lastRun(fate);
         readLog();
         snapshots.requireNoGap(log.firstIndex(), log.lastIndex());
-        if (!advice.isLossAccepted()) {
+        if (!opening.isLossAccepted()) {
             requireSyncedEnd();
             requireExpectedEnd();
         }
@@ -68,7 +74,7 @@ final class StorageScan implements AutoCloseable {
         if (log != null) {
             log.close();
         }
-        log = new LogRecovery(segments, state.identity, advice, lastRun);
+        log = new LogRecovery(segments, state.identity, opening, lastRun);
         log.scan();
     }
 
@@ -82,7 +88,7 @@ final class StorageScan implements AutoCloseable {
                 : ", and neither boot id nor clocks rule out a restart of the host";
         throw new StorageException(directory.path() + " was last used with durability = page-cache"
                 + " and not closed" + since + ", so the last writes that this member acknowledged"
-                + " may be lost; " + advice.restoreOrAccept());
+                + " may be lost; nothing was changed");
     }
 
     /**
@@ -111,12 +117,12 @@ final class StorageScan implements AutoCloseable {
         if (isNewestThere && found >= end) {
             return;
         }
-        throw new StorageException((isNewestThere ? directory.log() + " is truncated"
+        throw StorageException.ofDamage((isNewestThere ? directory.log() + " is truncated"
                 : segments.fileOf(state.newestSegment) + " is missing")
                 + ": the log ends with entry " + found + (found >= end
                         ? ", but there may have been more entries"
                         : ", but it had reached at least entry " + end)
-                + "; nothing was changed: put the original file back, or " + advice.restore());
+                + "; nothing was changed");
     }
 
     /**
@@ -132,9 +138,26 @@ final class StorageScan implements AutoCloseable {
         if (lacksSyncedEnd()) {
             throw new StorageException(directory.log() + " lost its last entries in a failed sync:"
                     + " the log ends with entry " + log.lastIndex() + ", but it had reached entry "
-                    + state.endIndex + " of term " + state.endTerm + "; nothing was changed: "
-                    + advice.restoreOrAccept());
+                    + state.endIndex + " of term " + state.endTerm + "; nothing was changed");
         }
+    }
+
+    /** Whether the log begins after entries that no snapshot covers. */
+    boolean lacksSnapshot() {
+        return snapshots.newest() == null && log.firstIndex() > 1;
+    }
+
+    /** The encoded configurations that were read, newest first, even if {@link #read} failed. */
+    List<DirectBuffer> configurations() {
+        final List<DirectBuffer> found = new ArrayList<>();
+        if (log != null && (snapshots.newest() == null
+                || log.holds(snapshots.lastIndex(), snapshots.lastTerm()))) {
+            found.addAll(log.configurationsAfter(snapshots.lastIndex()));
+        }
+        if (snapshots.newest() != null) {
+            found.add(SnapshotBlockReader.configuration(snapshots.newest()));
+        }
+        return found;
     }
 
     /** The bytes that a repair drops. */

@@ -150,7 +150,7 @@ class FileSnapshotStoreTest {
         final int length = (int) Files.size(snapshots().resolve(TEN));
         for (int at = 0; at < length; at += at < 200 || at > length - 60 ? 1 : 97) {
             flip(TEN, at);
-            assertRefused(TEN, "damaged", "rejoin");
+            assertRefused(TEN, "damaged", "nothing was changed");
             flip(TEN, at);
         }
         open().close();
@@ -170,7 +170,7 @@ class FileSnapshotStoreTest {
     void aSnapshotOfAnotherClusterIsIgnored() throws IOException {
         begin(true);
         Files.write(snapshots().resolve(TEN), SnapshotBytes.of(2, 10, 3, 100, 1));
-        assertRefused(TEN, "rejoin");
+        assertRefused(TEN, "nothing was changed");
     }
 
     @Test
@@ -179,7 +179,7 @@ class FileSnapshotStoreTest {
         Files.delete(snapshots().resolve(TEN));
         Files.write(snapshots().resolve("00000000000000000009-3.snapshot"),
                 SnapshotBytes.of(9, 3, 100));
-        assertRefused("9", "11", "rejoin");
+        assertRefused("9", "11", "nothing was changed");
     }
 
     @Test

@@ -43,7 +43,7 @@ class HardStateFileTest {
     }
 
     private HardStateFile open() throws IOException {
-        return new HardStateFile(file, 2, DamagedStorageAdvice.REJOIN, () -> {});
+        return new HardStateFile(file, 2, () -> {});
     }
 
     private byte[] store(final Durability durability, final long term) throws IOException {
@@ -197,7 +197,7 @@ class HardStateFileTest {
         final byte[] whole = store(Durability.PAGE_CACHE, 9);
         flip(whole, 256);
         Files.write(file, whole);
-        final HardState state = HardStateSlots.read(file, DamagedStorageAdvice.REJOIN);
+        final HardState state = HardStateSlots.read(file);
         assertEquals(BOOT.mount(), state.mountId);
 
         state.countOpening(Durability.PAGE_CACHE, BOOT);
@@ -205,7 +205,7 @@ class HardStateFileTest {
         Files.write(file, whole);
 
         assertEquals(MountId.UNKNOWN,
-                HardStateSlots.read(file, DamagedStorageAdvice.REJOIN).mountId);
+                HardStateSlots.read(file).mountId);
     }
 
     @Test

@@ -239,7 +239,7 @@ class LogRecoveryTest {
 
     private static LogRecovery scan(final TestDisk disk, final long snapshotIndex)
             throws IOException {
-        return new LogRecovery(disk, IDENTITY, DamagedStorageAdvice.REJOIN,
+        return new LogRecovery(disk, IDENTITY, Opening.AS_IT_IS,
                 new PreviousRunInfo(false, false, 0, Long.MAX_VALUE, snapshotIndex, 1)).scan();
     }
 
@@ -248,7 +248,7 @@ class LogRecoveryTest {
         final TestDisk disk = damaged(bytes -> bytes[BATCH + 1_000] ^= 1);
         assertRefused(disk, BATCH + 1_000);
         final LogRecovery recovery = new LogRecovery(disk, IDENTITY,
-                new DamagedStorageAdvice(true, true),
+                Opening.DESPITE_LOSS,
                 new PreviousRunInfo(false, true, 0, Long.MAX_VALUE, 0, 0)).scan();
         recovery.repairs().clean();
         assertEquals(ENTRIES, recovery.lastIndex());

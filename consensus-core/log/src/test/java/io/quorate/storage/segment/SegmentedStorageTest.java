@@ -41,12 +41,12 @@ class SegmentedStorageTest {
 
     private Storage open(final Durability durability, final String name, final PageCacheId boot) {
         return new SegmentedStorage(settings(durability, false), name,
-                (path, bytes, kept) -> disk, any -> boot, false).open();
+                (path, bytes, kept) -> disk, any -> boot, Opening.AS_IT_IS).open();
     }
 
     private Storage openDespiteLoss(final Durability durability) {
         return new SegmentedStorage(settings(durability, true), "test",
-                (path, bytes, kept) -> disk, any -> NEXT_BOOT, true).open();
+                (path, bytes, kept) -> disk, any -> NEXT_BOOT, Opening.DESPITE_LOSS).open();
     }
 
     private static void append(final Storage storage, final int count) {
@@ -116,7 +116,6 @@ class SegmentedStorageTest {
             Durability.FSYNC}) {
             final String refusal = refusal(durability, NEXT_BOOT);
             assertTrue(refusal.contains("may be lost"), refusal);
-            assertTrue(refusal.contains("rejoin") && refusal.contains("recover"), refusal);
         }
         open(Durability.FSYNC, "test", BOOT).close();
     }
@@ -209,7 +208,7 @@ class SegmentedStorageTest {
     @Test
     void twoConcurrentFirstStartsCreateOneStorage() {
         final SegmentedStorage slow = new SegmentedStorage(settings(Durability.FSYNC, false),
-                "test", (path, bytes, kept) -> disk, any -> BOOT, false);
+                "test", (path, bytes, kept) -> disk, any -> BOOT, Opening.AS_IT_IS);
         slow.checkUnlocked();                                     // there is nothing yet
         final long identity;
         try (Storage storage = open(Durability.FSYNC, "test", BOOT)) {
@@ -223,16 +222,28 @@ class SegmentedStorageTest {
     }
 
     @Test
-    void aSingleMemberIsNeverAdvisedToRejoin() throws IOException {
+    void aRepairKeepsTermAndVoteAndIsRememberedUntilItEnds() throws IOException {
         try (Storage storage = open(Durability.FSYNC, "test", BOOT)) {
+            storage.votes().store(7, 2, 0);
             append(storage, 3);
         }
         disk.file(1).bytes()[100] ^= 1;
-        final String refusal = assertThrows(StorageException.class,
-                () -> new SegmentedStorage(settings(Durability.FSYNC, true), "test",
-                        (path, bytes, kept) -> disk, any -> BOOT, false).open()).getMessage();
-        assertTrue(refusal.contains("backup") && refusal.contains("quorate recover"), refusal);
-        assertFalse(refusal.contains("rejoin"), refusal);
+        assertTrue(assertThrows(StorageException.class, () -> open(Durability.FSYNC, "test", BOOT))
+                .isDamage());
+
+        new SegmentedStorage(settings(Durability.FSYNC, true), "test",
+                (path, bytes, kept) -> disk, any -> BOOT, Opening.FOR_REPAIR).open().close();
+        try (Storage storage = open(Durability.FSYNC, "test", BOOT)) {
+            assertEquals(0, storage.log().lastIndex());
+            assertEquals(7, storage.votes().term());
+            assertEquals(2, storage.votes().votedFor());
+            assertEquals(0, storage.votes().lossTerm());
+            assertTrue(storage.votes().isRepairing());
+            storage.votes().endRepair();
+        }
+        try (Storage storage = open(Durability.FSYNC, "test", BOOT)) {
+            assertFalse(storage.votes().isRepairing());
+        }
     }
 
     @Test

@@ -20,8 +20,7 @@ class StorageDirectoryTest {
     private Path temp;
 
     private StorageDirectory directory() {
-        return new StorageDirectory(temp.resolve("above").resolve("member"),
-                DamagedStorageAdvice.REJOIN);
+        return new StorageDirectory(temp.resolve("above").resolve("member"));
     }
 
     /** Sets the parent's mode; skips the test for users that may read any directory. */

@@ -146,7 +146,7 @@ final class TestDisk implements Segments {
 
     /** Recovers a log and changes nothing. */
     LogRecovery recoverReadOnly(final long identity) throws IOException {
-        return new LogRecovery(this, identity, DamagedStorageAdvice.REJOIN,
+        return new LogRecovery(this, identity, Opening.AS_IT_IS,
                 new PreviousRunInfo(reusesFiles, hasLostPower, 0, Long.MAX_VALUE, 0, 0)).scan();
     }
 

@@ -46,7 +46,7 @@ record TestHost(Segments.Opener opener, int segmentBytes, ForgetfulVolume volume
     private SegmentedStorage storage(final Durability durability, final boolean isLossAccepted) {
         return new SegmentedStorage(new Settings(directory(), SnapshotBytes.CLUSTER, 1, durability,
                 !isLossAccepted, segmentBytes, segmentBytes / 8), "test", opener, any -> cache,
-                isLossAccepted);
+                isLossAccepted ? Opening.DESPITE_LOSS : Opening.AS_IT_IS);
     }
 
     Storage open(final Durability durability) {
@@ -58,7 +58,7 @@ record TestHost(Segments.Opener opener, int segmentBytes, ForgetfulVolume volume
     }
 
     StorageInspection inspect() {
-        return storage(Durability.FSYNC, true).inspect();
+        return storage(Durability.FSYNC, true).examine().requireUsable();
     }
 
     /**

@@ -127,7 +127,7 @@ public final class MemberDirectory {
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot read " + file + " ("
                     + FileErrorMessages.describe(e)
-                    + "); check the disk and the permissions", e);
+                    + "); " + FileErrorMessages.remedy(e), e);
         } catch (final NumberFormatException e) {
             throw new ConfigException(file + " does not contain a valid number of shards; restore"
                     + " its contents, which are the same on all members", e);

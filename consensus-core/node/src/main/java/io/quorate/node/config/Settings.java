@@ -48,7 +48,7 @@ public final class Settings {
     public static final Setting<Boolean> JOIN = Setting.choice("join", new Boolean[] {false, true},
             String::valueOf, "false", "Whether this member joins an existing cluster. It then"
                     + " starts with an empty directory and without a vote, and waits until you add"
-                    + " it.");
+                    + " it. This overrides `bootstrap`, and has no effect on a member with data.");
     public static final Setting<String> DIRECTORY = Setting.text("directory", "a path", null,
             "The directory for this member's files, which no other member may share. A relative"
                     + " path starts at the process's working directory. Required unless `storage`"
@@ -145,8 +145,12 @@ public final class Settings {
                     + " the default is `memory`.");
     public static final Setting<Boolean> BOOTSTRAP = Setting.choice("bootstrap",
             new Boolean[] {false, true}, String::valueOf, "false", "Whether this member may start"
-                    + " with an empty directory to create a new cluster. Set it only for the"
-                    + " cluster's first start, and never for a member that has lost its disk.");
+                    + " with an empty directory to create a new cluster. After the first start, add"
+                    + " `join = true`, so that a member which loses its disk cannot vote.");
+    public static final Setting<Boolean> REPAIR = Setting.choice("repair",
+            new Boolean[] {false, true}, String::valueOf, "true", "Whether this member repairs a"
+                    + " damaged log or snapshot from the other members. With `false` it stops, and"
+                    + " leaves its directory as it is.");
     public static final Setting<Long> SEGMENT = Setting.size("segment", "64KiB", "1GiB", "64MiB",
             "The size of each file of the log. It must be at least four times `max-command`.")
             .powerOfTwo();
@@ -294,7 +298,7 @@ public final class Settings {
 
     /** Each has a row in docs/CONFIGURATION.md. */
     public static final List<Setting<?>> ALL = List.of(
-            CLUSTER_ID, MEMBER_ID, MEMBERS, PRIORITIES, DIRECTORY, BOOTSTRAP, JOIN, SHARDS,
+            CLUSTER_ID, MEMBER_ID, MEMBERS, PRIORITIES, DIRECTORY, BOOTSTRAP, JOIN, REPAIR, SHARDS,
             HEARTBEAT, ELECTION_TIMEOUT, DETECTOR, LINK, LINK_UNSHARE, CHECK_INTERVAL,
             CHECK_TIMEOUT, CHECK_RETRIES, PHI_THRESHOLD, PHI_PAUSE, RTT_LOSSES, ELECTION,
             ELECTION_INITIAL, ELECTION_BACK_OFF, ELECTION_MAX, ELECTION_DURATION, PROMISE, LEASE,

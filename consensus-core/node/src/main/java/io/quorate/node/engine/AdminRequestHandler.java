@@ -5,6 +5,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.quorate.Quorate;
 import io.quorate.node.ChangeAnswer;
+import io.quorate.node.ClusterHealth;
 import io.quorate.node.ConfigException;
 import io.quorate.node.Explanation;
 import io.quorate.node.MemberStatus;
@@ -34,6 +35,7 @@ import io.quorate.wire.Message;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
@@ -205,7 +207,11 @@ final class AdminRequestHandler {
      * members unless they know a leader, because a client behind a tunnel may know of no other.
      */
     private OutgoingReply members(final IncomingRequest request) {
-        final byte[] members = raft.configuration().encode().byteArray();
+        final MutableDirectBuffer encoded = raft.configuration().encode();
+        if (ClusterHealth.of(raft) == ClusterHealth.GREEN) {
+            Configuration.markComplete(encoded);
+        }
+        final byte[] members = encoded.byteArray();
         return raft.configurationIndex() == 0 && raft.role() != Role.LEADER
                 ? OutgoingReply.of(Outcome.NOT_LEADER, 0, members)
                 : whole(request, raft.configurationIndex(), members);

@@ -57,6 +57,7 @@ final class MemberReporter {
         applier = apply.applier;
         snapshots = apply.snapshots;
         elections = new ElectionStepTimes(this.counters);
+        counters.set(NodeCounter.REPAIRS, raft.repair().isUnderWay() ? 1 : 0);
     }
 
     /** Reads all parts of the node, then lets any thread see the values. */
@@ -117,6 +118,7 @@ final class MemberReporter {
                 pipeline.reads.waiting(), pipeline.admission.recent(nowNs),
                 raft.founding().answers(), raft.founding().logHolder(),
                 raft.troubles().all(), raft.cluster().foreignMember(),
+                raft.cluster().leftOutMember(),
                 raft.status().waitAfterLossNs(), addresses.warnings(), damage(), slowCall());
     }
 
@@ -132,7 +134,8 @@ final class MemberReporter {
         final ReceivedDamage received = raft.receivedDamage();
         return new MemberReport.Damage(stored.logFinding(), stored.isLogDamaged(),
                 stored.snapshotFinding(), stored.isSnapshotDamaged(),
-                received.isWithin(MemberReport.RECENT_NS) ? received.describeLast() : "");
+                received.isWithin(MemberReport.RECENT_NS) ? received.describeLast() : "",
+                raft.repair().isUnderWay());
     }
 
     /** Resets the counters that are only true while the node runs, and publishes them. */
@@ -149,6 +152,7 @@ final class MemberReporter {
     }
 
     private void publishDamage() {
+        counters.set(NodeCounter.REPAIRING, raft.repair().isUnderWay() ? 1 : 0);
         counters.set(NodeCounter.DAMAGE_IN_LOG, raft.storedDamage().inLog());
         counters.set(NodeCounter.DAMAGE_IN_SNAPSHOTS, raft.storedDamage().inSnapshots());
         counters.set(NodeCounter.DAMAGE_RECEIVED,

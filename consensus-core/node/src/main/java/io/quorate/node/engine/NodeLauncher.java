@@ -24,6 +24,7 @@ import io.quorate.port.Durability;
 import io.quorate.port.Lendable;
 import io.quorate.port.Liveness;
 import io.quorate.port.LivenessFactory;
+import io.quorate.port.PersistentStateMachine;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Storage;
 import io.quorate.port.StorageFactory;
@@ -72,8 +73,10 @@ final class NodeLauncher {
         final Transport transport = transports.open(config.transportSettings());
         try {
             requireUsableKeys(transport);
-            return start(transport, storages.open(config.storageSettings()), stateMachine,
-                    onFailure);
+            final Storage storage =
+                    new StorageOpener(config, parts.groupOf(config), storages, transport)
+                            .open(stateMachine.ability(PersistentStateMachine.class) == null);
+            return start(transport, storage, stateMachine, onFailure);
         } catch (final OutOfMemoryError e) {
             transport.close();
             throw new ConfigException("the JVM has too little memory to start this member: "
@@ -293,8 +296,8 @@ final class NodeLauncher {
 
         private static ConfigException failure(final Path directory, final IOException reason) {
             return new ConfigException("cannot use " + directory.resolve(FILE) + " ("
-                    + FileErrorMessages.describe(reason) + "); check the disk and the permissions",
-                    reason);
+                    + FileErrorMessages.describe(reason) + "); "
+                    + FileErrorMessages.remedy(reason), reason);
         }
     }
 }

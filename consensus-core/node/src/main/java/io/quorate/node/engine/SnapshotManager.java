@@ -95,9 +95,11 @@ final class SnapshotManager {
         } else if (storage.log().firstIndex() > 1) {
             throw new IllegalStateException("the log begins with entry "
                     + storage.log().firstIndex() + " and no snapshot covers the earlier entries;"
-                    + " restore the original snapshots/, or, if there are other members, move this"
-                    + " member's directory away and let it rejoin as docs/operations/MEMBERS.md"
-                    + " describes");
+                    + " put the original snapshots/ back, or keep the directory and follow"
+                    + " docs/operations/DAMAGE.md");
+        } else if (raft.repair().isUnderWay()) {
+            committed.onRestoreBegun();
+            restorer.clearState();               // a store may be ahead of the log that is left
         }
     }
 

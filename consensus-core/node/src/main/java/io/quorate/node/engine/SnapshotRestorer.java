@@ -49,6 +49,11 @@ final class SnapshotRestorer {
         contents.beginRestore();
     }
 
+    /** Clears the state, for a log that is applied from its first entry. */
+    void clearState() {
+        contents.beginRestore();
+    }
+
     /** Restores the next records, one at least; returns whether all are restored. */
     boolean restoreSlice() {
         final long beganNs = clock.nanoTime();

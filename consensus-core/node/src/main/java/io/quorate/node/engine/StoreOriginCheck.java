@@ -40,7 +40,8 @@ final class StoreOriginCheck {
         final long ownIdentity = raft.configuration().clusterIdentity();
         requireOwnCluster(storedClusterId == clusterId && (identity == ownIdentity
                 || identity == ClusterIdentity.UNKNOWN || ownIdentity == ClusterIdentity.UNKNOWN));
-        if (index < storage.log().firstIndex() - 1) {
+        if (index < storage.log().firstIndex() - 1
+                || index > raft.lastIndex() && raft.repair().isUnderWay()) {
             return false;
         }
         require(index <= raft.lastIndex(), "contains entry " + index + ", but the log ends with"

@@ -83,6 +83,11 @@ final class ExplanationBuilder {
                     + " the same cluster.id, and is ignored; check its address and directory",
                     List.of());
         }
+        if (report.leftOut() != 0) {
+            explain.find(MEMBERS, "member " + report.leftOut() + " was left out by \"quorate"
+                    + " recover\", but runs with its old data, and is ignored; stop it, keep its"
+                    + " directory, and start it with an empty one before you add it", List.of());
+        }
         if (report.health() != Health.HEALTHY) {
             explain.find(HEALTH, report.health() + " for " + time(report.healthNs()), List.of());
         }
@@ -114,7 +119,7 @@ final class ExplanationBuilder {
     private void leader() {
         final String since = "none known for " + time(report.leaderlessNs()) + "; this member ";
         final BootstrapExplainer founding = new BootstrapExplainer(report);
-        if (!founding.isWaiting()) {
+        if (!founding.isWaiting() || report.damage().isRepairing()) {
             find(LEADER, since + whyNoElection(),
                     isCandidate() || wasCandidate() ? ballots() : List.of());
         } else {
@@ -143,7 +148,11 @@ final class ExplanationBuilder {
 
     private String whyNoElection() {
         final Standing.Member self = standing.member();
-        if (self.isDisplaced()) {
+        if (report.damage().isRepairing()) {
+            return "cannot lead until it has repaired its log; if a majority is repairing, stop"
+                    + " those members, and accept their loss as docs/operations/DAMAGE.md"
+                    + " describes";
+        } else if (self.isDisplaced()) {
             return "is displaced: its own log names another disk for it, so it cannot lead";
         } else if (!self.isVoter()) {
             return "is not a voter, so it does not start an election";
@@ -312,6 +321,10 @@ final class ExplanationBuilder {
                 : "it no longer needs the damaged data");
         damageOnDisk(damage.inSnapshot(),
                 damage.isSnapshotDamaged() ? "it takes a new snapshot" : "it has a new snapshot");
+        if (damage.isRepairing()) {
+            find(Subject.DAMAGE, "this member has cut damaged data off its log, and gets it back"
+                    + " from the leader; check its disk", List.of());
+        }
         if (!damage.received().isEmpty()) {
             find(Subject.DAMAGE, damage.received(), List.of());
         }
@@ -357,8 +370,8 @@ final class ExplanationBuilder {
             case STARVED -> "answers heartbeats, but receives no entries. " + LONG_DATAGRAMS;
             case DISPLACED -> "has lost its disk: its storage is not the one that the cluster has"
                     + " on record, so it has no vote and gets no entries. Restore its original"
-                    + " directory, or let it rejoin: \"members remove " + id + "\", start it with"
-                    + " an empty directory and join = true, \"members add " + id + " HOST:PORT\"";
+                    + " directory, or start it with an empty one and run \"members replace " + id
+                    + "\"";
         };
     }
 
@@ -390,8 +403,9 @@ final class ExplanationBuilder {
             final List<Integer> holders = those(Answer.HAS_LOG);
             if (!holders.isEmpty()) {
                 return "has an empty log and member " + holders.get(0) + " has a log with entries,"
-                        + " so it does not start a new cluster; ask member " + holders.get(0)
-                        + " to add it: members add " + self + " " + address();
+                        + " so it does not start a new cluster; run \"members replace " + self
+                        + "\" if it has lost its disk, and otherwise \"members add " + self + " "
+                        + address() + "\"";
             }
             return logHolder != 0
                     ? "has learned that member " + logHolder + " has a log, so it waits for that"

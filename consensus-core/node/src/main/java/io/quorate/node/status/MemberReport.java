@@ -32,6 +32,7 @@ import java.util.concurrent.TimeUnit;
  * @param logHolder       a member that this empty member knows to have a log; 0 if none
  * @param troubles        the members that the leader cannot count on, by id
  * @param foreign         a member that belongs to another cluster; 0 if none is known
+ * @param leftOut         a member of a history that a recovery has replaced; 0 if none is known
  * @param afterLossNs     how long this member still waits for all voters after an accepted loss
  * @param addressWarnings a sentence for each clone, and each member at an unknown address
  * @param damage          the damage that this member has found
@@ -40,8 +41,8 @@ import java.util.concurrent.TimeUnit;
 public record MemberReport(Standing standing, ClusterHealth cluster, long leaderlessNs,
         long commitIdleNs, Health health, long healthNs, long applied, long applyNs,
         boolean isPaused, long reads, Overload overload, SortedMap<Integer, Answer> foundingAnswers,
-        int logHolder, Map<Integer, MemberProblem> troubles, int foreign, long afterLossNs,
-        List<String> addressWarnings, Damage damage, String slowCall) {
+        int logHolder, Map<Integer, MemberProblem> troubles, int foreign, int leftOut,
+        long afterLossNs, List<String> addressWarnings, Damage damage, String slowCall) {
     /** For how long a report mentions an overload, or damage that was received. */
     public static final long RECENT_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -51,9 +52,10 @@ public record MemberReport(Standing standing, ClusterHealth cluster, long leader
      * @param isLogDamaged      whether the log still awaits its repair
      * @param isSnapshotDamaged whether the snapshot still awaits its repair
      * @param received          what has lately arrived damaged
+     * @param isRepairing       whether it is getting back what it has cut off its log
      */
     public record Damage(String inLog, boolean isLogDamaged, String inSnapshot,
-            boolean isSnapshotDamaged, String received) {
+            boolean isSnapshotDamaged, String received, boolean isRepairing) {
     }
 
     /** Explains what holds up this member's elections, commits and reads. */

@@ -41,6 +41,8 @@ final class MetricCatalog {
         catalog.addDamage("log", NodeCounter.DAMAGE_IN_LOG);
         catalog.addDamage("snapshot", NodeCounter.DAMAGE_IN_SNAPSHOTS);
         catalog.addDamage("received", NodeCounter.DAMAGE_RECEIVED);
+        catalog.add(Kind.COUNTER, "repairs", NO_UNIT, "Repairs of this member's damaged log or"
+                + " snapshot from the other members.", Map.of(), catalog.of(NodeCounter.REPAIRS));
         return List.copyOf(catalog.all);
     }
 

@@ -378,6 +378,7 @@ public final class NodeEventLogger {
         private long inSnapshots;
         private long inBodies;
         private long inHeaders;
+        private boolean isRepairing;
         private boolean isRepairDue;
         private long receivedDueNs;
 
@@ -406,6 +407,11 @@ public final class NodeEventLogger {
             if (counters.get(NodeCounter.DAMAGE_IN_SNAPSHOTS) > inSnapshots) {
                 inSnapshots = counters.get(NodeCounter.DAMAGE_IN_SNAPSHOTS);
                 onFound(stored.snapshotFinding(), "takes a new snapshot");
+            }
+            if (isRepairing != (counters.get(NodeCounter.REPAIRING) == 1)) {
+                isRepairing = !isRepairing;
+                log.log(Level.INFO, isRepairing ? "cannot lead until it has repaired its log"
+                        : "has repaired its log");
             }
             if (isRepairDue && !stored.isLogDamaged() && !stored.isSnapshotDamaged()) {
                 isRepairDue = false;

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A member is started again on an empty directory: all that an operator looks at tells of it. */
 class LostDiskTest {
     private static final long CLUSTER = 36_006;
-    private static final String REMEDY = "let it rejoin: \"members remove 3\"";
+    private static final String REMEDY = "run \"members replace 3\"";
 
     @TempDir
     Path home;

@@ -37,6 +37,7 @@ public final class SimulatedNode {
     private final CrashPoints crashPoints;
     private final DutyCycleRunner runner;
     private NodeAgent agent;                             // null while no process runs
+    DamagedStart damagedStart;                           // null unless it waits for a repair
     private NodeCounters counters;                       // of its present life
     private SimulatedTransport wire;
     private List<Submitter> submitters;                  // one for each kind of clients
@@ -61,7 +62,7 @@ public final class SimulatedNode {
     }
 
     public void start() {
-        if (isAway || isGivenUp) {
+        if (isAway || isGivenUp || damagedStart != null) {
             return;
         }
         lives++;
@@ -115,6 +116,11 @@ public final class SimulatedNode {
         if (agent != null) {
             crash(true);
         }
+    }
+
+    /** Whether the member waits to cut off damaged data, or to get back what it has cut off. */
+    public boolean isDamaged() {
+        return damagedStart != null || stored().isRepairing();
     }
 
     public boolean isAway() {
@@ -246,6 +252,8 @@ public final class SimulatedNode {
         if (agent != null) {
             wire.deliver(frame, isBulk);
             wakeSoon();
+        } else if (damagedStart != null) {
+            damagedStart.deliver(frame);
         }
     }
 

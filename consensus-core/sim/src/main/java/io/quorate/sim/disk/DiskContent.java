@@ -25,6 +25,8 @@ public final class DiskContent {
             new SimulatedVoteStore.HardState(0, 0, 0, VoteStore.NOBODY, 0);
     /** See {@link VoteStore#lossTerm}. */
     long lossTerm;
+    /** The disk before a repair cut it; null unless {@link VoteStore#isRepairing}. */
+    DiskContent beforeRepair;
     /** How many processes have opened the disk. */
     public int openings;
     MemorySnapshot snapshot;                             // the newest; null if there is none
@@ -61,6 +63,22 @@ public final class DiskContent {
         return left;
     }
 
+    /** Cuts the log before the frame with that entry, or drops log and snapshot if it has none. */
+    public void cutForRepair(final long damagedIndex) {
+        beforeRepair = beforeRepair == null ? copy() : beforeRepair;
+        if (log.has(damagedIndex)) {
+            log.truncateFrom(damagedIndex - log.get(damagedIndex).nth());
+        } else {
+            log.resetTo(0, 0);
+            snapshot = null;
+        }
+    }
+
+    /** See {@link VoteStore#isRepairing}. */
+    public boolean isRepairing() {
+        return beforeRepair != null;
+    }
+
     /** The newest snapshot; null if there is none. */
     public Snapshot snapshot() {
         return snapshot;
@@ -76,9 +94,10 @@ public final class DiskContent {
         return snapshot == null ? 0 : snapshot.lastIndex();
     }
 
-    /** Whether the log or the snapshot has {@code entry}. */
+    /** Whether the log or the snapshot has {@code entry}, or had it before a repair. */
     public boolean holds(final SimulatedEntry entry) {
-        return log.termAt(entry.index()) == entry.term() || snapshotIndex() >= entry.index();
+        return log.termAt(entry.index()) == entry.term() || snapshotIndex() >= entry.index()
+                || beforeRepair != null && beforeRepair.holds(entry);
     }
 
     /** Returns an open copy of identity, term, vote, log and snapshot, where no checker looks. */

@@ -106,6 +106,17 @@ public final class SimulatedVoteStore implements VoteStore {
     }
 
     @Override
+    public boolean isRepairing() {
+        return content.isRepairing();
+    }
+
+    @Override
+    public void endRepair() {
+        disk.touch();
+        content.beforeRepair = null;
+    }
+
+    @Override
     public boolean isDurable() {
         disk.touch();
         return cache.unsynced().isEmpty();

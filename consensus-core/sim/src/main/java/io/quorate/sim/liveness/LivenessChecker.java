@@ -68,6 +68,12 @@ public final class LivenessChecker {
     public void run(final AddressChanges moves, final SlowRestores slowRestores,
             final LongOutages outages, final SlowMembers slow) {
         sim.isHealed = true;
+        if (sim.nodes.stream().anyMatch(SimulatedNode::isDamaged)) {
+            slow.end();
+            heal(sim.nodes);
+            awaitCatchUp("every damaged member to repair itself", COMMIT_TIMEOUTS,
+                    () -> sim.nodes.stream().noneMatch(SimulatedNode::isDamaged));
+        }
         final boolean isMajorityFirst =
                 random.chance(0.5) || sim.has(Fault.HALF_MENDED) || slow.isBearable();
         if (isMajorityFirst && !sim.isChurning && losses.isNobodyAway()) {

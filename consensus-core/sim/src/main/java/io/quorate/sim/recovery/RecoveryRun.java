@@ -45,7 +45,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Lets a cluster under load lose writes, several times, and follows the operator's procedures:
  * {@code recover} on one, some or all members, {@code recover --members}, and the restore of a
  * backup. After each, all members that run must have one state, and among members that start
- * together the most complete log must win (I14).
+ * together the most complete log must win. Members that were left out may return, and must not
+ * disturb the recovered ones (I14).
  */
 public final class RecoveryRun {
     private static final int ACCIDENTS = 4;
@@ -58,6 +59,7 @@ public final class RecoveryRun {
     private final States states = new States();
     private final HistoryClients clients;
     private final Map<Integer, HistoryMachine> machines = new HashMap<>();   // by member
+    private final List<SimulatedNode> leftOut = new ArrayList<>();
     private final long timeoutNs;
     private int restores;
 
@@ -115,10 +117,32 @@ public final class RecoveryRun {
             }
             requireOneState();
         }
+        if (!leftOut.isEmpty()) {
+            letLeftOutReturn();
+        }
+    }
+
+    /** They may elect a leader of their own, while the survivors restart and elect theirs. */
+    private void letLeftOutReturn() {
+        final State before = clients.newest();
+        final List<SimulatedNode> survivors = running();
+        for (final SimulatedNode node : leftOut) {
+            node.comeBack();
+            pass(random.below(4));
+            survivors.get(random.below(survivors.size())).restart();
+        }
+        pass(10);
+        requireOneState();
+        if (clients.newest().history() != before.history() || !running().equals(survivors)
+                || leftOut.stream().anyMatch(node -> node.stored().hardState.term()
+                        >= survivors.get(0).raft().term())) {
+            throw new RuleViolation("I14 one history: members that were left out have disturbed {},"
+                    + " or learned its term: {}", before, sim.describe());
+        }
     }
 
     private void keepAsking() {
-        clients.ask();
+        clients.ask(leftOut);
         sim.time.after(random.exponential(timeoutNs / 20), this::keepAsking);
     }
 
@@ -244,6 +268,7 @@ public final class RecoveryRun {
                 }
             }
         }
+        sim.nodes.stream().filter(node -> !survivors.contains(node)).forEach(leftOut::add);
         requireWinner(survivors, kept);
     }
 
@@ -313,7 +338,7 @@ public final class RecoveryRun {
     }
 
     private List<SimulatedNode> running() {
-        return sim.nodes.stream().filter(SimulatedNode::isUp).toList();
+        return sim.nodes.stream().filter(node -> node.isUp() && !leftOut.contains(node)).toList();
     }
 
     private List<SimulatedNode> shuffled() {
@@ -434,10 +459,10 @@ public final class RecoveryRun {
             return newest;
         }
 
-        /** Sends a command or a read to any member. */
-        void ask() {
+        /** Sends a command or a read to any member but those. */
+        void ask(final List<SimulatedNode> leftOut) {
             final SimulatedNode node = sim.anyNode(random);
-            if (node.isUp() && submit(node) == Outcome.ACCEPTED) {
+            if (node.isUp() && !leftOut.contains(node) && submit(node) == Outcome.ACCEPTED) {
                 mustSee.put(number, newest);
                 node.wakeSoon();
             }

@@ -1,0 +1,102 @@
+package io.quorate.raft;
+
+import static io.quorate.raft.TestMember.HEARTBEAT;
+import static io.quorate.raft.TestMember.TIMEOUT_MAX;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.quorate.wire.RequestVote;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** A member that has cut acknowledged entries off its damaged log. */
+class RepairTest {
+    private TestCluster cluster;
+    private long kept;
+
+    private void found(final int members) {
+        cluster = TestCluster.of(members).elect(1).run(5 * HEARTBEAT);
+        kept = cluster.member(1).raft().lastIndex();
+    }
+
+    private long commit() {
+        final long index = cluster.member(1).propose();
+        cluster.run(2 * HEARTBEAT);
+        assertEquals(index, cluster.member(1).raft().commitIndex());
+        return index;
+    }
+
+    private TestMember cut(final int id) {
+        final TestMember member = cluster.member(id);
+        member.log.truncateFrom(kept + 1);
+        member.votes.isRepairing = true;
+        member.restart();
+        return member;
+    }
+
+    private boolean canRestore(final int asked, final long identity, final long term) {
+        final RequestVote inquiry = RequestVote.allocated().identity(identity).term(term);
+        inquiry.speaker(TestMember.CLUSTER, 2, 1);
+        return cluster.member(asked).raft().repair().canRestore(inquiry);
+    }
+
+    @Test
+    void theLeaderRestoresTheMemberInTheSameTermAndHistory() {
+        found(3);
+        commit();
+        final long term = cluster.member(1).raft().term();
+        final TestMember damaged = cut(2);
+
+        cluster.run(5 * HEARTBEAT);
+
+        assertFalse(damaged.votes.isRepairing);
+        assertEquals(cluster.member(1).log.terms(), damaged.log.terms());
+        assertEquals(term, cluster.leader().raft().term());
+        assertEquals(0, damaged.raft().membership().historyIndex());
+    }
+
+    @Test
+    void nobodyIsElectedWithoutTheEntryThatOnlyTheAbsentLeaderHas() {
+        found(3);
+        cluster.isolate(3);
+        final long index = commit();
+        cluster.heal();
+        cluster.isolate(1);
+        cut(2).restart();
+
+        assertEquals(List.of(), cluster.run(50 * TIMEOUT_MAX).leaders());
+
+        cluster.heal();
+        cluster.runUntil("the repair", () -> !cluster.member(2).votes.isRepairing);
+        assertTrue(cluster.member(2).raft().lastIndex() > index);
+    }
+
+    @Test
+    void ofTwoVotersTheOtherIsElectedAndRestoresIt() {
+        found(2);
+        commit();
+        cluster.isolate(2);
+        cluster.run(3 * TIMEOUT_MAX);
+        assertTrue(canRestore(1, cluster.member(2).votes.identity(), 2));
+        final TestMember damaged = cut(2);
+        cluster.heal();
+
+        cluster.runUntil("the repair", () -> !damaged.votes.isRepairing).run(5 * HEARTBEAT);
+
+        assertEquals(List.of(1), cluster.leaders());
+        assertEquals(cluster.member(1).log.terms(), damaged.log.terms());
+        assertEquals(0, damaged.raft().membership().historyIndex());
+    }
+
+    @Test
+    void onlyALeaderOfTheSameHistoryThatNamesTheStorageOffersARepair() {
+        found(3);
+        final long identity = cluster.member(2).votes.identity();
+
+        assertTrue(canRestore(1, identity, 2));
+        assertFalse(canRestore(3, identity, 2), "a follower");
+        assertFalse(canRestore(1, identity + 1, 2), "another disk");
+        assertFalse(canRestore(1, identity, 5_000), "a member that was recovered since");
+    }
+}
