@@ -1,5 +1,6 @@
 package io.quorate.raft;
 
+import io.quorate.wire.RequestVote;
 import io.quorate.Internal;
 import io.quorate.wire.Message;
 import io.quorate.wire.MessageType;
@@ -105,12 +106,15 @@ public final class ClusterIdentity {
      */
     private boolean isOfReplacedHistory(final Message message) {
         final Configuration current = membership.current();
-        final boolean leads = isSentByLeaders(message.type());
-        if (message.recoveries() >= current.recoveries()
-                || !leads && message.clusterIdentity() == UNKNOWN) {
+        if (message.recoveries() >= current.recoveries()) {
             return false;
         }
+        final boolean leads = isSentByLeaders(message.type());
         final Configuration.Member sender = current.member(message.from());
+        if (message instanceof RequestVote request ? request.lastIndex() == 0
+                : !leads && sender != null && message.clusterIdentity() == UNKNOWN) {
+            return false;                                // it has no log, and must found no cluster
+        }
         return sender == null || sender.identity() == Configuration.UNBOUND && !sender.isVoter()
                 || (leads || message.type() == MessageType.REQUEST_VOTE)
                         && current.overrules(message.from(), message.recoveries());

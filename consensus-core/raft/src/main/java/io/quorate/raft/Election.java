@@ -233,7 +233,8 @@ final class Election {
         if (!isVoteFree(request)) {
             return VoteRefusal.VOTED;
         }
-        if (!state.log.isUpToDate(request.lastIndex(), request.lastTerm())) {
+        if (!state.log.isUpToDate(request.lastIndex(), request.lastTerm())
+                && !state.repair.yieldsTo(request)) {
             return VoteRefusal.LOG_BEHIND;
         }
         // Older builds ask for votes without the answers of all.

@@ -65,6 +65,11 @@ public final class Repair {
                 || reachesFloor(request.lastIndex(), request.lastTerm());
     }
 
+    /** Whether a shorter log gets the vote, because nobody else could be elected. */
+    boolean yieldsTo(final RequestVote request) {
+        return isUnderWay && request.isOfTwoVoters();
+    }
+
     private boolean reachesFloor(final long lastIndex, final long lastTerm) {
         return lastTerm > floorTerm || lastTerm == floorTerm && lastIndex >= floorIndex;
     }

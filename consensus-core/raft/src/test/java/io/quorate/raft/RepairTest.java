@@ -90,6 +90,21 @@ class RepairTest {
     }
 
     @Test
+    void ofTwoVotersTheOtherIsElectedEvenIfTheCutLogIsStillLonger() {
+        found(2);
+        cluster.isolate(2);
+        kept = cluster.member(1).propose();
+        cluster.member(1).propose();
+        cluster.run(3 * TIMEOUT_MAX);
+        final TestMember damaged = cut(1);
+        cluster.heal();
+
+        cluster.runUntil("the repair", () -> !damaged.votes.isRepairing);
+
+        assertEquals(List.of(2), cluster.leaders());
+    }
+
+    @Test
     void onlyALeaderOfTheSameHistoryThatNamesTheStorageOffersARepair() {
         found(3);
         final long identity = cluster.member(2).votes.identity();

@@ -67,7 +67,7 @@ public final class DamagedFiles extends OptionalFaultInjector {
     /** Whether the node is of an upgraded cluster whose committed log names the victim's disk. */
     private static boolean isKnownTo(final SimulatedNode node, final SimulatedNode victim) {
         return node.stored().hardState.version() >= Repair.FIRST_VERSION && (!node.isUp()
-                || node.raft().membership().asOf(node.raft().commitIndex()).member(victim.id())
-                        .identity() == victim.stored().identity);
+                || node.raft().membership().asOf(node.raft().commitIndex()).members().stream()
+                        .anyMatch(member -> member.identity() == victim.stored().identity));
     }
 }

@@ -268,7 +268,8 @@ public final class RecoveryRun {
                 }
             }
         }
-        sim.nodes.stream().filter(node -> !survivors.contains(node)).forEach(leftOut::add);
+        sim.nodes.stream().filter(node -> !survivors.contains(node))
+                .filter(node -> node.stored().log.lastIndex() > 0).forEach(leftOut::add);
         requireWinner(survivors, kept);
     }
 
