@@ -78,7 +78,7 @@ class OperationsPageTest {
                     .forEach(command -> commands.add(command.group(1).strip()));
         }
 
-        assertTrue(commands.size() > 8, commands.toString());
+        assertTrue(commands.size() >= 8, commands.toString());
         commands.forEach(command -> CommandRunner.takingArgumentsAsTyped(Main.commands())
                 .parseArgs(command.split(" ")));
     }

@@ -33,7 +33,7 @@ class SelfRepairTest {
     }
 
     private void found(final List<Integer> ids, final String... lines) {
-        cluster = new OperatedCluster(home);
+        cluster = new OperatedCluster(home, Wiring.TCP_CLIENTS);
         ids.forEach(cluster::listAtNewPort);
         ids.forEach(id -> cluster.start(id, "bootstrap = true", String.join("\n", lines)));
         cluster.client("put greeting hello");

@@ -12,10 +12,10 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Keeps a new client from trusting a lone member of another cluster, or members that a recovery has
  * left out. The first request to a member follows a request for its members, so that costs no round
- * trip. Unless they include most of those that the client was given, and all voters are up to date,
- * the client is <i>in doubt</i>: it asks all the others, and sends and believes nothing else. The
- * doubt ends when all have answered or refused the connection, when one has a better list of
- * members, or after a short wait.
+ * trip. Unless they include most of those that the client was given, and all voters follow a
+ * leader, the client is <i>in doubt</i>: it asks all the others, and sends and believes nothing
+ * else. The doubt ends when all have answered or refused the connection, when one has a better list
+ * of members, or after a short wait.
  */
 final class FirstAnswerCheck {
     static final long CORRELATION = Long.MIN_VALUE + 4;
@@ -65,20 +65,18 @@ final class FirstAnswerCheck {
         if (isOver) {
             return false;
         }
-        final boolean hasList =
-                reply.correlation() == CORRELATION && reply.outcome() == Outcome.ANSWERED.code();
-        final boolean isItsPoor =
-                hasList && lacksMostMembers(MemberListPoller.configurationIn(reply));
+        final Configuration list =
+                reply.correlation() == CORRELATION && reply.outcome() == Outcome.ANSWERED.code()
+                        ? MemberListPoller.configurationIn(reply) : null;
         if (isInDoubt) {
-            final boolean isBetter = isPoor && hasList && !isItsPoor;
+            final boolean isBetter = isPoor && list != null && !lacksMostMembers(list);
             untilNs = isBetter ? nowNs : untilNs;
             return isBetter;
         }
-        isPoor = isItsPoor;
-        isInDoubt = isPoor || hasList
-                && !Configuration.isMarkedComplete(reply.buffer(), ClientReply.bodyOffset());
+        isPoor = list != null && lacksMostMembers(list);
+        isInDoubt = isPoor || list != null && !list.isComplete();
         isOver = !isInDoubt;
-        untilNs = nowNs + Math.min(settings.responseNs() / (isPoor ? 2 : 5), settings.callNs() / 3);
+        untilNs = nowNs + Math.min(settings.responseNs() / 2, settings.callNs() / 3);
         return false;
     }
 

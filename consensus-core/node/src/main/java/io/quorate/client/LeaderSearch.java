@@ -1,7 +1,6 @@
 package io.quorate.client;
 
 import io.quorate.Internal;
-import io.quorate.node.ClusterHealth;
 import io.quorate.node.ConfigException;
 import io.quorate.node.MemberStatus;
 import io.quorate.node.MembershipView;
@@ -219,7 +218,7 @@ public final class LeaderSearch implements AutoCloseable {
             if (2 * named.getValue() > inFile.size()) {
                 cluster = named.getKey();
                 return isComplete || !wantsAll && answers.stream().anyMatch(answer ->
-                        answer.isOf(cluster) && answer.status.cluster() == ClusterHealth.GREEN);
+                        answer.isOf(cluster) && answer.view.configuration().isComplete());
             }
         }
         addresses.remove(0L);

@@ -30,7 +30,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *                                   8 = in a snapshot: it is of an upgraded cluster, and the
  *                                       second byte counts its wire versions beyond 5
  *                                  16 = a restore's floor of tokens comes last, 8 bytes
- *                                  32 = in a reply to a client: all voters are up to date
+ *                                  32 = in a reply to a client: all voters follow the leader
  *                                  bits 16 to 23 count the {@link #recoveries}
  *                                  bit 31 = no older build has run since the last of them
  *  0        4      5      6        8                16       20       24
@@ -125,7 +125,7 @@ public final class Configuration {
     private final long clusterIdentity;
     private final boolean isClusterIdentityCommitted;
     private final long floorMs;
-    private final int history;                           // the flags of HISTORY
+    private final int history;                           // the flags of HISTORY and COMPLETE
 
     private Configuration(final List<Member> members, final boolean isForced,
             final long clusterIdentity, final boolean isIdentityAgreed, final long floorMs,
@@ -218,7 +218,8 @@ public final class Configuration {
                 isIdentified ? payload.getLong(offset + at, LITTLE_ENDIAN)
                         : ClusterIdentity.UNKNOWN,
                 (flags & AGREED) != 0,
-                hasFloor ? payload.getLong(offset + floorAt, LITTLE_ENDIAN) : 0, flags & HISTORY);
+                hasFloor ? payload.getLong(offset + floorAt, LITTLE_ENDIAN) : 0,
+                flags & (HISTORY | COMPLETE));
     }
 
     private static Member memberAt(final DirectBuffer payload, final int at, final int limit) {
@@ -324,16 +325,16 @@ public final class Configuration {
         return itsRecoveries < recoveries() && ((history & ALL_COUNT) != 0 || member(id) == null);
     }
 
-    /** Marks an encoded configuration for a client: all its voters are up to date. */
+    /** Marks an encoded configuration for a client: all its voters follow the leader. */
     @Internal
     public static void markComplete(final MutableDirectBuffer encoded) {
         encoded.putInt(4, encoded.getInt(4, LITTLE_ENDIAN) | COMPLETE, LITTLE_ENDIAN);
     }
 
-    /** Whether an encoded configuration has the mark of {@link #markComplete}. */
+    /** Whether this was decoded from a reply with the mark of {@link #markComplete}. */
     @Internal
-    public static boolean isMarkedComplete(final DirectBuffer encoded, final int offset) {
-        return (encoded.getInt(offset + 4, LITTLE_ENDIAN) & COMPLETE) != 0;
+    public boolean isComplete() {
+        return (history & COMPLETE) != 0;
     }
 
     /** Returns the random number that identifies the cluster; 0 in older logs. */

@@ -38,6 +38,7 @@ final class ProgressTracker {
         peers = NOBODY;
         update(state.configuration(), 0, nowNs);
         isDegraded = false;
+        message.heardAll(false);
         nameNextTroubled();
         sampledNs = nowNs;
         sampledCommit = 0;
@@ -115,14 +116,22 @@ final class ProgressTracker {
             sampledNs = nowNs;
         }
         isDegraded = isSelfBehind();
+        boolean hasHeardAll = true;
         for (final ReplicationProgress peer : peers) {
             final boolean isVoter = state.membership.quorum().includes(peer.slot);
             final boolean isSilent = nowNs - peer.contactNs() > spanNs;
             peer.delivery.update(peer, state.lastIndex(), isSilent, nowNs);
             troubles[peer.slot] = trouble(peer, isVoter, isSilent);
             isDegraded |= isVoter && troubles[peer.slot] != MemberProblem.NONE;
+            hasHeardAll &= !isVoter || peer.acknowledgedRound() > 0;
         }
+        message.heardAll(hasHeardAll);
         nameNextTroubled();
+    }
+
+    /** Whether every voter had answered in this term when the last heartbeat round began. */
+    boolean hasHeardAll() {
+        return message.hasHeardAll();
     }
 
     private boolean isSelfBehind() {

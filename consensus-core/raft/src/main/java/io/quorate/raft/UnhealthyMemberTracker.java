@@ -20,6 +20,7 @@ public final class UnhealthyMemberTracker {
     private final MemberProblem[] reported = new MemberProblem[AppendEntries.TAGS];
     private final long[] reportedNs = new long[AppendEntries.TAGS];
     private boolean isLeaderDegraded;
+    private boolean hasLeaderHeardAll;
 
     UnhealthyMemberTracker(final RaftState state, final ProgressTracker tracker) {
         this.state = state;
@@ -30,6 +31,7 @@ public final class UnhealthyMemberTracker {
     /** Records which member has a problem, according to a leader's message. */
     void onAppendEntries(final AppendEntries message) {
         isLeaderDegraded = message.isDegraded();
+        hasLeaderHeardAll = message.hasHeardAll();
         if (message.trouble() != MemberProblem.NONE) {
             reported[message.troubledTag()] = message.trouble();
             reportedNs[message.troubledTag()] = state.nowNs();
@@ -43,6 +45,12 @@ public final class UnhealthyMemberTracker {
     public boolean isDegraded() {
         return state.isStalled
                 || (state.role() == Role.LEADER ? tracker.isDegraded() : isLeaderDegraded);
+    }
+
+    /** Whether all voters are known to follow the leader, so that none can have been recovered. */
+    public boolean isComplete() {
+        return state.leaderId() != 0 && !isDegraded()
+                && (state.role() == Role.LEADER ? tracker.hasHeardAll() : hasLeaderHeardAll);
     }
 
     /** Returns what is wrong with member {@code id}, as far as this member knows. */

@@ -24,6 +24,7 @@ public final class AppendEntries extends Message {
     public static final int LENGTH_FIXED = 88;
     private static final int DEGRADED = 1;
     private static final int STARVED = 2;                // older builds read it as BEHIND
+    private static final int HEARD_ALL = 4;
     private static final int TROUBLE_SHIFT = 6;          // two flags
     private static final int TAG_SHIFT = 8;              // the flags' higher byte
     private static final int ROUND_TRIP = 10;            // a byte that the header leaves free
@@ -125,6 +126,17 @@ public final class AppendEntries extends Message {
     /** Sets {@link #isDegraded}. */
     public AppendEntries degraded(final boolean degraded) {
         putFlag(DEGRADED, degraded);
+        return this;
+    }
+
+    /** Whether every voter has answered this leader since its election; false from older builds. */
+    public boolean hasHeardAll() {
+        return flag(HEARD_ALL);
+    }
+
+    /** Sets {@link #hasHeardAll}. */
+    public AppendEntries heardAll(final boolean heardAll) {
+        putFlag(HEARD_ALL, heardAll);
         return this;
     }
 

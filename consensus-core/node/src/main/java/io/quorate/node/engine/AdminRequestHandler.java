@@ -5,7 +5,6 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.quorate.Quorate;
 import io.quorate.node.ChangeAnswer;
-import io.quorate.node.ClusterHealth;
 import io.quorate.node.ConfigException;
 import io.quorate.node.Explanation;
 import io.quorate.node.MemberStatus;
@@ -208,7 +207,7 @@ final class AdminRequestHandler {
      */
     private OutgoingReply members(final IncomingRequest request) {
         final MutableDirectBuffer encoded = raft.configuration().encode();
-        if (ClusterHealth.of(raft) == ClusterHealth.GREEN) {
+        if (raft.troubles().isComplete()) {
             Configuration.markComplete(encoded);
         }
         final byte[] members = encoded.byteArray();

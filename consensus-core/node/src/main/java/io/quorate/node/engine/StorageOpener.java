@@ -118,11 +118,13 @@ final class StorageOpener {
         }
         warn("has found damage, and waits up to " + Units.duration(patienceNs) + " for a leader"
                 + " that can repair it: " + damage.getMessage());
-        return isRestorable(new RepairInquiry(config.raft(), others, remains.identity(),
-                remains.term(), ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE)),
-                patienceNs) ? null
-                        : "No leader that can repair it has answered within " + Units.duration(patienceNs)
-                                + ": start the other members, and then this one again. ";
+        final RepairInquiry inquiry = new RepairInquiry(config.raft(), others, remains.identity(),
+                remains.term(), ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE));
+        if (isRestorable(inquiry, patienceNs)) {
+            return null;
+        }
+        return "No leader that can repair it has answered within " + Units.duration(patienceNs)
+                + ": start the other members, and then this one again. ";
     }
 
     private boolean isRestorable(final RepairInquiry inquiry, final long patienceNs) {

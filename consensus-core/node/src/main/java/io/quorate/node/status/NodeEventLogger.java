@@ -386,6 +386,7 @@ public final class NodeEventLogger {
                 final LazyLogSink log) {
             stored = raft.storedDamage();
             received = raft.receivedDamage();
+            isRepairing = raft.repair().isUnderWay();
             this.counters = counters;
             this.log = log;
             receivedDueNs = nowNs;
@@ -408,10 +409,9 @@ public final class NodeEventLogger {
                 inSnapshots = counters.get(NodeCounter.DAMAGE_IN_SNAPSHOTS);
                 onFound(stored.snapshotFinding(), "takes a new snapshot");
             }
-            if (isRepairing != (counters.get(NodeCounter.REPAIRING) == 1)) {
-                isRepairing = !isRepairing;
-                log.log(Level.INFO, isRepairing ? "cannot lead until it has repaired its log"
-                        : "has repaired its log");
+            if (isRepairing && counters.get(NodeCounter.REPAIRING) == 0) {
+                isRepairing = false;
+                log.log(Level.INFO, "has repaired its log");
             }
             if (isRepairDue && !stored.isLogDamaged() && !stored.isSnapshotDamaged()) {
                 isRepairDue = false;
