@@ -40,10 +40,10 @@ class SelfRepairTest {
         cluster.awaitGreen();
     }
 
-    /** Changes one byte of the value in each file of the member's log that has it. */
-    private void flipAByte(final int id) throws IOException {
+    /** Changes one byte of the value in each file of that log that has it. */
+    private static void flipAByte(final Path log) throws IOException {
         int flipped = 0;
-        try (Stream<Path> files = Files.walk(home.resolve("disk-" + id + "-0/log"))) {
+        try (Stream<Path> files = Files.walk(log)) {
             for (final Path file : files.filter(Files::isRegularFile).toList()) {
                 final String bytes = Files.readString(file, ISO_8859_1);
                 flipped += bytes.contains(VALUE) ? 1 : 0;
@@ -63,7 +63,7 @@ class SelfRepairTest {
         cluster.client("put damaged " + VALUE);
         cluster.awaitGreen();
         cluster.stop(2);
-        flipAByte(2);
+        flipAByte(home.resolve("disk-2-0/log"));
 
         try (CheckedLoad load = new CheckedLoad(cluster.clientFile(), 0)) {
             cluster.start(2, line);
@@ -77,6 +77,28 @@ class SelfRepairTest {
         assertEquals("0\n" + VALUE, cluster.attempt("get damaged --timeout 1m").strip());
         assertTrue(log(2).contains("it has lost the entries from") && !log(1).contains("history"),
                 cluster.logs());
+    }
+
+    @Test
+    void twoMembersRepairDifferentShardsAtTheSameTime() throws IOException {
+        cluster = new OperatedCluster(home, Wiring.TCP_CLIENTS);
+        final List<Integer> ids = List.of(1, 2, 3);
+        ids.forEach(cluster::listAtNewPort);
+        ids.forEach(id -> cluster.start(id, "bootstrap = true", "shards = 2"));
+        for (int key = 0; key < 8; key++) {
+            assertEquals(0, Run.client(cluster.file(3, "shards = 2"),
+                    "put key" + key + " " + VALUE + " --timeout 2m").code());
+        }
+        Eventually.until("green shards", () -> !Run.client(cluster.file(3, "shards = 2"), "status")
+                .toString().matches("(?si).*(yellow|red|unreachable).*"));
+        List.of(1, 2).forEach(cluster::stop);
+        flipAByte(home.resolve("disk-1-0/shard-0/log"));
+        flipAByte(home.resolve("disk-2-0/shard-1/log"));
+
+        List.of(1, 2).forEach(id -> cluster.start(id, "shards = 2"));
+
+        Eventually.until("both repairs", () -> log(1).contains("has repaired its log")
+                && log(2).contains("has repaired its log"));
     }
 
     private String log(final int id) {

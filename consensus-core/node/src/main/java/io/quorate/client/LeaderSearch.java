@@ -29,7 +29,7 @@ import org.agrona.concurrent.NanoClock;
  * <p>An operator's file may be outdated. One client is not enough then, because it trusts the first
  * cluster that answers, and any process that answers at a member's address. The file means the
  * cluster that most of its addresses answer for, or else the only one that answers. Of that
- * cluster it means the newest history, so it waits for the silent ones unless no voter is missing.
+ * cluster it means the newest history, so it waits for the silent ones unless none is missing.
  */
 @Internal
 public final class LeaderSearch implements AutoCloseable {

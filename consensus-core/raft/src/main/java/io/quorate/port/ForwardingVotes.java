@@ -80,6 +80,12 @@ public abstract class ForwardingVotes implements VoteStore {
 
     @Internal
     @Override
+    public int repairedHistory() {
+        return votes.repairedHistory();
+    }
+
+    @Internal
+    @Override
     public void endRepair() {
         votes.endRepair();
     }

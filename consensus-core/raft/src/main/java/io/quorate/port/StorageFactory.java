@@ -82,9 +82,11 @@ public interface StorageFactory {
     /**
      * Opens what is left of a damaged log and its snapshots, and keeps the rest aside. Before it
      * changes them, it durably sets {@link VoteStore#isRepairing}. Term and vote stay.
+     *
+     * @param history how often the cluster was recovered, which the cut may take from the log
      */
     @Internal
-    default Storage openForRepair(final Settings settings) {
+    default Storage openForRepair(final Settings settings, final int history) {
         return open(settings);
     }
 

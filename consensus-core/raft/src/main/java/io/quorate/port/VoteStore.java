@@ -96,6 +96,12 @@ public interface VoteStore extends AutoCloseable {
         return false;
     }
 
+    /** The count of recoveries that {@link StorageFactory#openForRepair} was given. */
+    @Internal
+    default int repairedHistory() {
+        return 0;
+    }
+
     /** Durably ends a repair, because the log has what it lacked. */
     @Internal
     default void endRepair() {

@@ -92,7 +92,7 @@ public final class ClusterIdentity {
         if (!isOwn) {
             foreignMember = message.from();
             foreignNs = state.nowNs();
-        } else if (isOfReplacedHistory(message)) {
+        } else if (isOfReplacedHistory(message) || state.repair.isOfReplacedHistory(message)) {
             leftOutMember = message.from();
             leftOutNs = state.nowNs();
             return false;

@@ -30,7 +30,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *                                   8 = in a snapshot: it is of an upgraded cluster, and the
  *                                       second byte counts its wire versions beyond 5
  *                                  16 = a restore's floor of tokens comes last, 8 bytes
- *                                  32 = in a reply to a client: all voters follow the leader
+ *                                  32 = in a reply to a client: all members follow the leader
  *                                  bits 16 to 23 count the {@link #recoveries}
  *                                  bit 31 = no older build has run since the last of them
  *  0        4      5      6        8                16       20       24
@@ -325,7 +325,7 @@ public final class Configuration {
         return itsRecoveries < recoveries() && ((history & ALL_COUNT) != 0 || member(id) == null);
     }
 
-    /** Marks an encoded configuration for a client: all its voters follow the leader. */
+    /** Marks an encoded configuration for a client: all its members follow the leader. */
     @Internal
     public static void markComplete(final MutableDirectBuffer encoded) {
         encoded.putInt(4, encoded.getInt(4, LITTLE_ENDIAN) | COMPLETE, LITTLE_ENDIAN);

@@ -174,7 +174,7 @@ public final class LastResort {
     }
 
     /** Whether two terms are so far apart that a recovery must have come between them. */
-    static boolean liesBetween(final long term, final long other) {
+    public static boolean liesBetween(final long term, final long other) {
         return Math.abs(term - other) > BLOCK;
     }
 

@@ -123,13 +123,13 @@ final class ProgressTracker {
             peer.delivery.update(peer, state.lastIndex(), isSilent, nowNs);
             troubles[peer.slot] = trouble(peer, isVoter, isSilent);
             isDegraded |= isVoter && troubles[peer.slot] != MemberProblem.NONE;
-            hasHeardAll &= !isVoter || peer.acknowledgedRound() > 0;
+            hasHeardAll &= !isSilent && peer.acknowledgedRound() > 0;
         }
         message.heardAll(hasHeardAll);
         nameNextTroubled();
     }
 
-    /** Whether every voter had answered in this term when the last heartbeat round began. */
+    /** Whether every member, even an observer, was answering when the last round began. */
     boolean hasHeardAll() {
         return message.hasHeardAll();
     }

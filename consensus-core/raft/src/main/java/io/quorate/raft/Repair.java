@@ -1,5 +1,6 @@
 package io.quorate.raft;
 
+import io.quorate.wire.Message;
 import io.quorate.Internal;
 import io.quorate.port.VoteStore;
 import io.quorate.wire.RequestVote;
@@ -38,6 +39,11 @@ public final class Repair {
     /** Whether this member may still lack entries that it had acknowledged. */
     public boolean isUnderWay() {
         return isUnderWay;
+    }
+
+    /** Whether a message is of a history that was replaced by entries which the cut has taken. */
+    boolean isOfReplacedHistory(final Message message) {
+        return isUnderWay && message.recoveries() < votes.repairedHistory();
     }
 
     /** Asks each leader for its read index, and ends the repair once the floor is on the disk. */

@@ -23,6 +23,7 @@ public final class RepairInquiry implements Transport.FrameHandler {
     private final RequestVote inquiry = RequestVote.allocated();
     private final VoteReply reply = new VoteReply();
     private int restorer;
+    private int history;
 
     /**
      * Prepares the inquiry of the storage with that identity and term.
@@ -51,6 +52,7 @@ public final class RepairInquiry implements Transport.FrameHandler {
             if (reply.electionNumber() == inquiry.electionNumber()
                     && reply.refusal() == VoteRefusal.CAN_RESTORE) {
                 restorer = reply.from();
+                history = reply.recoveries();
             }
         }
     }
@@ -58,5 +60,10 @@ public final class RepairInquiry implements Transport.FrameHandler {
     /** The member that can restore this one; 0 while none has said so. */
     public int restorer() {
         return restorer;
+    }
+
+    /** The count of recoveries in that member's log. */
+    public int history() {
+        return history;
     }
 }

@@ -47,7 +47,7 @@ public final class UnhealthyMemberTracker {
                 || (state.role() == Role.LEADER ? tracker.isDegraded() : isLeaderDegraded);
     }
 
-    /** Whether all voters are known to follow the leader, so that none can have been recovered. */
+    /** Whether all members are known to follow the leader, so that none can have been recovered. */
     public boolean isComplete() {
         return state.leaderId() != 0 && !isDegraded()
                 && (state.role() == Role.LEADER ? tracker.hasHeardAll() : hasLeaderHeardAll);

@@ -129,7 +129,7 @@ public final class AppendEntries extends Message {
         return this;
     }
 
-    /** Whether every voter has answered this leader since its election; false from older builds. */
+    /** Whether every member has lately answered this leader; false from older builds. */
     public boolean hasHeardAll() {
         return flag(HEARD_ALL);
     }

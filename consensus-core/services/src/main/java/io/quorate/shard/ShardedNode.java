@@ -72,9 +72,11 @@ public final class ShardedNode implements AutoCloseable {
         }
         final List<RaftNode> nodes = new ArrayList<>();
         try {
+            transport.whileLaunching(() -> nodes.forEach(RaftNode::doWork));
             for (int shard = 0; shard < config.shards(); shard++) {
                 nodes.add(launch(config, shard, stateMachines.apply(shard), parts));
             }
+            transport.whileLaunching(null);
             return new ShardedNode(List.copyOf(nodes), loops(config, transport, nodes, threads));
         } catch (final RuntimeException | Error e) {
             CloseHelper.quietCloseAll(nodes);

@@ -53,19 +53,21 @@ final class SharedTransport implements OpensTcpPort, Wakeable {
     private final Transport.FrameHandler onMember = (frame, offset, length) -> {
         countEntries(frame, offset, length);
         final Group group = groupOf(frame, offset, length);
-        if (group.isOpen && !group.frames.add(0, frame, offset, length)) {
+        if (group != null && group.isOpen && !group.frames.add(0, frame, offset, length)) {
             group.dropped.incrementAndGet();
         }
     };
     private final ClientHandler onClient = (client, frame, offset, length) -> {
         final Group group = groupOf(frame, offset, length);
-        if (group.isOpen && !group.requests.add(client, frame, offset, length)) {
+        if (group != null && group.isOpen && !group.requests.add(client, frame, offset, length)) {
             group.dropped.incrementAndGet();
             group.shared.disconnectClient(client);
         }
     };
     private volatile Transport transport;                // null while no group is open
     private volatile Throwable failure;
+    private volatile Runnable launched;                  // null once the loops run
+    private boolean isRunningLaunched;
 
     /**
      * Opens transports of that factory, as the cluster of that id.
@@ -120,6 +122,25 @@ final class SharedTransport implements OpensTcpPort, Wakeable {
      */
     LongSupplier droppedOf(final long groupId) {
         return group(groupId).dropped::get;
+    }
+
+    /**
+     * Sets what runs the groups that are launched while the next one waits for a repair; null when
+     * all are launched. Another member may need them for its own repair.
+     */
+    void whileLaunching(final Runnable cycles) {
+        launched = cycles;
+    }
+
+    private void runLaunched() {
+        isRunningLaunched = true;
+        try {
+            receive();
+            launched.run();
+            flush();
+        } finally {
+            isRunningLaunched = false;
+        }
     }
 
     /** Sets what wakes the loop of a group after frames for that group were received. */
@@ -210,11 +231,14 @@ final class SharedTransport implements OpensTcpPort, Wakeable {
 
     /**
      * Returns the group that a frame names, and marks it to be woken. Frames of other clusters go
-     * to the first group, which counts them.
+     * to the first group, which counts them. Returns null for those while groups are launched.
      */
     private Group groupOf(final DirectBuffer frame, final int offset, final int length) {
         final Group named = length < Message.HEADER_LENGTH ? null
                 : groupById.get(Message.clusterIdOf(frame, offset));
+        if (named == null && launched != null) {
+            return null;
+        }
         final Group receiver = named == null ? groups.get(0) : named;
         receiver.hasReceived = true;
         return receiver;
@@ -298,6 +322,9 @@ final class SharedTransport implements OpensTcpPort, Wakeable {
         @Override
         public int poll(final FrameHandler frameHandler, final int limit) {
             isRefused = false;
+            if (launched != null && !isRunningLaunched) {
+                runLaunched();
+            }
             if (failure != null) {
                 LangUtil.rethrowUnchecked(failure);
             }

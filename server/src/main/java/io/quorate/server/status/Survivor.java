@@ -37,6 +37,11 @@ public record Survivor(int id, LogEnd end, long term, int leaderId, Configuratio
         return own != 0 && its != 0 && own != its;
     }
 
+    /** Whether this log has gone on after a recovery that the other one lacks. */
+    boolean hasReplaced(final Survivor other) {
+        return members.recoveries() > other.members.recoveries() && !members.isForced();
+    }
+
     /** Whether the other's log names another disk for this member than its own log does. */
     boolean hasOtherDiskThanIn(final Survivor other) {
         final Configuration.Member own = members.member(id);

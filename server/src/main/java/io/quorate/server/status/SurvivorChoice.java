@@ -28,11 +28,11 @@ public record SurvivorChoice(int shard, boolean isSharded, List<Survivor> answer
     private static Optional<String> objection(final Survivor own, final Survivor other,
             final boolean isNamed) {
         final String member = "member " + other.id();
-        if (other.leaderId() != 0 && other.leaderId() != own.id() && !other.isForeignTo(own)) {
+        if (other.leaderId() != 0 && other.leaderId() != own.id() && !other.isForeignTo(own)
+                && !own.hasReplaced(other)) {
             return Optional.of(member + (other.leaderId() == other.id() ? " is the leader"
-                    : " follows member " + other.leaderId()) + ", so no majority is lost; start"
-                    + " this member, or replace its disk. To give up their data instead, stop the"
-                    + " other members first");
+                    : " follows member " + other.leaderId()) + ", so no majority is lost; if you"
+                    + " want this member's data instead of theirs, stop the other members first");
         } else if (!isNamed) {
             return Optional.empty();
         } else if (other.isForeignTo(own)) {

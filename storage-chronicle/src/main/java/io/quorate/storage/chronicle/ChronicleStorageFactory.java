@@ -60,8 +60,8 @@ public final class ChronicleStorageFactory implements StorageFactory, Lendable {
 
     @Internal
     @Override
-    public Storage openForRepair(final Settings settings) {
+    public Storage openForRepair(final Settings settings, final int history) {
         JvmFlags.requireCore(PACKAGES);
-        return SegmentedStorage.openForRepair(settings, NAME, ChronicleSegments::new);
+        return SegmentedStorage.openForRepair(settings, NAME, ChronicleSegments::new, history);
     }
 }

@@ -47,7 +47,7 @@ public final class MappedStorageFactory implements StorageFactory, Lendable {
 
     @Internal
     @Override
-    public Storage openForRepair(final Settings settings) {
-        return SegmentedStorage.openForRepair(settings, NAME, MappedSegmentDirectory::new);
+    public Storage openForRepair(final Settings settings, final int history) {
+        return SegmentedStorage.openForRepair(settings, NAME, MappedSegmentDirectory::new, history);
     }
 }

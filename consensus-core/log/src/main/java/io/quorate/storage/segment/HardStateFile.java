@@ -42,6 +42,7 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     private volatile boolean isFormat2;      // as both slots have it on the disk
     private long lossTerm;
     private boolean isRepairing;
+    private int repairedHistory;
     private boolean isEachWriteSynced;
     private StorageThread sync;              // null until the run starts
     private boolean isStarted;
@@ -65,7 +66,7 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
         failure = new FailureLatch("the hard state in " + file);
         state = HardStateSlots.read(file);
         lossTerm = LossTermFile.read(file, state);
-        isRepairing = !Files.notExists(file.resolveSibling(REPAIRING));
+        readRepair();
         slots = new HardStateSlots(file);
     }
 
@@ -89,10 +90,23 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     }
 
     /** Durably sets {@link #isRepairing}. Call it before anything is cut off. */
-    void beginRepair() throws IOException {
-        Disk.replace(file.resolveSibling(REPAIRING), US_ASCII.encode("This member is getting back"
-                + " what it has cut off its damaged log. Do not delete this file.\n"));
-        isRepairing = true;
+    void beginRepair(final int history) throws IOException {
+        Disk.replace(file.resolveSibling(REPAIRING), US_ASCII.encode(history + "\nThis member is"
+                + " getting back what it has cut off its damaged log. Do not delete this file.\n"));
+        readRepair();
+    }
+
+    private void readRepair() throws IOException {
+        isRepairing = !Files.notExists(file.resolveSibling(REPAIRING));
+        final String count = !isRepairing ? ""
+                : new String(Files.readAllBytes(file.resolveSibling(REPAIRING)), US_ASCII).lines()
+                        .findFirst().orElse("");
+        repairedHistory = count.matches("\\d{1,3}") ? Integer.parseInt(count) : 0;
+    }
+
+    @Override
+    public int repairedHistory() {
+        return repairedHistory;
     }
 
     @Override

@@ -30,6 +30,7 @@ public final class SegmentedStorage {
     private final Opening opening;
     private final StorageDirectory directory;
     private final Segments segments;
+    private int repairedHistory;
 
     SegmentedStorage(final Settings settings, final String name, final Segments.Opener opener,
             final Function<StorageDirectory, PageCacheId> pageCache, final Opening opening) {
@@ -70,9 +71,11 @@ public final class SegmentedStorage {
     /** See {@link io.quorate.port.StorageFactory#openForRepair}. */
     @Internal
     public static Storage openForRepair(final Settings settings, final String name,
-            final Segments.Opener opener) {
-        return new SegmentedStorage(settings, name, opener, PageCacheId::of, Opening.FOR_REPAIR)
-                .open();
+            final Segments.Opener opener, final int history) {
+        final SegmentedStorage storage =
+                new SegmentedStorage(settings, name, opener, PageCacheId::of, Opening.FOR_REPAIR);
+        storage.repairedHistory = history;
+        return storage.open();
     }
 
     /** See {@link io.quorate.port.StorageFactory#examine}. */
@@ -282,7 +285,7 @@ public final class SegmentedStorage {
         try (StorageScan scan = new StorageScan(directory, segments, votes.state(), opening)) {
             isUsable = damageIn(scan, cache) == null && !scan.lacksSnapshot();
         }
-        votes.beginRepair();
+        votes.beginRepair(repairedHistory);
         if (!isUsable) {
             StorageLogger.warn("no part of the log and the snapshots can be used, so they are set"
                     + " aside in " + directory.setDataAside());

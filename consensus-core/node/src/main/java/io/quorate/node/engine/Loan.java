@@ -75,8 +75,9 @@ public final class Loan {
         return standIn;
     }
 
-    /** Joins the other members of a loop. Call it before the first cycle. */
+    /** Joins the other members of a loop. Call it before that loop runs. */
     public void share(final StandIn ofLoop) {
+        standIn.remove(this);
         standIn = ofLoop;
         isShared = true;
         ofLoop.add(this);

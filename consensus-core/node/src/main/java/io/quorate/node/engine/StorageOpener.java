@@ -36,6 +36,7 @@ final class StorageOpener {
     private final StorageFactory storages;
     private final StorageFactory.Settings settings;
     private final Transport transport;
+    private RepairInquiry inquiry;
 
     StorageOpener(final NodeConfig config, final String group, final StorageFactory storages,
             final Transport transport) {
@@ -74,10 +75,10 @@ final class StorageOpener {
         }
         final String obstacle = refusal.isDamage() ? obstacle(remains, refusal) : "";
         if (obstacle != null) {
-            throw new StorageException(refusal.getMessage() + ". " + (isOnlyVoter(remains)
-                    ? adviceAlone(remains) : obstacle + adviceAmongOthers(remains)), refusal);
+            throw new StorageException(refusal.getMessage() + ". " + advice(remains, obstacle),
+                    refusal);
         }
-        final Storage storage = storages.openForRepair(settings);
+        final Storage storage = storages.openForRepair(settings, inquiry.history());
         final long reached = remains.inspection() == null ? 0 : remains.inspection().reachedIndex();
         warn("repairs itself: it has lost the entries from " + (storage.log().lastIndex() + 1)
                 + (reached > storage.log().lastIndex() ? " to at least " + reached : " on")
@@ -118,16 +119,16 @@ final class StorageOpener {
         }
         warn("has found damage, and waits up to " + Units.duration(patienceNs) + " for a leader"
                 + " that can repair it: " + damage.getMessage());
-        final RepairInquiry inquiry = new RepairInquiry(config.raft(), others, remains.identity(),
+        inquiry = new RepairInquiry(config.raft(), others, remains.identity(),
                 remains.term(), ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE));
-        if (isRestorable(inquiry, patienceNs)) {
+        if (isRestorable(patienceNs)) {
             return null;
         }
         return "No leader that can repair it has answered within " + Units.duration(patienceNs)
                 + ": start the other members, and then this one again. ";
     }
 
-    private boolean isRestorable(final RepairInquiry inquiry, final long patienceNs) {
+    private boolean isRestorable(final long patienceNs) {
         final long beganNs = System.nanoTime();
         long askAtNs = beganNs;
         while (inquiry.restorer() == 0 && System.nanoTime() - beganNs < patienceNs) {
@@ -148,6 +149,19 @@ final class StorageOpener {
                 .orElse(config.raft().configuration());
         return members.members().stream().filter(Configuration.Member::isVoter)
                 .map(Configuration.Member::id).toList().equals(List.of(config.memberId()));
+    }
+
+    private String advice(final Remains remains, final String obstacle) {
+        final long readableTerm =
+                remains.inspection() == null ? 0 : remains.inspection().lastTerm();
+        if (isOnlyVoter(remains)) {
+            return adviceAlone(remains);
+        }
+        return obstacle + (LastResort.liesBetween(remains.term(), readableTerm)
+                ? "The damage hides who the members are since \"quorate recover\", so this may be"
+                        + " the only copy of the data. Copy it, and do not trust the leader of"
+                        + " members that were left out; see docs/operations/LOST-MAJORITY.md"
+                : adviceAmongOthers(remains));
     }
 
     private static String adviceAlone(final Remains remains) {

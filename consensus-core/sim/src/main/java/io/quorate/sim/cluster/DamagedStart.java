@@ -5,7 +5,7 @@ import io.quorate.raft.RaftConfig;
 import io.quorate.raft.RepairInquiry;
 import io.quorate.sim.disk.DiskContent;
 import java.util.List;
-import java.util.function.IntConsumer;
+import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** The start of a member that finds its data damaged: it runs the production inquiry. */
@@ -13,16 +13,16 @@ public final class DamagedStart {
     private final SimulatedNode node;
     private final SimulatedTransport wire;
     private final RepairInquiry inquiry;
-    private final IntConsumer onRestorable;
+    private final Consumer<RepairInquiry> onRestorable;
     private final long heartbeatNs;
 
     /**
      * Keeps a member that is down from starting, until another says that it can restore it.
      *
-     * @param onRestorable gets the id of that member, just before this one may start again
+     * @param onRestorable gets the answered inquiry, just before the member may start again
      */
     public DamagedStart(final SimulatedNode node, final int number,
-            final IntConsumer onRestorable) {
+            final Consumer<RepairInquiry> onRestorable) {
         final RaftConfig config = node.config();
         final DiskContent disk = node.stored();
         final List<Peer> others = node.sim().network.addresses.file(node.id()).stream()
@@ -55,7 +55,7 @@ public final class DamagedStart {
                 frame.length - SimulatedTransport.FRAME_OFFSET);
         if (inquiry.restorer() != 0) {
             node.damagedStart = null;
-            onRestorable.accept(inquiry.restorer());
+            onRestorable.accept(inquiry);
         }
     }
 }

@@ -27,6 +27,7 @@ public final class DiskContent {
     long lossTerm;
     /** The disk before a repair cut it; null unless {@link VoteStore#isRepairing}. */
     DiskContent beforeRepair;
+    int repairedHistory;
     /** How many processes have opened the disk. */
     public int openings;
     MemorySnapshot snapshot;                             // the newest; null if there is none
@@ -64,7 +65,8 @@ public final class DiskContent {
     }
 
     /** Cuts the log before the frame with that entry, or drops log and snapshot if it has none. */
-    public void cutForRepair(final long damagedIndex) {
+    public void cutForRepair(final long damagedIndex, final int history) {
+        repairedHistory = history;
         beforeRepair = beforeRepair == null ? copy() : beforeRepair;
         if (log.has(damagedIndex)) {
             log.truncateFrom(damagedIndex - log.get(damagedIndex).nth());

@@ -111,6 +111,11 @@ public final class SimulatedVoteStore implements VoteStore {
     }
 
     @Override
+    public int repairedHistory() {
+        return content.repairedHistory;
+    }
+
+    @Override
     public void endRepair() {
         disk.touch();
         content.beforeRepair = null;

@@ -54,10 +54,10 @@ public final class DamagedFiles extends OptionalFaultInjector {
                 : log.lastIndex() + 1
                         - random.logUniform(1, log.lastIndex() - log.firstIndex() + 3);
         struck(victim, "finds its data damaged at entry", index);
-        new DamagedStart(victim, 1 + random.below(Integer.MAX_VALUE - 1), restorer -> {
-            victim.stored().cutForRepair(index);
+        new DamagedStart(victim, 1 + random.below(Integer.MAX_VALUE - 1), inquiry -> {
+            victim.stored().cutForRepair(index, inquiry.history());
             if (!sim.isHealed && random.chance(0.5)) {
-                partitions.strike(Fault.ISOLATION, sim.node(restorer),
+                partitions.strike(Fault.ISOLATION, sim.node(inquiry.restorer()),
                         random.between(1, 4 * sim.cluster.electionNsMax()));
             }
             victim.start();

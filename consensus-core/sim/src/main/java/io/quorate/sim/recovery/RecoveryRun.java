@@ -1,5 +1,7 @@
 package io.quorate.sim.recovery;
 
+import io.quorate.sim.cluster.DamagedStart;
+import io.quorate.raft.Repair;
 import io.quorate.node.Answer;
 import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
@@ -132,6 +134,10 @@ public final class RecoveryRun {
             survivors.get(random.below(survivors.size())).restart();
         }
         pass(10);
+        if (survivors.size() > 1 && survivors.stream()
+                .allMatch(node -> node.stored().hardState.version() >= Repair.FIRST_VERSION)) {
+            repairBesideLeftOut(survivors);
+        }
         requireOneState();
         if (clients.newest().history() != before.history() || !running().equals(survivors)
                 || leftOut.stream().anyMatch(node -> node.stored().hardState.term()
@@ -139,6 +145,21 @@ public final class RecoveryRun {
             throw new RuleViolation("I14 one history: members that were left out have disturbed {},"
                     + " or learned its term: {}", before, sim.describe());
         }
+    }
+
+    /** A survivor loses even the entry of the recovery, and for a while hears only the others. */
+    private void repairBesideLeftOut(final List<SimulatedNode> survivors) {
+        requireOneState();
+        final SimulatedNode victim = survivors.get(random.below(survivors.size()));
+        victim.crash(false);
+        sim.announce(victim.id(), "finds its data damaged at entry", 0);
+        new DamagedStart(victim, 1, inquiry -> {
+            victim.stored().cutForRepair(0, inquiry.history());
+            survivors.forEach(other -> cutBothWays(victim, other));
+            victim.start();
+        }).begin();
+        await("the start of a repair", victim::isUp);
+        pass(10);
     }
 
     private void keepAsking() {
