@@ -31,7 +31,7 @@ final class HostSettingsChecker {
                 ? "" : "set it to performance: frequency scaling slows down the first election");
         add("/dev/shm, MiB", mib("memory", "dev_shm_bytes"),
                 number("memory", "dev_shm_bytes") >= SHM_BYTES_WANTED ? ""
-                        : "Aeron's buffers may not fit: enlarge /dev/shm");
+                        : "Aeron's buffers may go to the temporary folder: enlarge /dev/shm");
         for (final String limit : List.of("rmem_max", "wmem_max")) {
             final long bytes = number("network", limit + "_bytes");
             add("net.core." + limit + ", MiB", mib("network", limit + "_bytes"),

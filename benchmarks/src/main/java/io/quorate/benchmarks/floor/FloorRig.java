@@ -12,6 +12,8 @@ import io.quorate.benchmarks.load.LoadTarget;
 import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.node.FreePorts;
 import io.quorate.results.Links;
+import io.quorate.transport.aeron.driver.AeronDirectory;
+import io.quorate.transport.aeron.driver.DriverSettings;
 import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
@@ -110,17 +112,18 @@ public final class FloorRig implements LoadTarget {
     }
 
     private static MediaDriver.Context driverContext() {
+        final int socketBytes = DriverSettings.grantedBuffer();
         return new MediaDriver.Context()
-                .aeronDirectoryName(CommonContext.generateRandomDirName())
+                .aeronDirectoryName(AeronDirectory.unused())
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)
                 .sharedIdleStrategy(YieldingIdleStrategy.INSTANCE)
                 .termBufferSparseFile(false)
                 .publicationTermBufferLength(4 << 20)
                 .ipcTermBufferLength(4 << 20)
-                .initialWindowLength(2 << 20)
-                .socketRcvbufLength(2 << 20)
-                .socketSndbufLength(2 << 20)
+                .initialWindowLength(socketBytes)
+                .socketRcvbufLength(socketBytes)
+                .socketSndbufLength(socketBytes)
                 .ipcMtuLength(32 << 10);
     }
 

@@ -44,8 +44,13 @@ final class AgentProcesses {
         if (log != null) {
             GUARDS.put(process.pid(), OrphanGuard.killing(process));
         }
-        Files.writeString(PIDS, process.pid() + "\n", CREATE, APPEND);
+        cleanUpAfter(process.pid());
         return process.pid();
+    }
+
+    /** Has the login's shell delete the files of Aeron that are named after that process. */
+    static void cleanUpAfter(final long pid) throws IOException {
+        Files.writeString(PIDS, pid + "\n", CREATE, APPEND);
     }
 
     /** Waits for the end of a process, and returns its exit code. */

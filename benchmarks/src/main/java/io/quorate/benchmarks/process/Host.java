@@ -5,7 +5,6 @@ import io.quorate.results.Links;
 import java.io.IOException;
 import java.io.Serializable;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -152,15 +151,6 @@ public interface Host {
      */
     default Path directory(final Path local) {
         return local;
-    }
-
-    /**
-     * Returns a directory in memory, if the host has one. On another machine its content is deleted
-     * when this JVM ends.
-     */
-    default Path sharedMemory() {
-        final Path memory = Path.of("/dev/shm");
-        return Files.isDirectory(memory) ? memory : TempDataDirectory.parent("");
     }
 
     /** Returns where this host has a local file or directory; it is copied once for all forks. */

@@ -60,6 +60,7 @@ final class HostAgent {
         final HostAgent agent = new HostAgent();
         SshProcess.inBackground(() -> agent.exitIfDeserted(Path.of(arguments[0])));
         try {
+            AgentProcesses.cleanUpAfter(ProcessHandle.current().pid());
             agent.serve(new DataInputStream(System.in));
         } catch (final IOException inputHasEnded) {
             exit();

@@ -121,12 +121,6 @@ final class SshHost implements Host, AutoCloseable {
     }
 
     @Override
-    public Path sharedMemory() {
-        final Path there = Path.of("/dev/shm").resolve(work.getFileName());
-        return call(() -> Files.createDirectories(there));
-    }
-
-    @Override
     public Path copyOf(final Path local) {
         final Path copy = Path.of(target.copies(), CopiedFiles.name(local));
         if (call(() -> Files.exists(copy))) {

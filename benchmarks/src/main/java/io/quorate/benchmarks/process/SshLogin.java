@@ -36,7 +36,7 @@ final class SshLogin {
                         "/tmp/hsperfdata_$(id -un)/$pid"
                 done
                 rmdir "/tmp/hsperfdata_$(id -un)"
-                rm -rf "$work" "/dev/shm/${work##*/}"
+                rm -rf "$work"
             }
             is_recent() {
                 [ -f "$1" ] && [ -x "$1" ] || return

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.process.SshHosts.Traffic;
+import io.quorate.transport.aeron.driver.AeronDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -91,7 +92,8 @@ class SshHostTest {
         host.write(copy, "kept");
         assertEquals(copy, host.copyOf(local));
         assertEquals("kept", host.call(() -> Files.readString(copy)), "it is copied once");
-        host.write(host.sharedMemory().resolve("file"), "goes with the run");
+        host.write(host.call(() -> Files.createDirectory(Path.of(AeronDirectory.unused())))
+                .resolve("file"), "goes with the run");
         assertTrue(assertThrows(IllegalStateException.class,
                 () -> host.call(() -> Files.readString(local))).getMessage()
                 .startsWith("on host beta: java.nio.file.NoSuchFileException"));

@@ -6,20 +6,19 @@ import io.aeron.cluster.ConsensusModule.Configuration;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.quorate.benchmarks.process.Host;
-import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.peers.PeerConfig;
 import io.quorate.results.Links;
+import io.quorate.transport.aeron.driver.AeronDirectory;
+import io.quorate.transport.aeron.driver.DriverSettings;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.YieldingIdleStrategy;
 
 /** The cluster's timeouts, and the settings that the media drivers of members and clients have. */
 public final class AeronSettings {
     private static final int BALLOT_MIN_MS = 100;
-    private static final int SOCKET_BYTES = 2 << 20;
     private static final long TIMER_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private AeronSettings() {
@@ -51,19 +50,9 @@ public final class AeronSettings {
                 : layout == AeronThreadingLayout.BATCHES_64M ? "64m" : "16m");
     }
 
-    /** Names a new directory for a driver on a host. It goes with this JVM, however that ends. */
+    /** Names a new directory for a driver on a host, by the same rule as for Quorate's drivers. */
     static Path newDriverDirectory(final Host host) {
-        return (host.isThisMachine() ? LocalDrivers.ALL.path() : host.sharedMemory())
-                .resolve("driver-" + UUID.randomUUID());
-    }
-
-    /** Is made only in a JVM that needs it. */
-    private static final class LocalDrivers {
-        static final TempDataDirectory ALL =
-                TempDataDirectory.in(Host.LOOPBACK.sharedMemory(), "peer-drivers");
-
-        private LocalDrivers() {
-        }
+        return host.call(() -> Path.of(AeronDirectory.unused()));
     }
 
     /**
@@ -78,6 +67,7 @@ public final class AeronSettings {
 
     /** The settings of a media driver with its own thread, with fast timers for failover runs. */
     static MediaDriver.Context context(final PeerConfig config, final Path directory) {
+        final int socketBytes = DriverSettings.grantedBuffer();
         return new MediaDriver.Context()
                 .aeronDirectoryName(directory.toString())
                 .dirDeleteOnStart(true).dirDeleteOnShutdown(true)
@@ -88,8 +78,8 @@ public final class AeronSettings {
                 .timerIntervalNs(config.keepsLog() ? TIMER_NS : DEFAULT_TIMER_INTERVAL_NS)
                 .spiesSimulateConnection(true)
                 .mtuLength(config.links().datagramBytes())
-                .socketSndbufLength(SOCKET_BYTES).socketRcvbufLength(SOCKET_BYTES)
-                .initialWindowLength(SOCKET_BYTES)
+                .socketSndbufLength(socketBytes).socketRcvbufLength(socketBytes)
+                .initialWindowLength(socketBytes)
                 .errorHandler(error -> {});
     }
 }

@@ -23,11 +23,12 @@ import java.util.regex.Pattern;
 import org.agrona.IoUtil;
 
 /**
- * Chooses the directory for the files of an embedded media driver: in shared memory if there is
- * room, else in the temporary directory. Its name is unique even if containers share that memory:
+ * Chooses the directory for the files of a media driver, also for those of the benchmarks: in
+ * shared memory if there is room, else in the temporary directory. Its name is unique even if
+ * containers share that memory:
  * {@code quorate-aeron-<process id>-<process token>-<driver>}.
  */
-final class AeronDirectory {
+public final class AeronDirectory {
     private static final Path SHARED_MEMORY = Path.of("/dev/shm");
     private static final long ENOUGH_BYTES = 512L << 20;
     private static final String PREFIX = "quorate-aeron-";
@@ -41,7 +42,7 @@ final class AeronDirectory {
     }
 
     /** A directory that no other driver uses. Removes the directories of killed processes first. */
-    static String unused() {
+    public static String unused() {
         return unused(SHARED_MEMORY, Path.of(System.getProperty("java.io.tmpdir")));
     }
 

@@ -79,7 +79,7 @@ public final class DriverSettings {
     }
 
     /** The socket buffer that the system grants; Aeron warns if it gets less than it asks for. */
-    private static int grantedBuffer() {
+    public static int grantedBuffer() {
         try (DatagramChannel probe = DatagramChannel.open()) {
             probe.setOption(StandardSocketOptions.SO_SNDBUF, WINDOW);
             probe.setOption(StandardSocketOptions.SO_RCVBUF, WINDOW);
