@@ -61,7 +61,7 @@
 
     <!--
       The JVM module flags, here and nowhere else. From here they reach the tests (surefire), the
-      manifest of benchmarks.jar, the server's archive, the forks and the check at start-up
+      manifests of benchmarks.jar and of the server, its archive, the forks, the check at start-up
       (io.quorate.JvmFlags), and the script ./quorate. JDK 17 does not know the last one: the first one lets it look away.
     -->
     <jvm.flags>
@@ -526,6 +526,21 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>build-helper-maven-plugin</artifactId>
           <version>${build-helper.version}</version>
+          <executions>
+            <!-- The manifest says "java.base/x java.base/y" where the flags say it at length. -->
+            <execution>
+              <id>manifest-opens</id>
+              <goals>
+                <goal>regex-property</goal>
+              </goals>
+              <configuration>
+                <name>manifest.opens</name>
+                <value>${jvm.flags}</value>
+                <regex>\s*?( ?)(?:--add-opens=(\S+)=ALL-UNNAMED|\S+)</regex>
+                <replacement>$1$2</replacement>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <!-- What users compile against and link to stays: .ci/api holds it, and says how. -->
         <plugin>

@@ -113,21 +113,6 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>build-helper-maven-plugin</artifactId>
-        <executions>
-          <!-- The manifest says "java.base/x java.base/y" where the flags say it at length. -->
-          <execution>
-            <id>manifest-opens</id>
-            <goals>
-              <goal>regex-property</goal>
-            </goals>
-            <configuration>
-              <name>manifest.opens</name>
-              <value>${jvm.flags}</value>
-              <regex>\s*?( ?)(?:--add-opens=(\S+)=ALL-UNNAMED|\S+)</regex>
-              <replacement>$1$2</replacement>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>

@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import io.quorate.JvmFlags;
 import io.quorate.server.cli.Printable;
 import io.quorate.server.cli.StandardOutput;
 import io.quorate.server.cli.Version;
@@ -68,8 +69,13 @@ public final class Main {
             commands.usage(out);
             return ExitCode.OK;
         }
-        return new CommandRunner(out, err, UnaryOperator.identity())
-                .run(commands, inFull(arguments));
+        final CommandRunner runner = new CommandRunner(out, err, UnaryOperator.identity());
+        try {
+            JvmFlags.requireCore(List.of());             // before any verb makes a buffer
+        } catch (final IllegalStateException e) {
+            return runner.report(new BadInputException(e.getMessage(), e));
+        }
+        return runner.run(commands, inFull(arguments));
     }
 
     /**

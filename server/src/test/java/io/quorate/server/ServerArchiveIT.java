@@ -3,6 +3,7 @@ package io.quorate.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.JvmFlags;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +36,18 @@ class ServerArchiveIT {
         assertEquals(List.of(), entries.stream()
                 .filter(name -> name.matches("io/quorate/(sim|check|benchmarks|results)/.*"))
                 .toList());
+    }
+
+    @Test
+    void theManifestOpensAllThatTheLaunchersFlagsOpen() throws IOException {
+        try (JarFile server = new JarFile(HOME.resolve("lib/quorate-server.jar").toFile())) {
+            final String opens = server.getManifest().getMainAttributes().getValue("Add-Opens");
+
+            assertEquals(JvmFlags.list().stream().filter(flag -> flag.startsWith("--add-opens"))
+                    .toList(),
+                    Stream.of(opens.strip().split(" +"))
+                            .map(name -> "--add-opens=" + name + "=ALL-UNNAMED").toList());
+        }
     }
 
     @Test
