@@ -146,10 +146,16 @@ public record Environment(Map<String, Map<String, String>> sections) {
         return hasKernelOf(this) && other.hasKernelOf(other) && !hasKernelOf(other);
     }
 
-    /** Returns a clause for each difference between the processors of run A, this one, and B. */
+    /**
+     * Returns a clause for each difference between the processors or the operating systems of run
+     * A, this one, and B. Runs of earlier releases do not name their system.
+     */
     public List<String> processorDifferences(final Environment b) {
-        return Stream.concat(OF_PROCESSORS.stream().flatMap(name -> difference(b, "cpu", name)),
-                hardwareDifferences(b)).toList();
+        final boolean areNamed =
+                Stream.of(this, b).noneMatch(each -> each.fact("host", "system").equals(UNKNOWN));
+        return Stream.of(areNamed ? difference(b, "host", "system") : Stream.<String>of(),
+                OF_PROCESSORS.stream().flatMap(name -> difference(b, "cpu", name)),
+                hardwareDifferences(b)).flatMap(differences -> differences).toList();
     }
 
     /**

@@ -1,8 +1,10 @@
 package io.quorate.results.host;
 
+import java.io.BufferedReader;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -37,6 +39,7 @@ final class HostFacts {
         host.put("hypervisor", hasHypervisor(files) ? "yes" : "none seen");
         put(host, "product", files.line("sys/class/dmi/id/product_name"));
         put(host, "architecture", Optional.of(System.getProperty("os.arch")));
+        host.put("system", System.getProperty("os.name"));
         return host;
     }
 
@@ -52,7 +55,8 @@ final class HostFacts {
 
     Map<String, String> cpu() {
         final Map<String, String> cpu = new TreeMap<>();
-        put(cpu, "model", files.field("proc/cpuinfo", "model name"));
+        put(cpu, "model", files.field("proc/cpuinfo", "model name").or(this::armModel)
+                .or(HostFacts::modelOutsideLinux));
         cpu.put("logical_count", Long.toString(logicalCount()));
         cpu.put("available_to_jvm", Integer.toString(Runtime.getRuntime().availableProcessors()));
         put(cpu, "nominal_mhz", files.field("proc/cpuinfo", "cpu MHz"));
@@ -67,9 +71,31 @@ final class HostFacts {
         return cpu;
     }
 
+    /** Linux on arm64 has no name for a processor, only the numbers of its maker and its cores. */
+    private Optional<String> armModel() {
+        return files.field("proc/cpuinfo", "CPU implementer").map(maker -> "Arm implementer "
+                + maker + ", part " + String.join(" and ",
+                        files.fields("proc/cpuinfo", "CPU part").distinct().toList()));
+    }
+
+    /** Windows has the model in a variable, and macOS in a setting of its kernel. */
+    private static Optional<String> modelOutsideLinux() {
+        if (!System.getProperty("os.name").startsWith("Mac")) {
+            return Optional.ofNullable(System.getenv("PROCESSOR_IDENTIFIER"));
+        }
+        try (BufferedReader answer =
+                new ProcessBuilder("/usr/sbin/sysctl", "-n", "machdep.cpu.brand_string").start()
+                        .inputReader(StandardCharsets.UTF_8)) {
+            return Optional.ofNullable(answer.readLine());
+        } catch (final IOException e) {
+            return Optional.empty();
+        }
+    }
+
     Map<String, String> kernel() {
         final Map<String, String> kernel = new TreeMap<>();
-        put(kernel, "release", files.line("proc/sys/kernel/osrelease"));
+        put(kernel, "release", files.line("proc/sys/kernel/osrelease")
+                .or(() -> Optional.of(System.getProperty("os.version"))));
         put(kernel, "version", files.line("proc/sys/kernel/version"));
         put(kernel, "command_line", files.line("proc/cmdline"));
         put(kernel, "clocksource",

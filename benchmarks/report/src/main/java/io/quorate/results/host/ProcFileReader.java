@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The files in which Linux describes itself, such as {@code /proc/meminfo}; what is not there, or
@@ -42,11 +43,15 @@ final class ProcFileReader {
 
     /** The value of {@code key: value} in a file such as {@code /proc/cpuinfo}. */
     Optional<String> field(final String path, final String key) {
+        return fields(path, key).findFirst();
+    }
+
+    /** The values of all lines with that key. */
+    Stream<String> fields(final String path, final String key) {
         return lines(path).stream()
                 .filter(line -> line.contains(":"))
                 .filter(line -> line.substring(0, line.indexOf(':')).strip().equals(key))
-                .map(line -> line.substring(line.indexOf(':') + 1).strip())
-                .findFirst();
+                .map(line -> line.substring(line.indexOf(':') + 1).strip());
     }
 
     static Optional<Long> wholeNumber(final String text) {

@@ -13,8 +13,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -73,6 +76,27 @@ class EnvironmentTest {
     }
 
     @Test
+    void onArm64TheProcessorIsNamedByItsNumbers() {
+        host.with("proc/cpuinfo", Stream.of("0xd05", "0xd05", "0xd0b")
+                .map(part -> "processor\t: 0\nCPU implementer\t: 0x41\nCPU part\t: " + part + "\n")
+                .collect(Collectors.joining("\n")));
+
+        assertEquals("Arm implementer 0x41, part 0xd05 and 0xd0b", capture().fact("cpu", "model"));
+    }
+
+    @Test
+    void theSystemIsRecordedAndSetsRunsApartIfBothNameIt() {
+        final Environment linux = new Environment(Map.of("host", Map.of("system", "Linux")));
+
+        assertEquals(System.getProperty("os.name"), capture().fact("host", "system"));
+        assertEquals(System.getProperty("os.version"), capture().fact("kernel", "release"));
+        assertEquals(List.of("A had host system 'Linux' and B had 'Windows 11'"),
+                linux.processorDifferences(
+                        new Environment(Map.of("host", Map.of("system", "Windows 11")))));
+        assertEquals(List.of(), linux.processorDifferences(new Environment(Map.of())));
+    }
+
+    @Test
     void aPhysicalMachineShowsAllFacts() {
         host.with("proc/cpuinfo", "processor : 0\nflags : fpu")
                 .with("sys/devices/system/cpu/cpu0/cpufreq/scaling_governor", "performance")
@@ -108,7 +132,8 @@ class EnvironmentTest {
         final Environment environment = capture();
         assertEquals(Environment.UNKNOWN, environment.fact("kernel", "clocksource"));
         assertEquals(Environment.UNKNOWN, environment.fact("memory", "total_bytes"));
-        assertEquals(Environment.UNKNOWN, environment.fact("cpu", "model"));
+        assertEquals(OS.LINUX.isCurrentOs(),             // other systems do not tell it by a file
+                environment.fact("cpu", "model").equals(Environment.UNKNOWN));
         assertEquals(Environment.UNKNOWN, environment.fact("no section", "no name"));
     }
 
