@@ -16,14 +16,19 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Holds the sources of all modules against {@code .ci/structure.properties}. */
+/** Holds the sources against {@code .ci/structure.properties}, and checks the names of files. */
 class StructureTest {
     private static final Path ROOT = Path.of("../..");
     private static final Pattern TYPE = Pattern.compile("io\\.quorate(\\.[a-z]+)*\\.[A-Z]\\w*");
     private static final Properties RECORDED = new Properties();
+    private static final int PATH_LENGTH_MAX = 150;
+    private static final Pattern REFUSED_BY_WINDOWS = Pattern.compile(
+            "(?i)[<>:\"|?*\\\\]|[. ](/|$)|(^|/)(con|prn|aux|nul|com\\d|lpt\\d)([./]|$)");
+    private static final String IGNORED_BY_GIT = "results/runs|(.*/)?(target|data|\\.git|\\.idea)";
 
     @BeforeAll
     static void readTheRecord() throws IOException {
@@ -70,6 +75,24 @@ class StructureTest {
         }
 
         assertEquals(Map.of(), uses, "packages in a cycle, with those that they use");
+    }
+
+    /** Git for Windows allows 259 characters with the clone's own folder, and ignores case. */
+    @Test
+    void everyPathFitsIntoACloneOnWindows() {
+        final Set<String> seen = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+
+        assertEquals(List.of(), pathsIn("")
+                .filter(path -> path.length() > PATH_LENGTH_MAX || !seen.add(path)
+                        || REFUSED_BY_WINDOWS.matcher(path).find())
+                .toList(), "give these files shorter, plainer or more distinct names");
+    }
+
+    private static Stream<String> pathsIn(final String folder) {
+        return Stream.of(ROOT.resolve(folder).toFile().list()).map(name -> folder + name)
+                .filter(path -> !path.matches(IGNORED_BY_GIT))
+                .flatMap(path -> Files.isDirectory(ROOT.resolve(path)) ? pathsIn(path + "/")
+                        : Stream.of(path));
     }
 
     private static String packageOf(final String type) {

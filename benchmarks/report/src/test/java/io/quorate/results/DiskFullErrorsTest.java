@@ -38,7 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The disk is full when results are written: one sentence says so, what was there stays, and the
  * run can be gone on with. The kernel's own full device takes the bytes.
  */
-@EnabledIf("hasFullDevice")
+@EnabledIf(value = "hasFullDevice", disabledReason = "needs Linux, for /dev/full")
 class DiskFullErrorsTest {
     private static final Path FULL = Path.of("/dev/full");
 

@@ -42,7 +42,7 @@ public final class JmhJson {
 
     /** Returns the secondary metrics of all forks that have ended in a run's folder. */
     public static List<Secondary> secondaries(final Path run) {
-        return RecordedRun.jmhFiles(run).stream().flatMap(file -> Json.tree(file).valueStream())
+        return RecordedRun.readJmhFiles(run, Json::tree).stream().flatMap(JsonNode::valueStream)
                 .flatMap(result -> result.path("secondaryMetrics").propertyStream()
                         .map(metric -> new Secondary(params(result), metric.getKey(),
                                 metric.getValue().path("score").asDouble())))

@@ -5,8 +5,6 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.results.Json;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
@@ -35,14 +33,13 @@ final class MergedJmhJson {
     }
 
     /** Writes the run's {@code jmh.json}, unless JMH wrote no results. */
-    static void write(final Path run) throws IOException {
+    static void write(final Path run) {
         final Map<String, ObjectNode> merged = new LinkedHashMap<>();
-        for (final Path file : RecordedRun.jmhFiles(run)) {
-            if (Files.size(file) > 0) {
-                for (final JsonNode result : Json.tree(file)) {
-                    if (result instanceof ObjectNode one) {
-                        merged.merge(key(one), one.deepCopy(), MergedJmhJson::merge);
-                    }
+        for (final JsonNode file : RecordedRun.readJmhFiles(run, each -> each.toFile().length() > 0
+                ? Json.tree(each) : JsonNodeFactory.instance.arrayNode())) {
+            for (final JsonNode result : file) {
+                if (result instanceof ObjectNode one) {
+                    merged.merge(key(one), one.deepCopy(), MergedJmhJson::merge);
                 }
             }
         }

@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -148,21 +149,13 @@ public record RecordedRun(Path path, RunInfo info, Environment environment, List
     }
 
     /**
-     * A run's JMH files in the order in which they were written: {@code 100.json} after
+     * Reads a run's JMH files in the order in which they were written: {@code 100.json} after
      * {@code 99.json}.
      */
-    static List<Path> jmhFiles(final Path run) {
-        final Path jmh = run.resolve("jmh");
-        if (!Files.isDirectory(jmh)) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(jmh)) {
-            return files.filter(file -> file.toString().endsWith(".json"))
-                    .sorted(Comparator.comparingInt((Path file) -> file.toString().length())
-                            .thenComparing(Comparator.naturalOrder()))
-                    .toList();
-        } catch (final IOException e) {
-            throw Json.unreadable(jmh, e);
-        }
+    static <T> List<T> readJmhFiles(final Path run, final Function<Path, T> reader) {
+        return RawForks.read(run, "jmh", files -> files
+                .filter(file -> file.toString().endsWith(".json"))
+                .sorted(Comparator.comparingInt(file -> file.toString().length()))
+                .map(reader).toList());
     }
 }

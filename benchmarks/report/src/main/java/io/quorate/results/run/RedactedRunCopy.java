@@ -20,7 +20,8 @@ import java.util.stream.Stream;
 /**
  * A finished run as it may be shown to everybody: the figures as they are, without where this
  * machine keeps things. The directory of the project becomes {@code .}, of the kernel's command
- * line only the options that affect timings are kept, and the copy has checksums of its own.
+ * line only the options that affect timings are kept, and the copy has checksums of its own. Its
+ * {@link RawForks} are in an archive.
  *
  * <p>Of the user's own hosts it shows the same facts as of this machine, but not how to log in to
  * them. So the values of the options for them go, and so do their directories and addresses, and
@@ -29,7 +30,8 @@ import java.util.stream.Stream;
 public final class RedactedRunCopy {
     private static final Set<String> TEXTS = Set.of("json", "txt");
     private static final Pattern HOME = Pattern.compile("-Dquorate\\.home=([^\\s\"]+)");
-    private static final Pattern RUN = Pattern.compile("-Dquorate\\.run=([^\"]+)/results/runs/");
+    private static final Pattern RUN =
+            Pattern.compile("-Dquorate\\.run=([^\"]+?)[/\\\\]+results[/\\\\]+runs[/\\\\]");
     private static final Pattern COMMAND_LINE =
             Pattern.compile("(command_line(?:\" : \"| {2,}))([^\"\n]*)");
     private static final String IN_QUOTES = "(?:[^\"\\\\]|\\\\.)*+";
@@ -68,6 +70,7 @@ public final class RedactedRunCopy {
             if (!run.environment().hosts().isEmpty()) {
                 hideLogins(next);
             }
+            RawForks.pack(next);
             Checksums.write(next);
             Files.move(next, to);
         } catch (final IOException e) {
@@ -157,7 +160,8 @@ public final class RedactedRunCopy {
     static String shown(final String text, final List<String> homes) {
         String homeless = text;
         for (final String home : homes) {
-            homeless = homeless.replace(home, ".");
+            final String plain = home.replace("\\\\", "\\");   // JSON doubles a backslash
+            homeless = homeless.replace(plain.replace("\\", "\\\\"), ".").replace(plain, ".");
         }
         return COMMAND_LINE.matcher(homeless).replaceAll(line ->
                 Matcher.quoteReplacement(line.group(1) + timing(line.group(2))));

@@ -1,11 +1,9 @@
 package io.quorate.results.run;
 
 import io.quorate.results.HistogramFiles;
-import io.quorate.results.Json;
 import io.quorate.results.stats.HistogramObservations;
 import io.quorate.results.stats.Observations;
 import io.quorate.results.stats.SingleValueObservations;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,7 +17,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
-import java.util.stream.Stream;
 import org.HdrHistogram.EncodableHistogram;
 import org.HdrHistogram.Histogram;
 
@@ -64,13 +61,9 @@ final class SeriesReader {
         reader.addTrials(trials);
         final Set<String> withTrials = new HashSet<>();
         trials.forEach(trial -> withTrials.add(trial.benchmark()));
-        for (final Path jmh : RecordedRun.jmhFiles(run)) {
-            for (final Series series : JmhJson.read(jmh)) {
-                if (!withTrials.contains(series.benchmark())) {
-                    reader.addOfJmh(series);
-                }
-            }
-        }
+        RecordedRun.readJmhFiles(run, JmhJson::read).stream().flatMap(List::stream)
+                .filter(series -> !withTrials.contains(series.benchmark()))
+                .forEach(reader::addOfJmh);
         final List<Series> logs = readLatencyLogs(run, quiet);
         final List<JmhJson.Secondary> secondaries =
                 logs.stream().anyMatch(log -> log.params().containsKey("workload"))
@@ -156,21 +149,13 @@ final class SeriesReader {
      * samples that it marks as disturbed.
      */
     static List<Series> readLatencyLogs(final Path run, final DisturbedSamples quiet) {
-        final Path hist = run.resolve(RunPart.HIST);
-        if (!Files.isDirectory(hist)) {
-            return List.of();
-        }
         final Map<String, IterationNoise> iterations = new HashMap<>();
         IterationNoise.read(run.resolve(IterationNoise.FILE))
                 .forEach(row -> iterations.put(HistogramFiles.fileName(row.log()), row));
-        try (Stream<Path> logs = Files.list(hist)) {
-            return logs.filter(log -> log.toString().endsWith(LOG_SUFFIX)).sorted()
-                    .map(log -> readLatencyLog(log, iterations, quiet))
-                    .filter(series -> series != null)
-                    .toList();
-        } catch (final IOException e) {
-            throw Json.unreadable(hist, e);
-        }
+        return RawForks.read(run, RunPart.HIST, logs -> logs
+                .filter(log -> log.toString().endsWith(LOG_SUFFIX))
+                .map(log -> readLatencyLog(log, iterations, quiet))
+                .filter(series -> series != null).toList());
     }
 
     /**

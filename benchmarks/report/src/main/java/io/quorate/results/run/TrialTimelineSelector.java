@@ -1,6 +1,5 @@
 package io.quorate.results.run;
 
-import io.quorate.results.Json;
 import io.quorate.results.stats.Quantiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,17 +75,8 @@ public final class TrialTimelineSelector {
 
     /** Returns the timeline of {@code trial}; empty if the run has not kept it. */
     public static Optional<Timeline> of(final Path run, final Trial trial) {
-        try {
-            for (final Path file : ForkOutputMerger.children(run.resolve(Timeline.DIRECTORY))) {
-                for (final Timeline timeline : Timeline.read(file)) {
-                    if (timeline.isOf(trial)) {
-                        return Optional.of(timeline);
-                    }
-                }
-            }
-            return Optional.empty();
-        } catch (final IOException e) {
-            throw Json.unreadable(run.resolve(Timeline.DIRECTORY), e);
-        }
+        return RawForks.read(run, Timeline.DIRECTORY, files -> files
+                .flatMap(file -> Timeline.read(file).stream())
+                .filter(timeline -> timeline.isOf(trial)).findFirst());
     }
 }

@@ -3,13 +3,18 @@ package io.quorate.results.run;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.results.ResultsException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
+import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,6 +38,51 @@ class RedactedRunCopyTest {
         assertEquals(Files.readString(run.resolve("trials.csv")),
                 Files.readString(to.resolve("trials.csv")));
         assertEquals(to, RecordedRun.open(to).path(), "the seal of the copy holds");
+    }
+
+    @Test
+    void theRawForksAreInOneArchiveAndReadAsBefore() throws IOException {
+        final Runs runs = new Runs(results);
+        final RunFolder folder = runs.start("quick");
+        runs.throughput(folder, Map.of("window", "64"), 2, 1000);
+        runs.failovers(folder, Runs.params(10), 1, 5, 70);
+        final Trial trial = folder.soFar().trials().get(0);
+        try (RunPart part = RunPart.in(folder.path(), 9, 9)) {
+            final Histogram interval = new Histogram(3);
+            interval.recordValue(1000);
+            part.record("commit_window=64_" + "long=name_".repeat(20) + "a=b", "", interval);
+        }
+        folder.finish();
+        final Timeline timeline =
+                Timeline.of(trial, List.of(new Timeline.Moment(0, 1, "crashes", 1, 1, 0)));
+        timeline.append(
+                Files.createDirectory(folder.path().resolve("timelines")).resolve("a.csv"));
+        final RecordedRun run = RecordedRun.open(folder.path());
+        final Path to = results.resolve("recorded");
+
+        RedactedRunCopy.copy(run, to, results);
+
+        try (Stream<Path> files = Files.list(to)) {
+            assertEquals(List.of(), files.filter(Files::isDirectory).toList());
+        }
+        assertEquals(figures(run), figures(RecordedRun.open(to)));
+        assertEquals(Optional.of(timeline), TrialTimelineSelector.of(to, trial));
+        Files.writeString(to.resolve(RawForks.FILE), "damaged");
+        assertTrue(assertThrows(ResultsException.class, () -> RecordedRun.open(to)).getMessage()
+                .contains("raw.zip has changed"));
+    }
+
+    private static List<String> figures(final RecordedRun run) {
+        return run.series().stream().map(series -> series.title() + series.params()
+                + series.observations().forks() + " " + series.observations().n()).toList();
+    }
+
+    @Test
+    void aHomeOnWindowsIsHiddenInTextAndInJson() {
+        for (final String home : List.of("C:\\Users\\me", "C:\\\\Users\\\\me")) {
+            assertEquals(".\\a \".\\\\b\"", RedactedRunCopy
+                    .shown("C:\\Users\\me\\a \"C:\\\\Users\\\\me\\\\b\"", List.of(home)));
+        }
     }
 
     @Test
@@ -63,6 +113,7 @@ class RedactedRunCopyTest {
                 assertFalse(Files.readString(file, ISO_8859_1).contains("secret"), file::toString);
             }
         }
+        assertEquals(Long.valueOf(0), RawForks.read(to, "broken", Stream::count));
         final RecordedRun copy = RecordedRun.open(to);
         assertEquals("alpha", copy.environment().hosts().get(0).fact("host", "name"));
         assertEquals(List.of("run", "--hosts", "not-published", "--ssh-config=not-published",
