@@ -18,19 +18,31 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The script {@code quorate}, in a checkout where java and mvn only say how they were called. */
+/**
+ * The script {@code quorate}, in a checkout where java and mvn only say how they were called. Only
+ * {@code Build.java} runs on a real JVM.
+ */
 @Tag("ci")
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
 class QuorateScriptTest {
     private static final FileTime LONG_AGO = FileTime.fromMillis(1_000_000_000_000L);
     private static final int MEMBERS = 3;
     private static final String BUILDING = "quorate: building";
+    private static final String SOURCE = ".mvn/Build.java";
+    private static final String COMPILED = "target/launcher-17/Build.class";
+
+    private static byte[] compiled;
 
     @TempDir
     Path temp;
@@ -39,11 +51,21 @@ class QuorateScriptTest {
 
     private record Outcome(int exitCode, String text) {}
 
+    @BeforeAll
+    static void compileOnceForAllTests(@TempDir final Path directory) throws IOException {
+        assertEquals(0, ToolProvider.getSystemJavaCompiler().run(null, null, null, "-Xlint:all",
+                "-Werror", "-proc:none", "-cp", directory.toString(), "-d", directory.toString(),
+                "../" + SOURCE));
+        compiled = Files.readAllBytes(directory.resolve("Build.class"));
+    }
+
     @BeforeEach
     void aCheckoutThatIsBuilt() throws IOException {
         home = Files.createDirectories(temp.resolve("a checkout"));
         bin = Files.createDirectories(temp.resolve("bin"));
         Files.copy(Path.of("..", "quorate"), home.resolve("quorate"));
+        age(write(home.resolve(SOURCE), Files.readString(Path.of("..", SOURCE))));
+        Files.write(write(home.resolve(COMPILED), ""), compiled);
         age(write(home.resolve("pom.xml"), ""));
         for (final String module : List.of("consensus-core", "transport-aeron", "transport-tcp",
                 "storage-chronicle", "extensions/locks", "server", "examples", "benchmarks")) {
@@ -63,8 +85,7 @@ class QuorateScriptTest {
                 "#!/bin/sh\nprintf 'server\\n'; printf '%s\\n' \"$@\"\n");
         assertTrue(server.toFile().setExecutable(true));
         write(home.resolve("consensus-core/raft/target/classes/io/quorate/jvm.flags"), "-ea");
-        for (final String tool : List.of("sed", "head", "find", "dirname", "readlink",
-                "touch", "mkdir", "ls", "cat", "rm")) {
+        for (final String tool : List.of("sed", "head", "dirname", "readlink", "mkdir")) {
             command(tool, "exec " + which(tool) + " \"$@\"");
         }
         java("17.0.15");
@@ -83,20 +104,11 @@ class QuorateScriptTest {
     }
 
     @Test
-    void helpWithAVerbShowsTheHelpOfThatVerb() throws Exception {
+    void helpWithAVerbGoesToTheJarOfThatVerb() throws Exception {
         assertEquals(new Outcome(0, "server\nhelp\nclient\nget\n"),
                 quorate("help", "client", "get"));
-        assertTrue(quorate("help", "peers", "ycsb").text().endsWith("\npeers\nycsb\n--help\n"));
-    }
-
-    @Test
-    void helpSaysWhichWordsItIgnores() throws Exception {
-        final String text = quorate("help", "compare", "--", "a").text();
-
-        assertTrue(text.startsWith("quorate: help ignores \"-- a\", which is not an action of"
-                + " \"quorate compare\"\n"), text);
-        assertTrue(text.endsWith("\ncompare\n--help\n"), text);
-        assertFalse(quorate("help", "peers", "ycsb").text().contains("ignores"));
+        assertTrue(quorate("help", "peers", "ycsb").text()
+                .endsWith("/quorate-peers.jar\nhelp\npeers\nycsb\n"));
     }
 
     @Test
@@ -151,6 +163,18 @@ class QuorateScriptTest {
     }
 
     @Test
+    void theBuildersClassIsKeptUntilItsSourceChanges() throws Exception {
+        age(write(home.resolve(COMPILED), "of an older source"));
+
+        final Outcome fromSource = quorate("list");
+        write(home.resolve(SOURCE), "is not read again");
+        age(home.resolve(SOURCE));
+
+        assertEquals(0, fromSource.exitCode(), fromSource.text());
+        assertEquals(fromSource, quorate("list"));
+    }
+
+    @Test
     void aRecordedRunIsNoReasonToBuildAgain() throws Exception {
         write(home.resolve("results/runs/a run/trials.csv"), "newer");
 
@@ -171,7 +195,6 @@ class QuorateScriptTest {
     void ofSeveralThatStartAtOnceOneBuilds() throws Exception {
         final Path jar = home.resolve("server/target/quorate-server.jar");
         Files.delete(jar);
-        command("flock", "exec " + which("flock") + " \"$@\"");
         command("mvn", "echo built; echo > '" + jar + "'");
         final Callable<Outcome> start = () -> quorate("node");
         final ExecutorService members = Executors.newFixedThreadPool(MEMBERS);
@@ -227,7 +250,7 @@ class QuorateScriptTest {
     @Test
     void bothLaunchersPassTheCallersVariablesOnUnchanged() throws Exception {
         anArchive();
-        command("java", "[ \"$1\" = -version ] && echo 'version \"17\"' ||"
+        fakeJava("[ \"$1\" = -version ] && echo 'version \"17\"' ||"
                 + " echo $name $version $home");
 
         for (final String launcher : List.of("a checkout/quorate", "archive/bin/quorate")) {
@@ -240,7 +263,7 @@ class QuorateScriptTest {
     @Test
     void aWrongOptionForTheJvmIsReportedByTheJvm() throws Exception {
         anArchive();
-        command("java", "[ -z \"${JDK_JAVA_OPTIONS:-}\" ] || { echo Invalid heap size; exit 1; }\n"
+        fakeJava("[ -z \"${JDK_JAVA_OPTIONS:-}\" ] || { echo Invalid heap size; exit 1; }\n"
                 + "echo 'openjdk version \"17.0.15\"'");
 
         for (final String launcher : List.of("a checkout/quorate", "archive/bin/quorate")) {
@@ -320,8 +343,14 @@ class QuorateScriptTest {
     }
 
     private void java(String version) throws IOException {
-        command("java", "[ \"$1\" = -version ] && echo 'openjdk version \"" + version + "\"'"
+        fakeJava("[ \"$1\" = -version ] && echo 'openjdk version \"" + version + "\"'"
                 + " || printf '%s\\n' \"$@\"");
+    }
+
+    private void fakeJava(String body) throws IOException {
+        command("java", "case \"$*\" in *' Build '* | */Build.java*) exec '"
+                + Path.of(System.getProperty("java.home"), "bin", "java") + "' \"$@\";; esac\n"
+                + body);
     }
 
     private void command(String name, String body) throws IOException {

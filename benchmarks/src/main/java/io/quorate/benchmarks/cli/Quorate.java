@@ -96,7 +96,8 @@ public final class Quorate {
 
     /** Runs the command and returns the exit code. */
     public int run(final String... typed) {
-        final String[] arguments = meant(typed);
+        final String[] arguments = typed.length > 1 && typed[0].equals("help")
+                ? askingForHelp(typed) : meant(typed);
         final String first = arguments.length == 0 ? "help" : arguments[0];
         if (first.equals("--version")) {
             out.println("quorate " + io.quorate.Quorate.version());
@@ -117,6 +118,26 @@ public final class Quorate {
         } catch (final Exception e) {
             return runner.report(e);
         }
+    }
+
+    /**
+     * Turns {@code help VERB ACTION} into {@code VERB ACTION --help}. It drops all other words,
+     * because after some of them {@code --help} would count as data, and the verb would run.
+     */
+    private String[] askingForHelp(final String... typed) {
+        final List<String> words = List.of(typed);
+        final CommandLine verb = commands(typed[1]::equals).getSubcommands().get(typed[1]);
+        final int end =
+                verb != null && typed.length > 2 && verb.getSubcommands().containsKey(typed[2])
+                        ? 3 : 2;
+        if (end < typed.length) {
+            err.println("quorate: help ignores \""
+                    + String.join(" ", words.subList(end, typed.length))
+                    + "\", which is not an action of \"quorate "
+                    + String.join(" ", words.subList(1, end)) + "\"");
+        }
+        return Stream.concat(words.subList(1, end).stream(), Stream.of("--help"))
+                .toArray(String[]::new);
     }
 
     /** Changes the command {@code tune} to {@code sweep} if an argument lists values to try. */

@@ -30,6 +30,18 @@ class QuorateTest {
     }
 
     @Test
+    void helpWithAVerbShowsItsHelpAndSaysWhichWordsItIgnores() {
+        assertEquals(0, run("help client get"));
+        assertTrue(out.toString().contains("quorate client FILE get"), out::toString);
+        assertEquals("", err.toString());
+
+        assertEquals(0, run("help compare -- a"));
+        assertTrue(out.toString().contains("quorate compare"), out::toString);
+        assertEquals("quorate: help ignores \"-- a\", which is not an action of"
+                + " \"quorate compare\"", err.toString().strip());
+    }
+
+    @Test
     void helpBeginsWithThePathThroughTheSuiteAndNamesEveryOtherVerbBehindIt() {
         assertEquals(0, run("help"));
 
