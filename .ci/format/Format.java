@@ -59,7 +59,8 @@ final class Format {
     private static List<Path> sources(Path root) throws IOException {
         try (Stream<Path> files = Files.walk(root)) {
             return files.filter(file -> file.toString().endsWith(".java"))
-                    .filter(file -> !root.relativize(file).toString().contains("target/"))
+                    .filter(file -> !root.relativize(file).toString().replace('\\', '/')
+                            .contains("target/"))
                     .sorted()
                     .toList();
         }

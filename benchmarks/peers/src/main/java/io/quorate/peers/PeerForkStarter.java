@@ -20,7 +20,6 @@ import io.quorate.results.run.InterruptedRun;
 import io.quorate.results.run.RunFolder;
 import io.quorate.results.run.RunPlan;
 import io.quorate.server.BadInputException;
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -81,9 +80,7 @@ record PeerForkStarter(Map<String, String> settings, List<String> ownFlags,
     @Override
     public List<Path> codeOf(final BenchmarkCase of) {
         final String peer = of.params().get("peer");
-        return PeerKind.builtIn(peer).map(kind -> Stream
-                .of(kind.variant().classPath("").split(File.pathSeparator, -1))
-                .filter(jars -> !jars.isEmpty()).map(Path::of).toList())
+        return PeerKind.builtIn(peer).map(kind -> kind.variant().code())
                 .orElseGet(() -> external.codeOf(peer));
     }
 

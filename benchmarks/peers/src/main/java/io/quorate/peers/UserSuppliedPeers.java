@@ -118,7 +118,7 @@ final class UserSuppliedPeers {
         return programs.stream().filter(each -> each.startsWith(peer + "=")).map(program -> {
             final List<Path> files = Stream
                     .of(program.substring(program.indexOf('=') + 1).split("\\s+", -1))
-                    .map(Path::of).filter(Files::isRegularFile).toList();
+                    .map(File::new).filter(File::isFile).map(File::toPath).toList();
             return files.stream().limit(!files.isEmpty() && files.get(0).getFileName().toString()
                     .matches("(env|java|node|perl|python|ruby|[a-z]*sh)[0-9.]*") ? 2 : 1).toList();
         }).findFirst().orElse(jars);

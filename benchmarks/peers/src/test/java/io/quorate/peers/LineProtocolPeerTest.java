@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The example program for users' own systems, as a user would start it. */
@@ -40,6 +42,7 @@ class LineProtocolPeerTest extends PeerContract {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
     void aProgramThatEndsAtOnceIsNotWaitedFor(@TempDir final Path directory) {
         final IllegalStateException failure = assertThrows(IllegalStateException.class,
                 () -> new LineProtocolPeer(List.of("false"),
@@ -63,6 +66,7 @@ class LineProtocolPeerTest extends PeerContract {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
     void aProgramThatRefusesToStartIsNotLeftRunning(@TempDir final Path directory)
             throws IOException {
         final Path pid = directory.resolve("pid");
@@ -75,6 +79,7 @@ class LineProtocolPeerTest extends PeerContract {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
     void aLineWithoutItsNumberIsNamed(@TempDir final Path directory) {
         final String message = assertThrows(IllegalStateException.class, () -> new LineProtocolPeer(
                 List.of("sh", "-c", "echo ok; echo leader x; exec sleep 600"),

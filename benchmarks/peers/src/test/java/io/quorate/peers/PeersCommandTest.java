@@ -25,6 +25,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -57,6 +59,7 @@ class PeersCommandTest extends PeersCommandLine {
     /** The first time the program of a user's system ends at once; the second time it works. */
     @Test
     @Tag("long")
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
     void aRunWithAnErrorGoesOnWhereItFailed() throws IOException {
         final Path program = home.resolve("mine.sh");
         Files.writeString(program, "#!/bin/sh\nexit 1\n");

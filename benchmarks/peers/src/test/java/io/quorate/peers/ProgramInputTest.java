@@ -9,9 +9,12 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 @Tag("ci")
 @Timeout(60)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
 class ProgramInputTest {
     @Test
     void aWriteToAProgramThatHasStoppedReadingFailsWithThatReason() throws IOException {

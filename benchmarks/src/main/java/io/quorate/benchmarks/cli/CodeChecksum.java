@@ -24,8 +24,8 @@ final class CodeChecksum {
 
     /**
      * Returns a checksum of this JVM's version, of the flags that every JVM takes from the
-     * environment, and of these files with the jars that their manifests name. As in a class
-     * path, a name of * stands for the jars of its folder. Folders of classes are skipped.
+     * environment, and of these files with the jars that their manifests name. A folder stands
+     * for the jars and flags in it, so a folder of classes adds nothing.
      */
     static String of(final List<Path> code) {
         long sum = Runtime.version().toString().hashCode() + flagsOfEnvironment().hashCode() * 31L;
@@ -34,8 +34,8 @@ final class CodeChecksum {
         while (!files.isEmpty()) {
             final Path file = files.remove().toAbsolutePath().normalize();
             try {
-                if (file.endsWith("*") && Files.isDirectory(file.getParent())) {
-                    try (Stream<Path> all = Files.list(file.getParent())) {
+                if (Files.isDirectory(file)) {
+                    try (Stream<Path> all = Files.list(file)) {
                         all.filter(each -> each.toString().matches(".*\\.(jar|flags)")).sorted()
                                 .forEach(files::add);
                     }
@@ -52,7 +52,7 @@ final class CodeChecksum {
 
     /** The files of the server that some benchmarks start from that checkout. */
     static Stream<Path> serverOf(final Path home) {
-        return Stream.of("bin/quorate", "lib/*")
+        return Stream.of("bin/quorate", "lib")
                 .map(home.resolve("server/target/quorate")::resolve);
     }
 

@@ -13,9 +13,9 @@ import io.quorate.server.BadInputException;
 import io.quorate.server.Durations;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
+import java.io.File;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -258,7 +258,7 @@ final class CompareCommand extends Verb {
                 .flatMap(Optional::stream).toList();
         if (found.size() < sides.size()) {
             sides.stream()
-                    .filter(side -> !ParameterPreset.isOne(side) && !Files.exists(Path.of(side)))
+                    .filter(side -> !ParameterPreset.isOne(side) && !new File(side).exists())
                     .findFirst().ifPresent(side -> ComparedBuild.refusalOfGit().ifPresent(said -> {
                         throw new BadInputException(side + " is not a preset or a file, and git"
                                 + " cannot tell whether it is a commit; git says: " + said);
@@ -268,9 +268,9 @@ final class CompareCommand extends Verb {
     }
 
     private static boolean isRun(final String word) {
-        final Path path = Path.of(word);
-        return Files.isDirectory(path) || word.endsWith(".json") && !word.contains("=")
-                || Files.isRegularFile(path) && !TomlFiles.isToml(word) && !MemberFile.isOne(word);
+        final File file = new File(word);                // Windows refuses jvm=-XX:... as a Path
+        return file.isDirectory() || word.endsWith(".json") && !word.contains("=")
+                || file.isFile() && !TomlFiles.isToml(word) && !MemberFile.isOne(word);
     }
 
     /** Checks the input, and builds what is compared. */

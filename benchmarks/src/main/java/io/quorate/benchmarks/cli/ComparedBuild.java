@@ -46,13 +46,15 @@ import org.openjdk.jmh.runner.format.OutputFormat;
 record ComparedBuild(String name, Path home, Path jar, Git git) implements ForkStarter {
     private static final int TOLD_LINES = 15;
     private static final String JAR = "benchmarks/target/benchmarks.jar";
+    private static final String MAVEN = File.separatorChar == '/' ? "mvn" : "mvn.cmd";
 
     /** Returns the build that a command-line argument names; empty if it names none. */
     static Optional<ComparedBuild> of(final String word) {
         final Path path = Path.of(word);
         if (word.endsWith(".jar") && Files.isRegularFile(path)) {
             final Path jar = path.toAbsolutePath().normalize();
-            final String name = jar.toString().replace("/" + JAR, "").replaceFirst(".*/", "");
+            final String name = jar.toString().replace(File.separatorChar, '/')
+                    .replace("/" + JAR, "").replaceFirst(".*/", "");
             return Optional.of(new ComparedBuild(named(name.replace(".jar", "")), null, jar,
                     Git.ofBuild(path)));
         }
@@ -101,7 +103,7 @@ record ComparedBuild(String name, Path home, Path jar, Git git) implements ForkS
             require("git", Path.of(System.getProperty("quorate.home", "")), List.of("git",
                     "worktree", "add", "--detach", home.toString(), git.sha()));
         }
-        require("the build", home, List.of("mvn", "-B", "-ntp", "-q", "-DskipTests", "-pl",
+        require("the build", home, List.of(MAVEN, "-B", "-ntp", "-q", "-DskipTests", "-pl",
                 "benchmarks", "-am", "package"));
     }
 

@@ -10,7 +10,7 @@ import io.quorate.node.ConfigException;
 import io.quorate.results.network.Network;
 import io.quorate.results.run.Spellings;
 import io.quorate.server.BadInputException;
-import java.nio.file.Files;
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -84,7 +84,7 @@ public record ParameterPreset(String name, SortedMap<String, List<String>> param
         if (SHIPPED.contains(word)) {
             return parse(word, TomlFiles.shipped("presets/" + word), "the preset " + word);
         }
-        final boolean isList = word.matches("[\\w.-]+=.*") && !Files.exists(Path.of(word));
+        final boolean isList = word.matches("[\\w.-]+=.*") && !new File(word).exists();
         if (isList && word.startsWith(JVM)) {
             return ofFlags(word);
         }

@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.deployed;
 
 import io.quorate.benchmarks.process.Host;
+import io.quorate.server.BadInputException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +17,10 @@ record ServerLauncher(Host host, List<String> command) {
      * @param archive {@code on} or {@code off}: whether its processes use that archive
      */
     static ServerLauncher prepared(final Host host, final String archive) {
+        if (host.find("sh").isEmpty()) {
+            throw new BadInputException("this benchmark measures the launcher bin/quorate, which"
+                    + " needs the program sh; run it on Linux or macOS");
+        }
         final Path server = host
                 .copyOf(Path.of(System.getProperty("quorate.home", ""), "server/target/quorate"));
         final ServerLauncher launcher = new ServerLauncher(host, List.of("env",

@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 
 /** Reads what Linux tells of another process in {@code /proc}; a file that is gone counts 0. */
 public final class ProcFiles {
+    public static final boolean IS_LINUX = System.getProperty("os.name").equals("Linux");
+
     private ProcFiles() {
     }
 

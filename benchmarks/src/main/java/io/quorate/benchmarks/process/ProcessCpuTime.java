@@ -28,8 +28,12 @@ public record ProcessCpuTime(long otherNs, long compilerNs) implements Serializa
         return RemoteProcessHandle.onHostOf(process, () -> of(pid));
     }
 
-    /** Reads the same of a process on this machine. */
+    /** Reads the same of a process on this machine. Only Linux tells the compiler's part. */
     public static ProcessCpuTime of(final long pid) {
+        if (!ProcFiles.IS_LINUX) {
+            return new ProcessCpuTime(ProcessHandle.of(pid).map(ProcessCpuTime::cpuNs).orElse(0L),
+                    0);
+        }
         return ProcFiles.threads(pid).stream().map(ProcessCpuTime::ofThread)
                 .reduce(NONE, ProcessCpuTime::plus);
     }
@@ -53,7 +57,7 @@ public record ProcessCpuTime(long otherNs, long compilerNs) implements Serializa
     private static long compilerNsOf(final long pid) {
         try {
             return of(pid).compilerNs();
-        } catch (final BadInputException notOnLinuxOrEnded) {
+        } catch (final BadInputException hasEnded) {
             return 0;
         }
     }

@@ -1,7 +1,6 @@
 package io.quorate.benchmarks.process;
 
 import java.io.File;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -16,7 +15,8 @@ public final class ProgramFinder {
         return Stream.concat(
                 Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator)),
                 Stream.of("/usr/sbin", "/sbin"))
-                .map(directory -> Path.of(directory, name)).filter(Files::isExecutable)
-                .findFirst();
+                .flatMap(directory -> Stream.of(name, name + ".exe")
+                        .map(file -> new File(directory.isEmpty() ? "." : directory, file)))
+                .filter(File::canExecute).map(File::toPath).findFirst();
     }
 }

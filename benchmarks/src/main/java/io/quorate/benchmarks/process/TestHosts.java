@@ -147,8 +147,9 @@ public final class TestHosts implements AutoCloseable {
         } catch (final IOException e) {
             final String why = "cannot create test hosts on this machine (" + e.getMessage() + ")";
             if (isAsked) {
-                throw new BadInputException(why + "; run as root, allow user namespaces, or use the"
-                        + " links 'loopback'", e);
+                throw new BadInputException(why + "; "
+                        + (ProcFiles.IS_LINUX ? "run as root, allow user namespaces, or " : "")
+                        + "use the links 'loopback'", e);
             }
             notes.accept(why + ", so this run uses " + Links.LOOPBACK.description());
             return Links.LOOPBACK;
@@ -229,6 +230,9 @@ public final class TestHosts implements AutoCloseable {
 
         /** Creates a namespace. Without the privilege for that, it creates a user namespace too. */
         static NetworkNamespace create() throws IOException {
+            if (!ProcFiles.IS_LINUX) {
+                throw new IOException("they need Linux");
+            }
             final String unshare = program("unshare", "util-linux");
             try {
                 return new NetworkNamespace(List.of(unshare, "--net"), false);
@@ -301,7 +305,7 @@ public final class TestHosts implements AutoCloseable {
         private static String program(final String name, final String inPackage)
                 throws IOException {
             return ProgramFinder.find(name).orElseThrow(() -> new IOException("the program " + name
-                    + " is missing; on Linux it is in the package " + inPackage)).toString();
+                    + " is missing; it is in the package " + inPackage)).toString();
         }
 
         @Override

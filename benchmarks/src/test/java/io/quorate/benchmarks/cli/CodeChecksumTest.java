@@ -43,6 +43,18 @@ class CodeChecksumTest {
     }
 
     @Test
+    void theJarsOfTheServerCount() throws IOException {
+        final List<Path> server = CodeChecksum.serverOf(folder).toList();
+        final Path lib = Files.createDirectories(folder.resolve("server/target/quorate/lib"));
+        final String without = CodeChecksum.of(server);
+
+        ofJar(1, 1);
+        Files.move(folder.resolve("1-1.jar"), lib.resolve("a.jar"));
+
+        assertNotEquals(without, CodeChecksum.of(server));
+    }
+
+    @Test
     void aChangedClassCountsAndAnotherBuildOfTheSameClassesDoesNot() throws IOException {
         final String first = ofJar(1, 1);
 

@@ -10,10 +10,13 @@ import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("ci")
 @Timeout(60)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
 class ForkProcessesTest {
     private static Process forkOf(final Path run) throws IOException {
         final Process fork = new ProcessBuilder("sh", "-c", "echo; read line",

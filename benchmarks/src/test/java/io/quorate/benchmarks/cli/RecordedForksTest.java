@@ -29,6 +29,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -190,6 +192,7 @@ class RecordedForksTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
     void anInterruptedRunGoesOnAfterItsLastWholeFork() throws IOException {
         final Path once = home.resolve("once");
         // A JVM that fails the first time that it is the second fork.
@@ -246,6 +249,7 @@ class RecordedForksTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
     void aBrokenSafetyCheckIsNotMadeGoodByResuming() throws IOException {
         final String java = failingOnce(new SafetyViolation("two leaders").toString());
         assertEquals(ExitCode.FAILED, run("-f", "1", "-jvm", java));
@@ -256,6 +260,7 @@ class RecordedForksTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
     void aRunWhoseFileOfSettingsHasChangedIsNotResumed() throws IOException {
         final Path file = Files.writeString(home.resolve("f.toml"), "bytes = 256");
         final String typed =

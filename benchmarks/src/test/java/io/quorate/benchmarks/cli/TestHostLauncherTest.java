@@ -24,6 +24,8 @@ import java.util.jar.Manifest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -96,6 +98,7 @@ class TestHostLauncherTest {
 
     @Test
     @Tag("ci")
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux, for test hosts")
     void hostsThatWereAskedForAndCannotBeMadeAreRefusedWithTheReason() throws Exception {
         assertEquals(2, quorate("gate --deployed --links hosts", "echo not permitted; exit 1"));
         assertTrue(output.startsWith("quorate: cannot create test hosts on this machine"
@@ -116,6 +119,7 @@ class TestHostLauncherTest {
 
     @Test
     @Tag("long")
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux, for test hosts")
     void withoutNamespacesARunUsesLoopbackAndSaysWhy() throws Exception {
         assertEquals(0, quorate(SHORT_RUN, "echo not permitted; exit 1"), output);
         assertTrue(output.contains("(not permitted), so this run uses loopback"), output);
@@ -135,6 +139,7 @@ class TestHostLauncherTest {
 
     @Test
     @Tag("long")
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux, for /proc")
     void aDeployedBenchmarkWaitsForItsMembersAndNamesOneThatEndsWhileItStarts() throws Exception {
         final Process suite = start(SHORT_RUN + " -p links=loopback", "");
         SshTestHosts.await(() -> !suite.isAlive() || suite.descendants()

@@ -10,10 +10,13 @@ import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("ci")
 @Timeout(120)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
 class ChildProcessTest {
     @TempDir
     private Path directory;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.condition.OS;
 /** A process that only sleeps, as the host says that it stands still or does not. */
 @Tag("ci")
 @Timeout(120)
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux, for /proc")
 class ProcessThrottleTest {
     private static final long STILL_NS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long DEADLINE_NS = TimeUnit.SECONDS.toNanos(60);

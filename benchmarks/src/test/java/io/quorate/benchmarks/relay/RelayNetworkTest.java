@@ -24,9 +24,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** A busy machine only makes things later, so these tests ask for no upper bound of a time. */
 @Timeout(120)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux, for all of 127.0.0.0/8")
 class RelayNetworkTest {
     private static final InetAddress HOME = InetAddress.getLoopbackAddress();
     private static final long ONE_WAY_NS = TimeUnit.MILLISECONDS.toNanos(20);

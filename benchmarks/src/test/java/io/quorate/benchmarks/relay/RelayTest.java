@@ -25,9 +25,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /** What comes through a relay, by datagram and by TCP, and what does not. */
 @Timeout(120)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux, for all of 127.0.0.0/8")
 class RelayTest {
     private static final int DEADLINE_MS = 20_000;
     private static final int SILENCE_MS = 300;

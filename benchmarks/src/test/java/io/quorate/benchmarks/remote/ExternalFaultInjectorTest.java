@@ -19,14 +19,14 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Programs of a shell that write down what they are told, and what becomes of their answers. */
 @Tag("ci")
 @Timeout(120)
-@EnabledOnOs({OS.LINUX, OS.MAC})
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
 class ExternalFaultInjectorTest {
     private static final FaultStrength WEIGHT = new FaultStrength(90_000_000, 0.98);
 

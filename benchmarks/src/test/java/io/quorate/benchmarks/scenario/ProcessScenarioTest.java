@@ -18,12 +18,15 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The same scenarios with processes, killed and stopped by their ids, and cut off by a relay. */
 @Tag("ci")
 @Timeout(400)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux, for signals and relays")
 class ProcessScenarioTest {
     private static final String SHORT = "1s..2s";
     private static final String LONG = "6s..7s";     // no stall of this machine outlasts it

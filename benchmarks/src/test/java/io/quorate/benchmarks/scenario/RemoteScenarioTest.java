@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,7 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Tag("ci")
 @Timeout(180)
-@EnabledOnOs({OS.LINUX, OS.MAC})
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
 class RemoteScenarioTest {
     private static final String HEAD = """
             version = 1

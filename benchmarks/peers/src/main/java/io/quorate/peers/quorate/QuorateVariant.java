@@ -87,6 +87,11 @@ public enum QuorateVariant {
                 : releasedJars() + File.separator + "*" + File.pathSeparator + suite;
     }
 
+    /** The folders of jars that it runs in addition to the suite. */
+    public List<Path> code() {
+        return this == RELEASED ? List.of(releasedJars()) : List.of();
+    }
+
     /** Why the variant cannot be measured; empty if it can. */
     public String hindrance() {
         if (this == XFS) {
