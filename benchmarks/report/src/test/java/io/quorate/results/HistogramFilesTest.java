@@ -17,6 +17,8 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.HistogramLogProcessor;
 import org.HdrHistogram.HistogramLogReader;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class HistogramFilesTest {
@@ -68,6 +70,7 @@ class HistogramFilesTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the tool leaves the log open")
     void histogramsOwnToolsOpenTheLogOfARun() throws Exception {
         final Path first = directory.resolve("first.hlog");
         final Path second = directory.resolve("second.hlog");

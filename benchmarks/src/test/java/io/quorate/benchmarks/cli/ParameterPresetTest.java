@@ -73,7 +73,7 @@ class ParameterPresetTest {
         "raft-fats         | did you mean raft-fast?",
         "hartbeatMs=10     | there is no key hartbeatMs; did you mean heartbeatMs?",
         "heartbeatMs=      | 'heartbeatMs=' in heartbeatMs= is not key=value",
-        "no/such/file.toml | cannot read the configuration no/such/file.toml",
+        "no-such-file.toml | cannot read the configuration no-such-file.toml",
     })
     void whatIsNotUnderstoodIsNamedWithTheNearestKnownWord(final String word, final String why) {
         final String said =

@@ -61,6 +61,6 @@ class ProgressLineTest {
     }
 
     private String text() {
-        return shown.toString(StandardCharsets.UTF_8);
+        return shown.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n");
     }
 }

@@ -54,7 +54,7 @@ class SimCommandTest {
 
         assertEquals(exitCode, command.judgeCoverage(List.of(Fault.PARTITION, Fault.PRIORITIES)));
 
-        assertTrue(out.toString().contains(verdict + "\n"), out::toString);
+        assertTrue(out.toString().contains(verdict + System.lineSeparator()), out::toString);
     }
 
     private static List<String> run(final String typed) {

@@ -23,6 +23,7 @@ import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -40,7 +41,7 @@ class TuneCommandTest {
         final String[] all = Stream.concat(Stream.of("tune", "--pauses", folder.toString(),
                 "--elections", "30"), Stream.of(more)).toArray(String[]::new);
         assertEquals(exitCode, new Quorate(out, out).run(all), text.toString());
-        return text.toString();
+        return text.toString().replace(System.lineSeparator(), "\n");
     }
 
     private void sampled(final int minutes, final int pauseMs) {
@@ -139,8 +140,9 @@ class TuneCommandTest {
                 tune(ExitCode.OK, "--busy", "--sample", "1s", "--nodes", "5", "--needless", "2");
 
         assertTrue(answer.contains("\nThe longest sampled pause was 4.014 ms.\n"), answer);
-        assertTrue(answer.contains("./quorate tune --sample 1h --background --pauses=" + folder
-                + " --elections=30 --busy --nodes=5 --needless=2\n"), answer);
+        final String quote = OS.WINDOWS.isCurrentOs() ? "'" : "";        // around backslashes
+        assertTrue(answer.contains("./quorate tune --sample 1h --background " + quote + "--pauses="
+                + folder + quote + " --elections=30 --busy --nodes=5 --needless=2\n"), answer);
     }
 
     @Test

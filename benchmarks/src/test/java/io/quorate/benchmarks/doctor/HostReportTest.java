@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -67,6 +69,7 @@ class HostReportTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux, for perf events")
     void whatIsScarceIsAdvisedOnAndWhatIsUnknownIsNot() {
         final List<Finding> findings = new HostSettingsChecker(Map.of(
                 "cpu", Map.of("available_to_jvm", "2", "governor", "powersave"),
