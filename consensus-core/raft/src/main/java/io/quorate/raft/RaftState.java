@@ -173,10 +173,11 @@ final class RaftState {
     /**
      * Whether this member may lack entries that it had acknowledged, as an operator has accepted a
      * loss. That ends with the first entry of a later leader, whose log either has all committed
-     * entries or begins a new history; see {@link VotesAfterLoss}.
+     * entries or begins a new history; see {@link VotesAfterLoss}. A {@link Repair} may cut that
+     * entry off again, but then votes only for complete logs.
      */
     boolean mayLackEntries() {
-        return LastResort.lastTermForVotes(log) < lossTerm;
+        return LastResort.lastTermForVotes(log) < lossTerm && !repair.isUnderWay();
     }
 
     /** Returns the index of the last entry on this member's disk, as of {@link #pollDurable}. */

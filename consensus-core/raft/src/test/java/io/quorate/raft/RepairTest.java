@@ -105,6 +105,23 @@ class RepairTest {
     }
 
     @Test
+    void aLossThatWasAcceptedEarlierBeginsNoSecondHistory() {
+        found(2);
+        cluster.member(2).votes.acceptLoss();
+        cluster.member(2).restart();
+        cluster.run(20 * TIMEOUT_MAX);
+        final long history = cluster.member(1).raft().membership().historyIndex();
+        cluster.isolate(2);
+        cluster.run(3 * TIMEOUT_MAX);
+        final TestMember damaged = cut(2);
+        cluster.heal();
+
+        cluster.runUntil("the repair", () -> !damaged.votes.isRepairing);
+
+        assertEquals(history, cluster.member(1).raft().membership().historyIndex());
+    }
+
+    @Test
     void onlyALeaderOfTheSameHistoryThatNamesTheStorageOffersARepair() {
         found(3);
         final long identity = cluster.member(2).votes.identity();

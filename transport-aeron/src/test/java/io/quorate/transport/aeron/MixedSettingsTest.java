@@ -98,7 +98,7 @@ class MixedSettingsTest {
     /** What a member does for itself, or what the log says once there is one. */
     private static final Set<String> CONCERN_NO_OTHER = Set.of("member.id", "member.N",
             "priority.N", "directory", "bootstrap", "join", "threading", "idle", "hold-entries",
-            "metrics.address", "seed", "transport.listen", "transport.tcp.listen",
+            "metrics.address", "seed", "repair", "transport.listen", "transport.tcp.listen",
             "transport.tcp.max-clients", "transport.tcp.connect", "transport.client");
     /** It needs the module transport-tcp, so {@code TcpClientsTest} lets it differ. */
     private static final String TCP_OFFSET = "transport.tcp.port-offset";
