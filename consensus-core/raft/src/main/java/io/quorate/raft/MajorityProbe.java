@@ -111,9 +111,11 @@ final class MajorityProbe {
         return sent;
     }
 
+    /** Until it has caught up, its log may name voters that must not learn this term. */
     private boolean isPreferredToLeader() {
         final Configuration members = state.configuration();
-        return state.membership.isVoter() && ElectionPriority.priority(members, state.id)
-                > ElectionPriority.priority(members, state.leaderId());
+        return state.hasCommittedInTerm() && state.membership.isVoter()
+                && ElectionPriority.priority(members, state.id)
+                        > ElectionPriority.priority(members, state.leaderId());
     }
 }
