@@ -1,9 +1,9 @@
 package io.quorate.raft;
 
-import io.quorate.wire.RequestVote;
 import io.quorate.Internal;
 import io.quorate.wire.Message;
 import io.quorate.wire.MessageType;
+import io.quorate.wire.RequestVote;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,8 +1,8 @@
 package io.quorate.raft;
 
-import io.quorate.wire.Message;
 import io.quorate.Internal;
 import io.quorate.port.VoteStore;
+import io.quorate.wire.Message;
 import io.quorate.wire.RequestVote;
 
 /**

@@ -1,10 +1,10 @@
 package io.quorate.backup;
 
-import io.quorate.node.Roles;
 import io.quorate.FileErrorMessages;
 import io.quorate.Uninterrupted;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.NodeConfig;
+import io.quorate.node.Roles;
 import io.quorate.port.StorageException;
 import io.quorate.session.TokenFloor;
 import io.quorate.shard.ShardedClient;

@@ -1,7 +1,5 @@
 package io.quorate.sim.recovery;
 
-import io.quorate.sim.cluster.DamagedStart;
-import io.quorate.raft.Repair;
 import io.quorate.node.Answer;
 import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
@@ -14,8 +12,10 @@ import io.quorate.raft.BackupRestoreBootstrap;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.LastResort;
 import io.quorate.raft.MemberRole;
+import io.quorate.raft.Repair;
 import io.quorate.sim.Fault;
 import io.quorate.sim.checks.InvariantChecker;
+import io.quorate.sim.cluster.DamagedStart;
 import io.quorate.sim.cluster.SimulatedClientGroup;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
