@@ -1,5 +1,6 @@
 package io.quorate.linux;
 
+import io.quorate.OperatingSystem;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Array;
@@ -28,7 +29,7 @@ interface NativeLinker {
 
     /** Throws {@link UnsupportedOperationException} if host or JVM lack what is needed. */
     static NativeLinker ofThisJvm() throws ReflectiveOperationException {
-        require(System.getProperty("os.name").equals("Linux")
+        require(OperatingSystem.LINUX.isCurrent()
                 && "64".equals(System.getProperty("sun.arch.data.model")), "it needs 64-bit Linux");
         final int jdk = Runtime.version().feature();
         require(jdk == INCUBATOR_JDK || jdk >= FOREIGN_JDK_MIN, "it needs JDK 17, or 21 or newer");

@@ -1,6 +1,5 @@
 package io.quorate.storage.chronicle;
 
-import io.quorate.FileErrorMessages;
 import io.quorate.port.Durability;
 import io.quorate.port.StorageFactory;
 import io.quorate.storage.DiskReserve;
@@ -39,8 +38,7 @@ final class ChronicleSegments implements Segments {
         final List<SealedSegment> sealed = new ArrayList<>();
         try {
             for (final QueueDirectory directory : QueueDirectory.in(log)) {
-                FileErrorMessages.on(directory.file(),
-                        () -> sealed.add(new RecoveredQueue(directory)));
+                sealed.add(new RecoveredQueue(directory));
             }
             return sealed;
         } catch (final IOException e) {

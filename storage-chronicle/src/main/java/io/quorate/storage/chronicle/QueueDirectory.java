@@ -8,7 +8,6 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import io.quorate.port.Durability;
 import io.quorate.storage.Disk;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -95,30 +94,8 @@ record QueueDirectory(Path path, int number) {
     }
 
     /** Renames the directory so that it no longer counts as a segment. */
-    void setAside() throws IOException {
-        Files.move(path, aside(), ATOMIC_MOVE);
+    void moveTo(final Path aside) throws IOException {
+        Files.move(path, aside, ATOMIC_MOVE);
         Disk.forceDirectory(path.getParent());
-    }
-
-    /** Saves bytes to a file beside the directory. */
-    void keep(final ByteBuffer bytes) throws IOException {
-        try (FileChannel channel = FileChannel.open(aside(), CREATE_NEW, WRITE)) {
-            Disk.write(channel, bytes);
-            channel.force(true);
-        }
-        Disk.forceDirectory(path.getParent());
-    }
-
-    private Path aside() {
-        int attempt = 1;
-        Path aside = aside(attempt);
-        while (Files.exists(aside)) {
-            aside = aside(++attempt);
-        }
-        return aside;
-    }
-
-    private Path aside(final int attempt) {
-        return path.resolveSibling(path.getFileName() + ".torn-" + attempt);
     }
 }

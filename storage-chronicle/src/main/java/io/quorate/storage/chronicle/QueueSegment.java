@@ -1,5 +1,6 @@
 package io.quorate.storage.chronicle;
 
+import io.quorate.DurableFiles;
 import io.quorate.FileErrorMessages;
 import io.quorate.port.Durability;
 import io.quorate.storage.DiskReserve;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import net.openhft.chronicle.bytes.Bytes;
 import net.openhft.chronicle.bytes.BytesStore;
 import net.openhft.chronicle.bytes.SyncMode;
+import net.openhft.chronicle.core.io.BackgroundResourceReleaser;
 import net.openhft.chronicle.queue.ExcerptAppender;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
@@ -73,10 +75,11 @@ final class QueueSegment implements OpenSegment {
         appender.singleThreadedCheckDisabled(true);        // created here, used by the log's thread
         memory = writeFirstDocument(fileBytes);
         channel = directory.open();
-        channel.truncate(fileBytes);                       // the sparse end is never used
+        if (DurableFiles.canShrinkMappedFiles()) {
+            channel.truncate(fileBytes);                   // Chronicle adds an end that is unused
+        }
         if (durability == Durability.FSYNC) {
-            channel.force(true);
-            directory.force();
+            forceWhole();
         }
     }
 
@@ -172,12 +175,12 @@ final class QueueSegment implements OpenSegment {
 
     @Override
     public void force() throws IOException {
-        channel.force(false);
+        DurableFiles.force(channel, memory, false);
     }
 
     @Override
     public void forceWhole() throws IOException {
-        channel.force(true);
+        DurableFiles.force(channel, memory, true);
         directory.force();
     }
 
@@ -192,5 +195,6 @@ final class QueueSegment implements OpenSegment {
         batch.wrap(0, 0);
         memory.wrap(0, 0);                   // a late read throws instead of crashing
         CloseHelper.closeAll(appender, queue, channel);
+        BackgroundResourceReleaser.releasePendingResources();    // or the files are still mapped
     }
 }

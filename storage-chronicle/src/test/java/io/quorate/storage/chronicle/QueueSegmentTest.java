@@ -27,6 +27,8 @@ import net.openhft.chronicle.wire.DocumentContext;
 import org.agrona.BitUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class QueueSegmentTest {
@@ -65,6 +67,30 @@ class QueueSegmentTest {
             assertTrue(sealed.hasTraces(end));
         }
         open.close();
+    }
+
+    @Test
+    void aTrimmedFileIsMappedAnewAndKeepsItsBatches() throws IOException {
+        writeSegment(1, 1, 8);
+        try (SealedSegment sealed = seal()) {
+            final UnsafeBuffer memory = sealed.memory();
+            final int at = sealed.published(0);
+            final int end = at + memory.getInt(at + Batch.LENGTH);
+
+            sealed.trim(end);
+
+            assertEquals(end, memory.capacity());
+            assertEquals(1, memory.getLong(at + Batch.HEADER_LENGTH));
+        }
+    }
+
+    @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux's list of mappings")
+    void aClosedSegmentIsNoLongerMapped() throws IOException {
+        for (int number = 1; number <= 10; number++) {
+            writeSegment(number, 1, 8);
+            assertFalse(Files.readString(Path.of("/proc/self/maps")).contains(log.toString()));
+        }
     }
 
     @Test

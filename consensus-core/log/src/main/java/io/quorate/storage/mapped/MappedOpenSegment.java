@@ -1,18 +1,45 @@
 package io.quorate.storage.mapped;
 
+import io.quorate.DurableFiles;
+import io.quorate.storage.Disk;
 import io.quorate.storage.segment.OpenSegment;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /** A mapped file that the log writes batches to, one behind the other. */
-abstract class MappedOpenSegment extends MappedSegment implements OpenSegment {
+abstract class MappedOpenSegment implements OpenSegment {
     private final MappedSegmentDirectory segments;
+    private final int number;
+    private final Path file;
+    private final MappedFile content;
+    private final UnsafeBuffer memory;
     private int next;
+    private boolean isClosed;
 
     MappedOpenSegment(final MappedSegmentDirectory segments, final int number, final Path file,
             final MappedFile content) {
-        super(number, file, content);
         this.segments = segments;
+        this.number = number;
+        this.file = file;
+        this.content = content;
+        this.memory = new UnsafeBuffer(content.mapping());
+    }
+
+    @Override
+    public final int number() {
+        return number;
+    }
+
+    @Override
+    public final Path file() {
+        return file;
+    }
+
+    @Override
+    public final UnsafeBuffer memory() {
+        return memory;
     }
 
     /** The position of the next batch to be published. */
@@ -22,7 +49,7 @@ abstract class MappedOpenSegment extends MappedSegment implements OpenSegment {
 
     @Override
     public final int room() {
-        return memory().capacity() - next;
+        return memory.capacity() - next;
     }
 
     @Override
@@ -30,11 +57,55 @@ abstract class MappedOpenSegment extends MappedSegment implements OpenSegment {
         next += length;
     }
 
+    @Override
+    public final void force() throws IOException {
+        force(false);
+    }
+
+    @Override
+    public final void forceWhole() throws IOException {
+        force(true);
+        Disk.forceDirectory(file.getParent());
+    }
+
+    private void force(final boolean withMetadata) throws IOException {
+        if (isStoredTo()) {
+            DurableFiles.force(content.channel(), memory, withMetadata);
+        } else {
+            content.channel().force(withMetadata);
+        }
+    }
+
     /** Deletes the segment, but keeps its file for a later segment unless enough files are kept. */
     @Override
     public void delete() throws IOException {
         if (!segments.keepForReuse(this)) {
-            super.delete();
+            close();
+            Files.delete(file);
+            Disk.forceDirectory(file.getParent());
         }
+    }
+
+    @Override
+    public void close() {
+        if (!isClosed) {
+            invalidateBuffers();
+            content.close();
+        }
+    }
+
+    /**
+     * Unwraps the buffers, so that a late read throws instead of reading memory that is unmapped or
+     * used for something else.
+     */
+    void invalidateBuffers() {
+        isClosed = true;
+        memory.wrap(0, 0);
+    }
+
+    /** Closes the segment, but leaves its file and mapping open and hands them to the caller. */
+    final MappedFile detachFile() {
+        invalidateBuffers();
+        return content;
     }
 }

@@ -1,23 +1,19 @@
 package io.quorate.storage.mapped;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
-import static java.nio.file.StandardOpenOption.CREATE_NEW;
-import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.quorate.storage.Disk;
 import io.quorate.storage.segment.Batch;
-import io.quorate.storage.segment.SealedSegment;
+import io.quorate.storage.segment.SealedFile;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** A mapped file that an earlier run of the process wrote. It may have been shortened since. */
-final class MappedRecoveredSegment extends MappedSegment implements SealedSegment {
-    MappedRecoveredSegment(final int number, final Path file, final MappedFile content) {
-        super(number, file, content);
+final class MappedRecoveredSegment extends SealedFile {
+    MappedRecoveredSegment(final int number, final Path file) throws IOException {
+        super(number, file);
     }
 
     @Override
@@ -34,70 +30,20 @@ final class MappedRecoveredSegment extends MappedSegment implements SealedSegmen
 
     @Override
     public void setAside(final int from, final int to) throws IOException {
-        final Path aside = asideFile();
         if (from > 0) {
-            keepTail(from, to, aside);
-            trim(from);
+            moveTail(from, to, asideOf(file()));
         } else {
-            close();
             trim(to);
-            Files.move(file(), aside, ATOMIC_MOVE);
+            close();
+            Files.move(file(), asideOf(file()), ATOMIC_MOVE);
             Disk.forceDirectory(file().getParent());
         }
     }
 
     @Override
-    public void requireReadable(final int from, final int to) throws IOException {
-        Disk.requireReadable(channel(), from, to);
-    }
-
-    @Override
-    public void rewrite(final int from, final int to) throws IOException {
-        Disk.rewrite(file(), from, to);
-    }
-
-    @Override
-    public void replace(final ByteBuffer content) throws IOException {
-        Disk.replace(file(), content);
-    }
-
-    /** Syncs the file and its directory, as the run that created them may not have. */
-    @Override
-    public void force() throws IOException {
-        super.force();
+    public void delete() throws IOException {
+        close();
+        Files.delete(file());
         Disk.forceDirectory(file().getParent());
-    }
-
-    private void keepTail(final int from, final int to, final Path aside) throws IOException {
-        int end = to;
-        while (end > from && memory().getByte(end - 1) == 0) {
-            end--;
-        }
-        final ByteBuffer tail = memory().byteBuffer().duplicate().limit(end).position(from);
-        try (FileChannel kept = FileChannel.open(aside, CREATE_NEW, WRITE)) {
-            Disk.write(kept, tail);
-            kept.force(true);
-        }
-        Disk.forceDirectory(aside.getParent());
-    }
-
-    private Path asideFile() {
-        int attempt = 1;
-        while (Files.exists(asideFile(attempt))) {
-            attempt++;
-        }
-        return asideFile(attempt);
-    }
-
-    private Path asideFile(final int attempt) {
-        return file().resolveSibling(file().getFileName() + ".torn-" + attempt);
-    }
-
-    @Override
-    public void trim(final int from) throws IOException {
-        try (FileChannel channel = FileChannel.open(file(), WRITE)) {
-            channel.truncate(from);
-            channel.force(true);
-        }
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.storage.mapped;
 
-import static java.nio.channels.FileChannel.MapMode.READ_ONLY;
 import static java.nio.channels.FileChannel.MapMode.READ_WRITE;
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 import static java.nio.file.StandardOpenOption.CREATE;
@@ -17,6 +16,7 @@ import io.quorate.storage.segment.OpenSegment;
 import io.quorate.storage.segment.SealedSegment;
 import io.quorate.storage.segment.Segments;
 import java.io.IOException;
+import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +26,7 @@ import java.util.Locale;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
 
 /**
@@ -73,7 +74,7 @@ final class MappedSegmentDirectory implements Segments {
         final List<SealedSegment> sealed = new ArrayList<>();
         try {
             for (final Path file : files()) {
-                sealed.add(openRecovered(file));
+                sealed.add(new MappedRecoveredSegment(number(file), file));
             }
             return sealed;
         } catch (final IOException e) {
@@ -97,17 +98,6 @@ final class MappedSegmentDirectory implements Segments {
 
     private static int number(final Path file) {
         return Integer.parseInt(name(file).replace(".log", ""));
-    }
-
-    private static SealedSegment openRecovered(final Path file) throws IOException {
-        final FileChannel channel = FileChannel.open(file, READ);
-        try {
-            return new MappedRecoveredSegment(number(file), file,
-                    new MappedFile(channel, channel.map(READ_ONLY, 0, channel.size())));
-        } catch (final IOException e) {
-            CloseHelper.quietClose(channel);
-            throw FileErrorMessages.naming(file, e);
-        }
     }
 
     @Override
@@ -151,17 +141,18 @@ final class MappedSegmentDirectory implements Segments {
         spares.deleteAll();                      // the new file may need their room
         final FileChannel channel =
                 FileChannel.open(unfinished(number), CREATE, TRUNCATE_EXISTING, READ, WRITE);
-        final MappedFile content;
+        MappedByteBuffer mapping = null;
         try {
             Disk.fill(channel, bytes, durability);
-            content = new MappedFile(channel, channel.map(READ_WRITE, 0, bytes));
+            mapping = channel.map(READ_WRITE, 0, bytes);
             Files.move(unfinished(number), fileOf(number), ATOMIC_MOVE);
         } catch (final IOException e) {
             CloseHelper.quietClose(channel);
+            BufferUtil.free(mapping);
             Files.deleteIfExists(unfinished(number));    // on a full disk the log needs the room
             throw FileErrorMessages.naming(unfinished(number), e);
         }
-        return open(number, content);
+        return open(number, new MappedFile(channel, mapping));
     }
 
     /** Opens a file that was just renamed as the segment {@code number}. */

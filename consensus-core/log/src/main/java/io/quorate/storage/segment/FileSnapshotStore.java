@@ -121,7 +121,7 @@ final class FileSnapshotStore implements SnapshotStore {
             final SnapshotFile older = newest;
             newest = made;
             if (older != null) {
-                // At the same entry the rename has removed the older file, and the name is taken.
+                // At the same entry the older file is gone already, and its name is taken.
                 older.supersede(older.file().equals(made.file()) ? SnapshotFile::close
                         : this::scheduleDelete);
             }

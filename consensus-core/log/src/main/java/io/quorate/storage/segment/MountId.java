@@ -1,5 +1,6 @@
 package io.quorate.storage.segment;
 
+import io.quorate.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,9 @@ final class MountId {
 
     /** Returns the id of the mount that holds {@code path}, which need not exist. */
     static long of(final Path path) {
+        if (!OperatingSystem.LINUX.isCurrent()) {
+            return UNKNOWN;
+        }
         Path existing = path.toAbsolutePath();
         while (existing.getParent() != null && !Files.exists(existing)) {
             existing = existing.getParent();

@@ -86,7 +86,7 @@ public interface SealedSegment extends Segment {
 
     /**
      * Replaces the segment's file, atomically and durably, to get rid of damage that a snapshot
-     * covers. This object is only closed afterwards. By default the damage stays, and each start
+     * covers. This object must not be read afterwards. By default the damage stays, and each start
      * skips it.
      */
     default void replace(final ByteBuffer content) throws IOException {

@@ -15,8 +15,8 @@ final class SegmentRewriter {
     }
 
     /**
-     * Keeps the batches from {@code start} to the position {@code end}. The segment's memory goes
-     * on showing the old file.
+     * Keeps the batches from {@code start} to the position {@code end}. The segment may be closed
+     * afterwards.
      */
     static void keepOnly(final SealedSegment segment, final LogResumption start, final int end)
             throws IOException {

@@ -34,6 +34,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * covered.
  * <pre>
  *  snapshots/00000000000000004711-7.snapshot           of entry 4711, of term 7
+ *  snapshots/00000000000000004711-07.snapshot          being replaced by the one above
  *  snapshots/unfinished.new                            being written
  *  snapshots/00000000000000005813-8.snapshot.damaged   set aside
  * </pre>
@@ -222,13 +223,26 @@ final class SnapshotDirectory {
         return new FileSnapshotStore(this, durability);
     }
 
-    /** Renames the finished file to its final name, which makes it a valid snapshot. */
+    /**
+     * Renames the finished file to its final name, which makes it a valid snapshot. A snapshot of
+     * the same entry may be open, so it is not replaced. It first gets a name with a zero before
+     * the term, which is valid too and counts as older. So one of the two is valid at any time.
+     */
     SnapshotFile adopt(final long lastIndex, final long lastTerm, final long digest)
             throws IOException {
-        final Path file =
-                path.resolve(String.format(Locale.ROOT, "%020d-%d.snapshot", lastIndex, lastTerm));
+        final Path file = fileOf(lastIndex, "", lastTerm);
+        final Path replaced = fileOf(lastIndex, "0", lastTerm);
+        if (Files.exists(file)) {
+            Files.move(file, replaced, ATOMIC_MOVE);
+        }
         Files.move(unfinished(), file, ATOMIC_MOVE);
         Disk.forceDirectory(path);
+        DurableFiles.unlink(replaced);
         return new SnapshotFile(file, lastIndex, lastTerm, digest);
+    }
+
+    private Path fileOf(final long lastIndex, final String zero, final long lastTerm) {
+        return path.resolve(
+                String.format(Locale.ROOT, "%020d-%s%d.snapshot", lastIndex, zero, lastTerm));
     }
 }

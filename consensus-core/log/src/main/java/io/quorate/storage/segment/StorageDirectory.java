@@ -1,6 +1,7 @@
 package io.quorate.storage.segment;
 
 import io.quorate.DirectoryLock;
+import io.quorate.DurableFiles;
 import io.quorate.port.StorageException;
 import io.quorate.storage.Disk;
 import java.io.IOException;
@@ -119,7 +120,8 @@ final class StorageDirectory implements AutoCloseable {
     private static Set<String> names(final Path directory) throws IOException {
         final Set<String> names = new TreeSet<>();
         try (Stream<Path> files = Files.list(directory)) {
-            files.forEach(file -> names.add(file.getFileName().toString()));
+            files.filter(file -> !DurableFiles.isScratch(file))
+                    .forEach(file -> names.add(file.getFileName().toString()));
         }
         return names;
     }
@@ -168,15 +170,14 @@ final class StorageDirectory implements AutoCloseable {
 
     /**
      * Syncs the directories above, as far as the file system goes. Any of them may be new, no
-     * matter who has created it. One that this user may not read is left to the file system's
-     * journal.
+     * matter who has created it. One that cannot be synced is left to the file system's journal.
      */
     private void forceAncestors() throws IOException {
         final Path real = path.toRealPath();
         final long device = MountId.deviceOf(real);
         for (Path above = real.getParent(); above != null && MountId.deviceOf(above) == device;
                 above = above.getParent()) {
-            if (Files.isReadable(above)) {
+            if (DurableFiles.canForceAncestor(above)) {
                 Disk.forceDirectory(above);
             }
         }

@@ -94,6 +94,20 @@ class FileSnapshotStoreTest {
     }
 
     @Test
+    void aCrashWhileASnapshotIsReplacedLeavesTheOldOneOrTheNewOne() throws IOException {
+        begin(true);
+        final String replaced = TEN.replace("-3", "-03");
+        Files.move(snapshots().resolve(TEN), snapshots().resolve(replaced));
+        try (Storage storage = open()) {
+            assertEquals(3, storage.snapshots().newest().lastTerm());
+        }
+
+        Files.write(snapshots().resolve(TEN), SnapshotBytes.of(10, 3, 3_000));
+        open().close();
+        assertEquals(List.of(TEN), names());
+    }
+
+    @Test
     void theOldSnapshotIsDeletedOnlyAfterTheNewOneIsRenamed() throws IOException {
         begin(true);
         try (Storage storage = open()) {

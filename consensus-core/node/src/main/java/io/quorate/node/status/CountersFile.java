@@ -1,5 +1,6 @@
 package io.quorate.node.status;
 
+import io.quorate.DurableFiles;
 import io.quorate.FileErrorMessages;
 import io.quorate.linux.Mounts;
 import io.quorate.node.ConfigException;
@@ -32,7 +33,8 @@ import org.agrona.concurrent.status.CountersReader;
  * </pre>
  * Metadata and values have the layout of Agrona's {@link CountersReader}. The file is created anew
  * at each start, and unmapped when it is garbage-collected. On a file system that copies on write
- * the counters are in memory, and a {@link CountersFileWriter} writes them to the file.
+ * the counters are in memory, and a {@link CountersFileWriter} writes them to the file. The same
+ * holds where a mapping that waits for the collector would keep the directory from being deleted.
  */
 final class CountersFile {
     private static final String NAME = "counters.dat";
@@ -56,13 +58,14 @@ final class CountersFile {
      * before it is {@linkplain #complete complete}.
      */
     static CountersFile create(final Path directory, final int count) throws IOException {
-        return create(directory, count, Mounts.read().isCopiedOnWrite(directory));
+        return create(directory, count,
+                Mounts.read().isCopiedOnWrite(directory) || !DurableFiles.canShrinkMappedFiles());
     }
 
     static CountersFile create(final Path directory, final int count, final boolean isCopied)
             throws IOException {
         final Path path = directory.resolve(NAME);
-        Files.deleteIfExists(path);          // processes that read the old file keep their mapping
+        DurableFiles.unlink(path);           // processes that read the old file keep their mapping
         final UnsafeBuffer file = allocate(path, length(count), isCopied);
         file.putInt(4, VERSION);
         file.putInt(8, count);

@@ -107,7 +107,7 @@ public final class AeronDirectory {
      * Removes a directory. It is renamed first, so that starting processes never see it half
      * removed.
      */
-    private static void remove(final Path directory) {
+    static void remove(final Path directory) {
         final Path removed = directory.resolveSibling(REMOVED + token());
         try {
             Files.move(directory, removed, ATOMIC_MOVE);

@@ -19,6 +19,7 @@ import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
 import java.nio.channels.Selector;
+import java.nio.file.Path;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -356,8 +357,10 @@ public final class DriverHandle implements AutoCloseable {
             runner.stop();
             streamMemory.close();
             selector.end();
+            mediaDriver.context().dirDeleteOnShutdown(false);    // the lock's file is still open
             Uninterrupted.run(mediaDriver::close);
             CloseHelper.quietCloseAll(lock, selector);
+            AeronDirectory.remove(Path.of(directory));
         }
         isClosed = true;
         input.raise();

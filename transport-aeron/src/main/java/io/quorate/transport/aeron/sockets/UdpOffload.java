@@ -1,5 +1,6 @@
 package io.quorate.transport.aeron.sockets;
 
+import io.quorate.OperatingSystem;
 import io.quorate.transport.aeron.streams.AeronErrors;
 import java.io.FileDescriptor;
 import java.io.IOException;
@@ -28,7 +29,7 @@ final class UdpOffload {
     }
 
     private static Calls findCalls() {
-        if (!System.getProperty("os.name").equals("Linux")) {
+        if (!OperatingSystem.LINUX.isCurrent()) {
             return null;
         }
         try {
