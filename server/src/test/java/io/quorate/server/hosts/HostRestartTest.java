@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +19,7 @@ class HostRestartTest {
             + " && mount --bind id.$$ /proc/sys/kernel/random/boot_id";
     /** The monotonic clock begins elsewhere, as after a boot. */
     private static final String REBOOTED = "unshare --time --monotonic 100";
+    private static final String MAC = "env 'JDK_JAVA_OPTIONS=-Dos.name=\"Mac OS X\"'";
 
     @ParameterizedTest
     @ValueSource(strings = {HIDDEN, DRAWN_ANEW})
@@ -40,6 +42,30 @@ class HostRestartTest {
             assertEquals(2, members.awaitEnd(1), members::logs);
             assertTrue(members.log(1).contains("neither boot id nor clocks rule out a restart"),
                     members::logs);
+        }
+    }
+
+    /** The clocks jump between the runs, as they do when a laptop sleeps. */
+    @Test
+    void onMacOsTheBootIdOfSysctlDecidesAndTheClocksDoNot(@TempDir final Path directory) {
+        try (Sandbox host = new Sandbox(directory)) {
+            host.write("sysctl", "#!/bin/sh\n[ \"$*\" = '-n kern.bootsessionuuid' ] && cat boot\n");
+            host.assume(REBOOTED + " true && chmod +x sysctl"
+                    + " && mount --bind sysctl /usr/sbin/sysctl");
+            host.write("boot", "5E6FFEBE-0000-4000-8000-000000000001\n");
+            final Members members = new Members(host, 1,
+                    Members.onDisk(".", "mapped", "page-cache")).wrapIn(MAC).startAll();
+            members.client("put key value");
+            members.kill(1);
+
+            members.wrapIn(REBOOTED + " " + MAC).start(1);
+            assertEquals("value", members.wrapIn(MAC).client("get key"));
+            members.kill(1);
+
+            host.write("boot", "5E6FFEBE-0000-4000-8000-000000000002\n");
+            members.wrapIn(REBOOTED + " " + MAC).start(1);
+            assertEquals(2, members.awaitEnd(1), members::logs);
+            assertTrue(members.log(1).contains("before the host was restarted"), members::logs);
         }
     }
 }

@@ -1,25 +1,45 @@
 package io.quorate.storage.segment;
 
+import static io.quorate.OperatingSystem.MAC;
+import static io.quorate.OperatingSystem.WINDOWS;
+import static java.nio.charset.StandardCharsets.US_ASCII;
+
 import io.quorate.linux.Mounts;
 import java.io.IOException;
+import java.io.InputStream;
+import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
- * Identifies the current boot of the host, as a part of the {@link PageCacheId}. Thread safe.
+ * Identifies the current boot of the host, as a part of the {@link PageCacheId}. Two boots never
+ * have the same id, and neither sleep nor a change of the clock gives a boot another. Thread safe.
  */
 final class HostBootId {
     /** Returned where the host has no boot id, or hides it. */
     static final UUID UNKNOWN = new UUID(0, 0);
 
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
+    /** Windows gives the ids up to this one to the same processes at each boot. */
+    private static final long LAST_FIXED_PID = 4;
+
+    /** Asking macOS or Windows is slow, so a process does it once. */
+    private static final class Asked {
+        static final UUID ID = WINDOWS.isCurrent() ? ofOldest(ProcessHandle.allProcesses())
+                : printedBy("/usr/sbin/sysctl", "-n", "kern.bootsessionuuid");
+    }
 
     private HostBootId() {
     }
 
-    /** Returns the random id that the kernel draws at each boot, or a container at each start. */
+    /** Returns the id of this boot. That of Linux is random, and a container may draw its own. */
     static UUID id() {
+        if (MAC.isCurrent() || WINDOWS.isCurrent()) {
+            return Asked.ID;
+        }
         try {
             return UUID.fromString(Files.readString(BOOT_ID).trim());
         } catch (final IOException | IllegalArgumentException e) {
@@ -27,12 +47,38 @@ final class HostBootId {
         }
     }
 
+    /** Returns the id that a command prints, or {@link #UNKNOWN}. */
+    static UUID printedBy(final String... command) {
+        try (InputStream output = new ProcessBuilder(command).redirectError(Redirect.DISCARD)
+                .start().getInputStream()) {
+            return UUID.fromString(new String(output.readAllBytes(), US_ASCII).trim());
+        } catch (final IOException | IllegalArgumentException e) {
+            return UNKNOWN;
+        }
+    }
+
+    /**
+     * Makes an id of the start time and pid of the oldest process that this user may see, because
+     * no process survives a restart. Windows has no random boot id, and its count of boots repeats
+     * when a system disk is restored. It stores a start time once, whereas Linux computes it from
+     * the clock.
+     */
+    static UUID ofOldest(final Stream<ProcessHandle> processes) {
+        return processes.filter(process -> process.pid() > LAST_FIXED_PID)
+                .flatMap(process -> process.info().startInstant().stream()
+                        .map(start -> new UUID(start.toEpochMilli(), process.pid())))
+                .min(Comparator.comparingLong(UUID::getMostSignificantBits)
+                        .thenComparingLong(UUID::getLeastSignificantBits))
+                .orElse(UNKNOWN);
+    }
+
     /**
      * Whether {@code id} is the kernel's boot id, which changes only with a reboot. LXC and nspawn
-     * mount an id of their own.
+     * mount an id of their own, and on Windows the oldest process may end.
      */
     static boolean isOfKernel(final UUID id) {
-        return !id.equals(UNKNOWN) && !(id.equals(id()) && Mounts.read().isMountPoint(BOOT_ID));
+        final boolean mayChange = WINDOWS.isCurrent() || Mounts.read().isMountPoint(BOOT_ID);
+        return !id.equals(UNKNOWN) && !(mayChange && id.equals(id()));
     }
 
     /**
