@@ -1,5 +1,6 @@
 package io.quorate.liveness;
 
+import io.quorate.OperatingSystem;
 import io.quorate.ThreadJoiner;
 import io.quorate.linux.LinuxCalls;
 import io.quorate.linux.SeccompCallCheck;
@@ -109,9 +110,10 @@ final class InboundLinkThread {
                 pipe.source().close();
             }
         } catch (final ReflectiveOperationException | IOException | RuntimeException | Error e) {
-            System.getLogger(InboundLinkThread.class.getPackageName()).log(Level.DEBUG,
-                    "links to member " + self.member() + " will close only after its memory is"
-                            + " freed, because they share its file descriptor table: "
+            System.getLogger(InboundLinkThread.class.getPackageName()).log(
+                    OperatingSystem.LINUX.isCurrent() ? Level.DEBUG : Level.INFO,
+                    "others will notice a kill of member " + self.member() + " only after its"
+                            + " memory is freed, because the faster way is not available: "
                             + e.getMessage());
             return null;
         }

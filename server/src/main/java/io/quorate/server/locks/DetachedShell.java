@@ -11,6 +11,7 @@ import java.util.Optional;
  * group's id is that of the process. Signals to this process's group do not reach it.
  */
 final class DetachedShell {
+    private static final String SHELL = "/bin/sh";
     private static final List<String> SYSTEM_PATH = List.of("/usr/bin", "/bin");
 
     private DetachedShell() {
@@ -18,12 +19,17 @@ final class DetachedShell {
 
     /** Returns a builder for a shell that runs {@code script}; add its arguments from $0 on. */
     static ProcessBuilder of(final String script) {
+        if (!new File(SHELL).canExecute()) {
+            throw new BadInputException("running a command under a lock needs " + SHELL + ", which"
+                    + " this host does not have; run it on Linux or macOS with a shell, or take the"
+                    + " lock from your program with the library quorate-locks");
+        }
         final List<String> words = new ArrayList<>(findTool("setsid").map(List::of)
                 .or(() -> findTool("perl")
                         .map(perl -> List.of(perl, "-MPOSIX", "-e", "setsid; exec @ARGV")))
                 .orElseThrow(() -> new BadInputException("cannot run the command in its own process"
                         + " group; install setsid, which is part of util-linux, or perl")));
-        words.addAll(List.of("/bin/sh", "-c", script));
+        words.addAll(List.of(SHELL, "-c", script));
         return new ProcessBuilder(words);
     }
 
