@@ -55,6 +55,7 @@ public final class NodeCounters implements AutoCloseable {
 
     /**
      * Reads a node's counters from its directory. Any process may, even after the node has ended.
+     * On Windows the directory cannot be deleted until the reader is garbage-collected.
      *
      * @throws ConfigException if there are none, or if they are being created
      */

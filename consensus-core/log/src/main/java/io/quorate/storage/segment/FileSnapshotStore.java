@@ -8,6 +8,8 @@ import io.quorate.port.SnapshotWriter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
@@ -30,6 +32,8 @@ final class FileSnapshotStore implements SnapshotStore {
     private final StorageThread thread;
     private final Queue<SnapshotFileWriter> writers = new ConcurrentLinkedQueue<>();
     private final Queue<SnapshotFile> toDelete = new ConcurrentLinkedQueue<>();
+    /** Older files stay open while somebody reads them, at most until this store is closed. */
+    private final Set<SnapshotFile> superseded = ConcurrentHashMap.newKeySet();
     private SnapshotFile newest;             // this and writer are the node's thread's
     private SnapshotFileWriter writer;
     private volatile long notBeforeNs = System.nanoTime();  // the earliest start of the next write
@@ -89,12 +93,17 @@ final class FileSnapshotStore implements SnapshotStore {
     /** Deletes an old snapshot. If that fails, the next start deletes it. */
     private void delete(final SnapshotFile old) {
         try {
-            old.close();
+            close(old);
             Files.deleteIfExists(old.file());
         } catch (final IOException e) {
             StorageLogger.warn(old.file() + " is no longer needed, but cannot be removed ("
                     + e + ")");
         }
+    }
+
+    private void close(final SnapshotFile old) {
+        superseded.remove(old);
+        old.close();
     }
 
     @Override
@@ -121,8 +130,9 @@ final class FileSnapshotStore implements SnapshotStore {
             final SnapshotFile older = newest;
             newest = made;
             if (older != null) {
+                superseded.add(older);
                 // At the same entry the older file is gone already, and its name is taken.
-                older.supersede(older.file().equals(made.file()) ? SnapshotFile::close
+                older.supersede(older.file().equals(made.file()) ? this::close
                         : this::scheduleDelete);
             }
         }
@@ -172,6 +182,7 @@ final class FileSnapshotStore implements SnapshotStore {
         }
         thread.close();
         adoptFinished();
+        superseded.forEach(SnapshotFile::close);
         if (newest != null) {
             newest.close();
         }

@@ -81,13 +81,18 @@ final class HostBootId {
         return !id.equals(UNKNOWN) && !(mayChange && id.equals(id()));
     }
 
+    /** The check by the clocks needs an inode number, which Java does not get on Windows. */
+    private static boolean needsClocks(final UUID id) {
+        return !isOfKernel(id) && !WINDOWS.isCurrent();
+    }
+
     /**
      * Returns whether the host has certainly not rebooted since the run that wrote {@code state}.
      * {@code id} is the current boot id.
      */
     static boolean isBootOfLastRun(final UUID id, final Path hardState, final HardState state) {
         return id.equals(state.bootId) && !id.equals(UNKNOWN)
-                || !isOfKernel(id) && RebootCheckByClocks.now().isBootOfLastRun(hardState, state);
+                || needsClocks(id) && RebootCheckByClocks.now().isBootOfLastRun(hardState, state);
     }
 
     /**
@@ -95,7 +100,7 @@ final class HostBootId {
      * {@link #isBootOfLastRun} uses it at the next start.
      */
     static void onRunStarted(final Path hardState, final HardState state) {
-        if (state.usedPageCache && !isOfKernel(state.bootId)) {
+        if (state.usedPageCache && needsClocks(state.bootId)) {
             RebootCheckByClocks.now().record(hardState, state);
         }
     }

@@ -84,9 +84,7 @@ record RebootCheckByClocks(long monotonicNs, long bootedAtNs) {
     }
 
     private static String run(final Path hardState, final HardState state) throws IOException {
-        final boolean isUnix =
-                hardState.getFileSystem().supportedFileAttributeViews().contains("unix");
         return state.incarnation + " " + state.bootId + " "
-                + Files.getAttribute(hardState, isUnix ? "unix:ino" : "creationTime") + "\n";
+                + Files.getAttribute(hardState, "unix:ino") + "\n";
     }
 }

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
 import io.quorate.port.Durability;
+import io.quorate.port.Snapshot;
 import io.quorate.port.SnapshotBytes;
 import io.quorate.port.SnapshotWriter.State;
 import io.quorate.port.SnapshotWriter;
@@ -114,6 +115,19 @@ class FileSnapshotStoreTest {
             write(storage, 20, 4, SnapshotBytes.of(20, 4, 3_000));
         }
         assertEquals(List.of(TWENTY), names());
+    }
+
+    @Test
+    void closingTheStoreClosesAnOldSnapshotThatIsStillRead() {
+        begin(true);
+        final Snapshot old;
+        try (Storage storage = open()) {
+            old = storage.snapshots().newest();
+            old.retain();
+            write(storage, 20, 4, SnapshotBytes.of(20, 4, 3_000));
+        }
+        assertThrows(StorageException.class,
+                () -> old.read(0, new UnsafeBuffer(new byte[1]), 0, 1));
     }
 
     @Test

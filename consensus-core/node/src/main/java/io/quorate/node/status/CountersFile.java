@@ -123,25 +123,33 @@ final class CountersFile {
         final Path path = directory.resolve(NAME);
         try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
             final MappedByteBuffer mapped = channel.map(MapMode.READ_ONLY, 0, channel.size());
-            final UnsafeBuffer file = new UnsafeBuffer(mapped);
-            if (file.capacity() >= HEADER_LENGTH && file.getIntVolatile(0) == MAGIC
-                    && file.getInt(4) > VERSION) {
-                throw new ConfigException(path + " was written by a newer version of Quorate, in"
-                        + " format " + file.getInt(4) + "; this version reads formats up to "
-                        + VERSION + ": read it with the newer version");
+            try {
+                return readerOf(path, new UnsafeBuffer(mapped));
+            } catch (final ConfigException e) {
+                BufferUtil.free(mapped);
+                throw e;
             }
-            if (file.capacity() < HEADER_LENGTH || file.getIntVolatile(0) != MAGIC
-                    || file.getInt(4) != VERSION
-                    || file.capacity() < length(file.getInt(8))) {   // it grew as it was mapped
-                throw new ConfigException(path + " does not hold counters of this version; specify"
-                        + " the directory of a running member");
-            }
-            final CountersFile counters = new CountersFile(file, file.getInt(8), null);
-            return new CountersReader(counters.metadata(), counters.values());
         } catch (final IOException e) {
             throw new ConfigException(path + " cannot be read (" + FileErrorMessages.describe(e)
                     + "); specify the directory of a running member", e);
         }
+    }
+
+    private static CountersReader readerOf(final Path path, final UnsafeBuffer file) {
+        if (file.capacity() >= HEADER_LENGTH && file.getIntVolatile(0) == MAGIC
+                && file.getInt(4) > VERSION) {
+            throw new ConfigException(path + " was written by a newer version of Quorate, in"
+                    + " format " + file.getInt(4) + "; this version reads formats up to "
+                    + VERSION + ": read it with the newer version");
+        }
+        if (file.capacity() < HEADER_LENGTH || file.getIntVolatile(0) != MAGIC
+                || file.getInt(4) != VERSION
+                || file.capacity() < length(file.getInt(8))) {   // it grew as it was mapped
+            throw new ConfigException(path + " does not hold counters of this version; specify"
+                    + " the directory of a running member");
+        }
+        final CountersFile counters = new CountersFile(file, file.getInt(8), null);
+        return new CountersReader(counters.metadata(), counters.values());
     }
 
     private UnsafeBuffer metadata() {
