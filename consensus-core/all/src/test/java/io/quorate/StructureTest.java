@@ -2,6 +2,7 @@ package io.quorate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.StringReader;
 import java.nio.file.Files;
@@ -38,7 +39,8 @@ class StructureTest {
     static List<String> modules() throws IOException {
         try (Stream<Path> folders = Files.find(ROOT, 2,
                 (path, attributes) -> Files.isDirectory(path.resolve("src/main/java/io")))) {
-            return folders.map(folder -> ROOT.relativize(folder).toString()).sorted().toList();
+            return folders.map(folder -> ROOT.relativize(folder).toString().replace('\\', '/'))
+                    .sorted().toList();
         }
     }
 
@@ -105,7 +107,8 @@ class StructureTest {
         final Map<String, String> sources = new TreeMap<>();
         try (Stream<Path> files = Files.walk(java)) {
             for (final Path file : files.filter(Files::isRegularFile).toList()) {
-                sources.put(java.relativize(file).toString().replace(".java", "").replace('/', '.'),
+                sources.put(java.relativize(file).toString().replace(".java", "")
+                        .replace(File.separatorChar, '.'),
                         Files.readString(file).replaceAll("(?m)^ */?\\*.*", ""));
             }
         }

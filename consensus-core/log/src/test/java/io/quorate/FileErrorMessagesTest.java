@@ -47,7 +47,7 @@ class FileErrorMessagesTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
     void aReadThatTheKernelRefusesNamesItsFile(@TempDir final Path directory) throws IOException {
         try (UninterruptibleFile file = UninterruptibleFile.toRead(directory)) {
             final IOException error =

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /** The profile "no-processes" of the parent POM relies on a property of the JDK. */
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
 @EnabledIfSystemProperty(named = "quorate.tags", matches = ".*!\\s*ci.*")
 class QuickTierTest {
     @Test

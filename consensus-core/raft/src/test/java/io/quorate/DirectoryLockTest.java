@@ -10,6 +10,8 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One process at a time uses a directory. */
@@ -54,6 +56,7 @@ class DirectoryLockTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs symbolic links")
     void aDirectoryIsTheSameByAnyName() throws IOException {
         final Path link = Files.createSymbolicLink(directory.resolve("link"), directory);
         final DirectoryLock owner = DirectoryLock.take(directory);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.OS;
 
 class OsErrorClassifierTest {
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
     void theErrorOfAFullDeviceIsAFullDiskAlsoAsACause() {
         final IOException full = assertThrows(IOException.class,
                 () -> Files.write(Path.of("/dev/full"), new byte[1]));

@@ -156,14 +156,14 @@ class ArgumentsAreDataTest {
 
     @Test
     @Tag("ci")
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
     void bytesPassTheJvm() throws IOException, InterruptedException {
         assertBytesPassTheJvm("C.UTF-8");
     }
 
     @Test
     @Tag("long")
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
     void bytesPassAJvmWithoutALocale() throws IOException, InterruptedException {
         assertBytesPassTheJvm("C");
     }

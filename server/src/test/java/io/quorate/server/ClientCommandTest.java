@@ -198,7 +198,7 @@ class ClientCommandTest {
 
     @Test
     @Tag("ci")
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
     void aFullDiskFailsAReadButNotAChangeThatWasMade() throws Exception {
         assertEquals(0, exitCodeOnFullDisk("client", file.toString(), "put", "full", "value"));
         assertEquals(1, exitCodeOnFullDisk("client", file.toString(), "get", "full", "--json"));

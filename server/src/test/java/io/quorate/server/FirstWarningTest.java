@@ -16,7 +16,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /** A program with a client uses up its files before it has logged anything. */
 @Tag("ci")
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
 class FirstWarningTest {
     @Test
     void theFirstWarningCanBeWrittenAtTheOpenFileLimit() throws IOException {

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The launcher with a stand-in for java, which writes archives and prints its arguments. */
 @Tag("ci")
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
 class LauncherTest {
     private static final String USED = "-XX:SharedArchiveFile=";
     private static final String MARK = "-Dquorate.archive.refused=";

@@ -93,7 +93,7 @@ class NodeCommandTest {
 
     @Test
     @Tag("long")
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
     void aHangUpIsIgnored() throws Exception {
         final Process node = start(STANDALONE);
         try (BufferedReader out = node.inputReader()) {

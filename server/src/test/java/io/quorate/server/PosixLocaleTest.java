@@ -31,7 +31,7 @@ class PosixLocaleTest {
     /** The launcher starts a stand-in for java, which prints the character set that it is given. */
     @Test
     @Tag("ci")
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
     void theLauncherGivesTheJvmUtf8(@TempDir final Path home) throws IOException {
         Files.createDirectory(home.resolve("lib"));
         final Path bin = Files.createDirectory(home.resolve("bin"));

@@ -38,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Each server runs in its own process, so that no other test opens or closes files in it. */
 @Tag("ci")
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
 @DisabledForJreRange(min = JRE.JAVA_18, max = JRE.JAVA_20)
 class InboundLinkThreadTest {
     private static final int REFUSED = 3;

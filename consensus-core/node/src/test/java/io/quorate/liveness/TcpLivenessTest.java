@@ -55,7 +55,7 @@ class TcpLivenessTest extends LivenessContract {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
     void bothEndsOfALinkProbeItWithinHalfAMinute() {
         final Liveness first = open(7, 1, 1);
         first.peers(List.of(members.get(1)));

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /** The listener runs in its own process, which uses up all of its files. */
 @Tag("ci")
-@EnabledOnOs(OS.LINUX)
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
 class WatcherListenerTest {
     @Test
     void aConnectionThatCameWhileNoFileWasLeftIsAcceptedLater() throws Exception {

@@ -9,6 +9,7 @@ import io.quorate.port.BatchListener;
 import io.quorate.port.Durability;
 import io.quorate.port.LogStorage;
 import io.quorate.port.StateMachine;
+import io.quorate.port.Storage;
 import io.quorate.port.StorageFactory;
 import io.quorate.port.TimedStateMachine;
 import io.quorate.port.TimerStateMachine;
@@ -16,7 +17,10 @@ import io.quorate.port.Timers;
 import io.quorate.storage.memory.MemoryLog;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -48,10 +52,16 @@ class AllocationTest {
 
     @Test
     void aCommandAllocatesNothingOnTheMappedLog(@TempDir final Path directory) {
-        assertEquals(0, bytesPerCommand(id -> Adapters.storage("mapped")
-                .open(new StorageFactory.Settings(directory.resolve("member-" + id), 77, id,
-                        Durability.PAGE_CACHE, true, SEGMENT_BYTES, MAX_ENTRY))
-                .log()));
+        final List<Storage> storages = IntStream.rangeClosed(1, 3)
+                .mapToObj(id -> Adapters.storage("mapped")
+                        .open(new StorageFactory.Settings(directory.resolve("member-" + id), 77, id,
+                                Durability.PAGE_CACHE, true, SEGMENT_BYTES, MAX_ENTRY)))
+                .toList();
+        try {
+            assertEquals(0, bytesPerCommand(id -> storages.get(id - 1).log()));
+        } finally {
+            CloseHelper.closeAll(storages);
+        }
     }
 
     /** Schedules a timer with each command, and has it expire a little later. */

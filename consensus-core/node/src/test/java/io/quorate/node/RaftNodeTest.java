@@ -29,6 +29,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 class RaftNodeTest {
@@ -40,6 +41,9 @@ class RaftNodeTest {
             .member(1, "").storage("memory", Durability.MEMORY).transport("loopback")
             .bootstrap(true).heartbeat(Duration.ofMillis(2))
             .electionTimeout(Duration.ofMillis(10), Duration.ofMillis(20));
+
+    @RegisterExtension
+    private final CountersReaders readers = new CountersReaders();
 
     @Test
     void aNodeOnAThreadOfItsOwnAnswersCalls() {
@@ -187,7 +191,7 @@ class RaftNodeTest {
         try (RaftNode node = RaftNode.launch(standalone.directory(directory).build(), ECHO)) {
             callOnceItLeads(node, node.caller(), "x");
             final Map<String, Long> seen = new HashMap<>();
-            final CountersReader reader = NodeCounters.read(directory);
+            final CountersReader reader = readers.read(directory);
             // told at the end of the cycle, in which the caller was answered before
             Await.until("the command to be counted", () -> {
                 reader.forEach((value, id, label) -> seen.put(label, value));
@@ -196,7 +200,7 @@ class RaftNodeTest {
             assertEquals(NodeCounter.values().length, seen.size());
             assertEquals(3, seen.get(NodeCounter.ROLE.label()));
         }
-        assertNotNull(NodeCounters.read(directory));
+        assertNotNull(readers.read(directory));
     }
 
     @Test
@@ -221,7 +225,7 @@ class RaftNodeTest {
     @Test
     void whereThereIsNoNodeThereAreNoCounters(@TempDir final Path directory) {
         final String message = assertThrows(ConfigException.class,
-                () -> NodeCounters.read(directory)).getMessage();
+                () -> readers.read(directory)).getMessage();
         assertTrue(message.contains(directory.toString()), message);
     }
 }

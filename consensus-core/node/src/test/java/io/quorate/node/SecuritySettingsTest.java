@@ -22,6 +22,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -47,7 +49,8 @@ class SecuritySettingsTest {
         return NodeConfig.load(Files.writeString(directory.resolve("node.properties"),
                 ("cluster.id = 4101;member.1 = localhost:1;storage = memory;transport = loopback;"
                         + lines).replace("FILES", FILES).replace(";", "\n")
-                        .replace("DIR", directory.toString()).replace("SECRET", secret)));
+                        .replace("DIR", directory.toString().replace('\\', '/'))
+                        .replace("SECRET", secret)));
     }
 
     @Test
@@ -118,6 +121,7 @@ class SecuritySettingsTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a path with a colon")
     void aPrivateKeyInTheWrongPlaceStandsInNoException() throws IOException {
         final Path key = directory.resolve("own.key");
         final String damaged = Files.readString(key).strip() + "=";

@@ -14,6 +14,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -73,7 +75,7 @@ class SettingsFileTest {
         "/d\\u00e4ta                  | /d\u00e4ta",
     })
     void aPathIsReadAsItIsMeant(final String text, final String meant) {
-        assertEquals(meant.replace("HOME", HOME), directory(text));
+        assertEquals(Path.of(meant.replace("HOME", HOME)).toString(), directory(text));
     }
 
     @ParameterizedTest
@@ -108,6 +110,7 @@ class SettingsFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"C:\\\\quorate\\\\data", "C:/quorate/data", "data\\\\1"})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX paths")
     void aPathOfWindowsIsRefusedOnOtherHosts(final String text) {
         assertTrue(refusal(NODE + "directory = " + text).contains("Windows path"));
     }
@@ -146,6 +149,7 @@ class SettingsFileTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX paths")
     void whereMembersLieInBothDirectoriesThatMayBeMeantNoneIsOpened() throws IOException {
         final Path named = begun("data # our disk");
         final Path meant = begun("data");
@@ -192,7 +196,7 @@ class SettingsFileTest {
         final String said = refusal(NODE + "directory = /data\\\nbootstrap = true\n");
         assertTrue(said.contains("line 3 ends in a backslash") && said.contains("bootstrap"),
                 said);
-        assertEquals("/data/1", directory("/data\\\n   /1"));
+        assertEquals(Path.of("/data/1").toString(), directory("/data\\\n   /1"));
     }
 
     @Test
@@ -220,7 +224,7 @@ class SettingsFileTest {
                 storage = mapped
                 segment = 2MiB
                 bootstrap = true
-                directory =\s""" + folder.resolve("data"));
+                directory =\s""" + folder.resolve("data").toString().replace('\\', '/'));
         assertFalse(config.disk().holdsMember());
         RaftNode.launch(config, InlineCluster.ECHO).close();
         assertTrue(config.disk().holdsMember());

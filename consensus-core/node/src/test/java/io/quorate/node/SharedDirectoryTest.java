@@ -12,11 +12,14 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Two members are given one directory, whatever their storage is. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs inode numbers")
 class SharedDirectoryTest {
     private static long nextCluster = 7_000_000;
 

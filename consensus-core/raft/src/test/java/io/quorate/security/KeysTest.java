@@ -15,6 +15,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,6 +47,7 @@ class KeysTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
     void aStoredKeyIsForItsOwnerAloneAndIsNeverOverwritten() throws IOException {
         final Path file = directory.resolve("a.key");
         KEY.store(file);
@@ -56,6 +59,7 @@ class KeysTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
     void aPrivateKeyThatEverybodyMayReadIsRefusedByName() throws IOException {
         final Path file = directory.resolve("a.key");
         KEY.store(file);
@@ -68,6 +72,7 @@ class KeysTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
     void aListThatEverybodyMayWriteIsRefusedByName() throws IOException {
         final Path file = Files.writeString(directory.resolve("keys"), OTHER + " a member 1");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-rw-rw-"));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumingThat;
 
 import io.quorate.Await;
 import io.quorate.Quorate;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Saves running clusters, and reads the files again. */
@@ -79,8 +81,8 @@ class BackupSaveTest {
             assertEquals(Quorate.version(), info.shards().get(0).version());
             assertEquals(info, Backup.at(file).check());
         }
-        assertEquals("rw-------",
-                PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+        assumingThat(!OS.WINDOWS.isCurrentOs(), () -> assertEquals("rw-------",
+                PosixFilePermissions.toString(Files.getPosixFilePermissions(file))));
     }
 
     @Test

@@ -19,10 +19,13 @@ import java.util.concurrent.CompletableFuture;
 import org.agrona.CloseHelper;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Cuts the power before each step of a restore, and after its last. */
 @Timeout(120)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs inode numbers")
 class RestoreAccidentTest {
     private static final String MEMBER = "new/parents/member";
     private static final int KEYS = 20;

@@ -17,11 +17,15 @@ import org.agrona.CloseHelper;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A member that has stopped is red, leads nobody and knows no leader, wherever one looks. */
 class StoppedMemberTest {
     private final CompletableFuture<ClusterHealth> seenByHandler = new CompletableFuture<>();
+    @RegisterExtension
+    private final CountersReaders readers = new CountersReaders();
+
     @TempDir
     private Path directory;
     private RaftNode node;
@@ -62,7 +66,7 @@ class StoppedMemberTest {
 
         assertLooksStopped();
         final Map<String, Long> file = new HashMap<>();
-        NodeCounters.read(directory).forEach((value, id, label) -> file.put(label, value));
+        readers.read(directory).forEach((value, id, label) -> file.put(label, value));
         assertEquals(0, file.get(NodeCounter.ROLE.label()));
         assertEquals(0, file.get(NodeCounter.LEADER.label()));
         assertEquals(2, file.get(NodeCounter.CLUSTER.label()));

@@ -90,7 +90,7 @@ class EndedStreamTest {
     /** The last to let go of it frees the memory, which could take a member 100 ms. */
     @Test
     @Tag("ci")
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
     void theMemoryOfAnEndedStreamIsKeptUntilNobodyElseHasIt() {
         try (Transport listener = open(2)) {
             try (Transport visitor = open(1)) {

@@ -145,7 +145,7 @@ class UnknownNameTest {
 
     /** As on a container platform. Only Linux has all of 127.0.0.0/8 on the local host. */
     @Test
-    @EnabledOnOs(OS.LINUX)
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
     void aMemberThatRestartsAtAnotherIpAddressIsFound() throws Exception {
         names.put("gamma", "127.0.0.1");
         final Transport one = open(1);

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A segment that is written through its channel and read through its mapping. */
@@ -161,6 +163,7 @@ class ChannelWriteSegmentTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "deletes a mapped file")
     void aWriteErrorIsThrown() throws IOException {
         publish(64, 1);
         Files.delete(segment.file());

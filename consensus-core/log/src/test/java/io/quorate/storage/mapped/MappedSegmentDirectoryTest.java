@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -43,6 +45,7 @@ class MappedSegmentDirectoryTest {
 
     @ParameterizedTest
     @EnumSource(Durability.class)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs inode numbers")
     void theNextSegmentReusesADeletedFileFullOfZeros(final Durability durability)
             throws IOException {
         try (MappedSegmentDirectory segments = new MappedSegmentDirectory(directory, BYTES,
@@ -61,6 +64,7 @@ class MappedSegmentDirectoryTest {
 
     @ParameterizedTest
     @EnumSource(Durability.class)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs inode numbers")
     void oneDeletedFileIsKeptAndTheOthersAreRemoved(final Durability durability)
             throws IOException {
         try (MappedSegmentDirectory segments = new MappedSegmentDirectory(directory, BYTES,
@@ -107,6 +111,7 @@ class MappedSegmentDirectoryTest {
 
     @ParameterizedTest
     @EnumSource(Durability.class)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "deletes a mapped file")
     void theReusedFileIsDeletedOnCloseAndAfterAnEarlierRun(final Durability durability)
             throws IOException {
         final MappedSegmentDirectory killed = new MappedSegmentDirectory(directory, BYTES,

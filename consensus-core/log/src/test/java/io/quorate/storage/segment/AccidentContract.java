@@ -2,12 +2,15 @@ package io.quorate.storage.segment;
 
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
@@ -28,6 +31,11 @@ public abstract class AccidentContract {
         this.opener = opener;
         this.segmentBytes = segmentBytes;
         this.quickSeeds = quickSeeds;
+    }
+
+    @BeforeAll
+    static void assumeAForgetfulVolume() {
+        assumeFalse(OS.WINDOWS.isCurrentOs(), "needs inode numbers");
     }
 
     private void run(final long first, final long count, final Predicate<String> isSyncIgnored)

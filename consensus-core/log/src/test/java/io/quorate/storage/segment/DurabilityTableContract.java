@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.quorate.Await;
 import io.quorate.LogLines;
@@ -26,8 +27,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +56,11 @@ public abstract class DurabilityTableContract {
     /** For the storage with those segments. */
     protected DurabilityTableContract(final Segments.Opener opener) {
         this.opener = opener;
+    }
+
+    @BeforeAll
+    static void assumeAForgetfulVolume() {
+        assumeFalse(OS.WINDOWS.isCurrentOs(), "needs inode numbers");
     }
 
     @BeforeEach

@@ -7,9 +7,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Looks devices up in a sysfs that is made of plain files. */
+@EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
 class MountIdTest {
     /** Major 259 and minor 300, as Linux encodes them. */
     private static final long DEVICE = 0x11_032C;

@@ -11,8 +11,11 @@ import java.nio.file.StandardCopyOption;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs inode numbers")
 class RebootCheckByClocksTest {
     private static final PageCacheId NO_BOOT_ID = new PageCacheId(HostBootId.UNKNOWN, 7);
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);

@@ -20,6 +20,8 @@ import java.util.Random;
 import java.util.UUID;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a directory remembers of the host and of the kind of storage that used it last. */
@@ -97,6 +99,7 @@ class SegmentedStorageTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs inode numbers")
     void withoutABootIdOnlyTheClocksLetAKilledProcessReturn() throws IOException {
         kill(open(Durability.PAGE_CACHE, "test", NO_BOOT_ID));
         kill(open(Durability.PAGE_CACHE, "test", NO_BOOT_ID));

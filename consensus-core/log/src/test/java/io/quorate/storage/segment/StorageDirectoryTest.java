@@ -12,9 +12,12 @@ import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How a first start reacts to what it finds in place of its directory. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
 class StorageDirectoryTest {
     @TempDir
     private Path temp;

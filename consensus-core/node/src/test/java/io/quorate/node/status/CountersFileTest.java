@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
 import io.quorate.node.ConfigException;
+import io.quorate.node.CountersReaders;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import java.io.IOException;
@@ -14,24 +15,42 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.status.CountersManager;
+import org.agrona.concurrent.status.CountersReader;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 @SuppressWarnings("EnumOrdinal")
 class CountersFileTest {
+    @RegisterExtension
+    private final CountersReaders readers = new CountersReaders();
+    private final List<CountersFile> files = new ArrayList<>();
+
+    private CountersFile create(final Path directory) throws IOException {
+        files.add(CountersFile.create(directory, 2));
+        return files.get(files.size() - 1);
+    }
+
+    @AfterEach
+    void closeFiles() {
+        files.forEach(file -> CloseHelper.close(file.copier()));
+    }
+
     @Test
     void nobodyReadsAFileToWhichCountersAreStillAdded(@TempDir final Path directory)
             throws IOException {
-        final CountersFile file = CountersFile.create(directory, 2);
+        final CountersFile file = create(directory);
         final CountersManager manager = file.manager();
         manager.allocate("first");
-        assertThrows(ConfigException.class, () -> CountersFile.read(directory));
+        assertThrows(ConfigException.class, () -> readers.read(directory));
         manager.allocate("second");
-        assertThrows(ConfigException.class, () -> CountersFile.read(directory));
+        assertThrows(ConfigException.class, () -> readers.read(directory));
         file.complete();
         final List<String> labels = new ArrayList<>();
-        CountersFile.read(directory).forEach((place, label) -> labels.add(label));
+        readers.read(directory).forEach((place, label) -> labels.add(label));
         assertEquals(List.of("first", "second"), labels);
     }
 
@@ -39,11 +58,11 @@ class CountersFileTest {
     @Test
     void nobodyReadsAFileOfWhichHeHasMappedAPartOnly(@TempDir final Path directory)
             throws IOException {
-        CountersFile.create(directory, 2).complete();
+        create(directory).complete();
         final Path path = directory.resolve("counters.dat");
         final byte[] whole = Files.readAllBytes(path);
         Files.write(path, Arrays.copyOf(whole, whole.length - 1));
-        assertThrows(ConfigException.class, () -> CountersFile.read(directory));
+        assertThrows(ConfigException.class, () -> readers.read(directory));
     }
 
     @Test
@@ -59,16 +78,18 @@ class CountersFileTest {
                 counters.publish();
                 return Files.exists(place.resolve("counters.dat")) && isReadable(place);
             });
-            assertEquals(7, NodeCounters.read(place).getCounterValue(NodeCounter.TERM.ordinal()));
+            assertEquals(7, readers.read(place).getCounterValue(NodeCounter.TERM.ordinal()));
             counters.values().set(NodeCounter.TERM, 8);
             counters.publish();
-            assertEquals(8, NodeCounters.read(place).getCounterValue(NodeCounter.TERM.ordinal()));
+            final CountersReader reader = readers.read(place);
+            Await.until("the new term",
+                    () -> reader.getCounterValue(NodeCounter.TERM.ordinal()) == 8);
         }
     }
 
-    private static boolean isReadable(final Path directory) {
+    private boolean isReadable(final Path directory) {
         try {
-            NodeCounters.read(directory);
+            readers.read(directory);
             return true;
         } catch (final ConfigException e) {
             return false;                    // it is being made
@@ -77,12 +98,12 @@ class CountersFileTest {
 
     @Test
     void aNewerFormatIsRefusedAsNewer(@TempDir final Path directory) throws IOException {
-        CountersFile.create(directory, 2).complete();
+        create(directory).complete();
         final Path path = directory.resolve("counters.dat");
         final byte[] bytes = Files.readAllBytes(path);
         bytes[4]++;
         Files.write(path, bytes);
-        assertTrue(assertThrows(ConfigException.class, () -> CountersFile.read(directory))
+        assertTrue(assertThrows(ConfigException.class, () -> readers.read(directory))
                 .getMessage().contains("newer version of Quorate"));
     }
 }

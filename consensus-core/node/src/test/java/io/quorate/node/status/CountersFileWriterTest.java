@@ -4,14 +4,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.quorate.node.ConfigException;
+import io.quorate.node.CountersReaders;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.agrona.concurrent.status.AtomicCounter;
 import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
 class CountersFileWriterTest {
+    @RegisterExtension
+    private final CountersReaders readers = new CountersReaders();
+
     @Test
     void readersSeeTheCompleteFileAndEachCopyButNoStore(@TempDir final Path directory)
             throws IOException {
@@ -19,10 +24,10 @@ class CountersFileWriterTest {
         final AtomicCounter term = file.manager().newCounter("term");
         term.set(3);
         file.copier().copy();
-        assertThrows(ConfigException.class, () -> CountersFile.read(directory));
+        assertThrows(ConfigException.class, () -> readers.read(directory));
 
         file.complete();
-        final CountersReader reader = CountersFile.read(directory);
+        final CountersReader reader = readers.read(directory);
         assertEquals("term", reader.getCounterLabel(term.id()));
         term.set(4);
         assertEquals(3, reader.getCounterValue(term.id()));
