@@ -787,6 +787,29 @@
       </properties>
     </profile>
 
+    <!-- For the JDKs of .ci/jdk: Wine cannot poll Maven's pipes, and qemu cannot run jspawnhelper. -->
+    <profile>
+      <id>other-jvm</id>
+      <activation>
+        <property>
+          <name>jvm</name>
+        </property>
+      </activation>
+      <properties>
+        <test.launcher>FORK</test.launcher>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+
     <profile>
       <id>sign</id>
       <build>
