@@ -3,7 +3,10 @@ package io.quorate.server.hosts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.server.Main;
 import java.nio.file.Path;
+import java.util.Objects;
+import jdk.net.ExtendedSocketOptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +22,18 @@ class HostRestartTest {
             + " && mount --bind id.$$ /proc/sys/kernel/random/boot_id";
     /** The monotonic clock begins elsewhere, as after a boot. */
     private static final String REBOOTED = "unshare --time --monotonic 100";
-    private static final String MAC = "env 'JDK_JAVA_OPTIONS=-Dos.name=\"Mac OS X\"'";
+
+    /** Runs {@code quorate} in a JVM that says it is on a Mac. */
+    static final class OnMac {
+        private OnMac() {
+        }
+
+        public static void main(final String[] arguments) {
+            Objects.requireNonNull(ExtendedSocketOptions.TCP_KEEPIDLE);  // JDK 17 reads os.name
+            System.setProperty("os.name", "Mac OS X");
+            Main.main(arguments);
+        }
+    }
 
     @ParameterizedTest
     @ValueSource(strings = {HIDDEN, DRAWN_ANEW})
@@ -54,16 +68,16 @@ class HostRestartTest {
                     + " && mount --bind sysctl /usr/sbin/sysctl");
             host.write("boot", "5E6FFEBE-0000-4000-8000-000000000001\n");
             final Members members = new Members(host, 1,
-                    Members.onDisk(".", "mapped", "page-cache")).wrapIn(MAC).startAll();
+                    Members.onDisk(".", "mapped", "page-cache")).runWith(OnMac.class).startAll();
             members.client("put key value");
             members.kill(1);
 
-            members.wrapIn(REBOOTED + " " + MAC).start(1);
-            assertEquals("value", members.wrapIn(MAC).client("get key"));
+            members.wrapIn(REBOOTED).start(1);
+            assertEquals("value", members.wrapIn("").client("get key"));
             members.kill(1);
 
             host.write("boot", "5E6FFEBE-0000-4000-8000-000000000002\n");
-            members.wrapIn(REBOOTED + " " + MAC).start(1);
+            members.wrapIn(REBOOTED).start(1);
             assertEquals(2, members.awaitEnd(1), members::logs);
             assertTrue(members.log(1).contains("before the host was restarted"), members::logs);
         }

@@ -25,6 +25,7 @@ final class Members {
     private final int count;
     private final Map<Integer, Process> processes = new HashMap<>();
     private String wrapper = "";
+    private Class<?> main = Main.class;
 
     private record Election(int leader, int term) {
     }
@@ -59,6 +60,12 @@ final class Members {
         return this;
     }
 
+    /** Sets the main class of all later members. */
+    Members runWith(final Class<?> mainClass) {
+        main = mainClass;
+        return this;
+    }
+
     /** Starts all members, and waits until one leads and all watch each other. */
     Members startAll() {
         ids().forEach(this::start);
@@ -75,7 +82,7 @@ final class Members {
 
     /** Starts a member. What it prints is appended to its {@link #log}. */
     Process start(final int id) {
-        processes.put(id, host.start("exec " + wrapper + " " + Sandbox.java(Main.class) + " node "
+        processes.put(id, host.start("exec " + wrapper + " " + Sandbox.java(main) + " node "
                 + id + ".properties >> " + id + ".log 2>&1"));
         return process(id);
     }

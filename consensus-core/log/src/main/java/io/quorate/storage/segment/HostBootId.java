@@ -1,5 +1,6 @@
 package io.quorate.storage.segment;
 
+import static io.quorate.OperatingSystem.LINUX;
 import static io.quorate.OperatingSystem.MAC;
 import static io.quorate.OperatingSystem.WINDOWS;
 import static java.nio.charset.StandardCharsets.US_ASCII;
@@ -77,7 +78,8 @@ final class HostBootId {
      * mount an id of their own, and on Windows the oldest process may end.
      */
     static boolean isOfKernel(final UUID id) {
-        final boolean mayChange = WINDOWS.isCurrent() || Mounts.read().isMountPoint(BOOT_ID);
+        final boolean mayChange =
+                LINUX.isCurrent() ? Mounts.read().isMountPoint(BOOT_ID) : WINDOWS.isCurrent();
         return !id.equals(UNKNOWN) && !(mayChange && id.equals(id()));
     }
 
