@@ -40,12 +40,15 @@ import org.agrona.concurrent.ringbuffer.RingBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Members and clients whose media driver, or whose connection to it, is lost while they run. */
 @Timeout(240)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "deletes mapped files")
 class LostDriverTest {
     private static final long BRIEF_NS = TimeUnit.MILLISECONDS.toNanos(1_500);
     private static final int LENGTH = 50_000;

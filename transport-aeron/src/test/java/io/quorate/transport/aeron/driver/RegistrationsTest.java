@@ -25,6 +25,8 @@ import org.agrona.CloseHelper;
 import org.agrona.concurrent.status.CountersReader;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 class RegistrationsTest {
     private static final String CHANNEL = "aeron:ipc?term-length=64k";
@@ -39,6 +41,7 @@ class RegistrationsTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "deletes a mapped file")
     void aSubscriptionIsAddedAlthoughAnotherStreamHasEndedUnseen() {
         endStreamUnseen();
         assertEquals(2, Registrations.subscribe(aeron, CHANNEL, 2).streamId());
@@ -46,6 +49,7 @@ class RegistrationsTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "deletes a mapped file")
     void aPublicationIsAddedAlthoughAnotherStreamHasEndedUnseen() {
         endStreamUnseen();
         assertEquals(2, Registrations.publish(aeron, CHANNEL, 2).streamId());
@@ -53,6 +57,7 @@ class RegistrationsTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "deletes a mapped file")
     void aPublicationThatCannotBeMappedFailsAndIsRemovedFromTheDriver() throws IOException {
         final long id = aeron.asyncAddExclusivePublication(CHANNEL, 1);
         runDriverUntil("the publication", () -> driverHas(id));
