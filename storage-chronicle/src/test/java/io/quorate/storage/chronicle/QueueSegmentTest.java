@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
+import io.quorate.DurableFiles;
 import io.quorate.port.Durability;
 import io.quorate.storage.segment.Batch;
 import io.quorate.storage.segment.OpenSegment;
@@ -145,7 +146,9 @@ class QueueSegmentTest {
             assertTrue(SEGMENT_BYTES - end < 1200, "full at " + end);
             assertTrue(open.room() < Batch.HEADER_LENGTH);
         }
-        assertEquals(SEGMENT_BYTES, Files.size(file(1)));
+        if (DurableFiles.canShrinkMappedFiles()) {
+            assertEquals(SEGMENT_BYTES, Files.size(file(1)));
+        }
     }
 
     @Test
