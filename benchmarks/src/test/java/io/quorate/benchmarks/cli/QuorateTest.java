@@ -46,7 +46,8 @@ class QuorateTest {
         assertEquals(0, run("help"));
 
         // In Git Bash, picocli prints the verbs in bold.
-        final String[] pages = out.toString().replaceAll("\\e\\[\\d+m", "").split("More verbs:", -1);
+        final String[] pages =
+                out.toString().replaceAll("\\e\\[\\d+m", "").split("More verbs:", -1);
         final List<String> first = Pattern.compile("(?m)^  ([a-z]+) {2,}[A-Z]").matcher(pages[0])
                 .results().map(found -> found.group(1)).toList();
         assertEquals(List.of("quick", "tune", "run", "compare", "report", "node", "client"), first);

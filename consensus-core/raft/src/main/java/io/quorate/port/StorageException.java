@@ -9,24 +9,28 @@ import io.quorate.Internal;
 public final class StorageException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    private boolean isDamage;
+    private final boolean isDamage;
 
     /** Creates an exception with a sentence for the user. */
     public StorageException(final String message) {
+        this(false, message);
+    }
+
+    private StorageException(final boolean isDamage, final String message) {
         super(message);
+        this.isDamage = isDamage;
     }
 
     /** Creates an exception with a sentence for the user, and its cause. */
     public StorageException(final String message, final Throwable cause) {
         super(message, cause);
+        isDamage = false;
     }
 
     /** Creates the exception for a log or snapshot that is damaged, while the votes are intact. */
     @Internal
     public static StorageException ofDamage(final String message) {
-        final StorageException damage = new StorageException(message);
-        damage.isDamage = true;
-        return damage;
+        return new StorageException(true, message);
     }
 
     /** Whether the member has found damage that the other members may be able to repair. */
