@@ -12,7 +12,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Keeps a new client from trusting a lone member of another cluster, or members that a recovery has
  * left out. The first request to a member follows a request for its members, so that costs no round
- * trip. Unless they include most of those that the client was given, and all of them follow a
+ * trip. Unless they include all those that the client was given, and all of them follow a
  * leader, the client is <i>in doubt</i>: it asks all the others, and sends and believes nothing
  * else. The doubt ends when all have answered or refused the connection, when one has a better list
  * of members, or after a short wait.
@@ -74,7 +74,8 @@ final class FirstAnswerCheck {
             return isBetter;
         }
         isPoor = list != null && lacksMostMembers(list);
-        isInDoubt = isPoor || list != null && !list.isComplete();
+        isInDoubt = isPoor || list != null && (!list.isComplete()
+                || settings.members().keySet().stream().anyMatch(id -> list.member(id) == null));
         isOver = !isInDoubt;
         untilNs = nowNs + Math.min(settings.responseNs() / 2, settings.callNs() / 3);
         return false;

@@ -5,6 +5,7 @@ import io.quorate.node.ConfigException;
 import io.quorate.node.MemberStatus;
 import io.quorate.node.MembershipView;
 import io.quorate.port.TransportFactory.Peer;
+import io.quorate.raft.Configuration;
 import io.quorate.raft.Role;
 import java.time.Duration;
 import java.util.Comparator;
@@ -218,7 +219,7 @@ public final class LeaderSearch implements AutoCloseable {
             if (2 * named.getValue() > inFile.size()) {
                 cluster = named.getKey();
                 return isComplete || !wantsAll && answers.stream().anyMatch(answer ->
-                        answer.isOf(cluster) && answer.view.configuration().isComplete());
+                        answer.isOf(cluster) && isComplete(answer.view.configuration()));
             }
         }
         addresses.remove(0L);
@@ -227,6 +228,11 @@ public final class LeaderSearch implements AutoCloseable {
         }
         cluster = addresses.keySet().stream().findAny().orElse(0L);
         return addresses.size() <= 1 && isComplete;
+    }
+
+    private boolean isComplete(final Configuration members) {
+        return members.isComplete()
+                && inFile.stream().allMatch(listed -> members.member(listed.peer.id()) != null);
     }
 
     private ConfigException severalClusters() {

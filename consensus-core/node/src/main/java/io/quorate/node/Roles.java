@@ -23,8 +23,10 @@ public record Roles(Set<Integer> observers, Map<Integer, Integer> priorities, bo
 
     /** The configuration to use until the log contains one. A joining node omits itself. */
     Configuration of(final List<Peer> members, final int self) {
-        return Configuration.of(members.stream().filter(peer -> !isJoining || peer.id() != self)
-                .map(this::member).toList());
+        final List<Configuration.Member> listed = members.stream()
+                .filter(peer -> !isJoining || peer.id() != self).map(this::member).toList();
+        return listed.stream().anyMatch(member -> member.isVoter() && member.priority() > 0)
+                ? Configuration.of(listed) : Configuration.EMPTY;    // only this one could lead
     }
 
     private Configuration.Member member(final Peer peer) {
@@ -44,12 +46,13 @@ public record Roles(Set<Integer> observers, Map<Integer, Integer> priorities, bo
         require(!isJoining || members.size() > 1, "join = true needs a cluster to join; list its"
                 + " current members, such as member.1 = localhost:9001");
         final List<Integer> voters = members.stream().map(Peer::id)
-                .filter(id -> !observers.contains(id) && !(isJoining && id == self)).toList();
+                .filter(id -> !observers.contains(id)).toList();
         require(!voters.isEmpty(), "every listed member is an observer; make at least one a voter"
                 + " by removing the word observer");
-        require(voters.size() <= Configuration.VOTERS_MAX, voters.size()
-                + " voters are listed; keep " + Configuration.VOTERS_MAX
-                + " at most, and make the others observers");
+        require(voters.size() - (isJoining && voters.contains(self) ? 1 : 0)
+                <= Configuration.VOTERS_MAX, voters.size()
+                        + " voters are listed; keep " + Configuration.VOTERS_MAX
+                        + " at most, and make the others observers");
         require(voters.stream().anyMatch(id -> priorities.getOrDefault(id, 1) > 0),
                 "every voter has priority 0, but at least one needs a higher priority; raise one,"
                         + " such as priority." + voters.get(0) + " = 1");

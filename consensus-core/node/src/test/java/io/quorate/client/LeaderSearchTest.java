@@ -39,6 +39,7 @@ class LeaderSearchTest {
     private long pauseMs;                        // of the client, once the first answer is there
     private long busyUntilMs;                    // the thread of member 2's client, from 250 ms on
     private long nowMs;
+    private Peer recovered;
 
     private Peer list(final long cluster, final Role role, final long awakeMs) {
         final Peer peer = new Peer(members.size() + 1, "host:" + (members.size() + 1));
@@ -73,7 +74,7 @@ class LeaderSearchTest {
             if (nowMs >= member.awakeMs) {
                 channel.answerAll(request -> Reply.of(Outcome.ANSWERED, peer.id(), 0,
                         request.endsWith("kind " + ClientRequest.STATUS) ? statusOf(member)
-                                : logOf(member.cluster)));
+                                : logOf(member.cluster, peer.equals(recovered))));
             }
         });
         return client;
@@ -87,13 +88,14 @@ class LeaderSearchTest {
     }
 
     /** Encodes the members of a cluster, followed by its identity, which the flag 2 announces. */
-    private byte[] logOf(final long cluster) {
+    private byte[] logOf(final long cluster, final boolean isRecovered) {
         final byte[] voters = Configuration.of(members.stream()
                 .filter(member -> member.cluster == cluster).map(Member::peer)
+                .filter(peer -> !isRecovered || peer.equals(recovered))
                 .map(peer -> Configuration.Member.of(peer.id(), MemberRole.VOTER, peer.address()))
                 .toList()).encode().byteArray();
         return ByteBuffer.allocate(voters.length + Long.BYTES).order(LITTLE_ENDIAN).put(voters)
-                .putLong(cluster).putInt(4, 2).array();
+                .putLong(cluster).putInt(4, isRecovered ? 2 | 1 << 16 : 2).array();
     }
 
     @ParameterizedTest
@@ -157,11 +159,21 @@ class LeaderSearchTest {
 
     @Test
     void theClusterOfMostAddressesIsChosenWithoutWaiting() {
-        list(OTHER, Role.LEADER, NEVER);
+        list(OTHER, Role.LEADER, 0);
         final List<Peer> own = List.of(list(OWN, Role.LEADER, 0), list(OWN, Role.FOLLOWER, 0));
 
         assertEquals(own, search().leaderAndFollowers());
         assertTrue(nowMs < 100, nowMs + " ms");
+    }
+
+    @Test
+    void aSilentMemberHasASecondToShowThatItsRecoveryHasLeftTheMajorityOut() {
+        final Peer survivor = list(OWN, Role.LEADER, 900);
+        list(OWN, Role.LEADER, 0);
+        list(OWN, Role.FOLLOWER, 0);
+        recovered = survivor;
+
+        assertEquals(List.of(survivor), search().leaderAndFollowers());
     }
 
     @Test

@@ -82,7 +82,7 @@ public final class ShardConfig {
     }
 
     private static Roles roles(final Roles roles, final List<Integer> voters, final int shard) {
-        if (!roles.priorities().isEmpty()) {
+        if (!roles.priorities().isEmpty() || voters.isEmpty()) {
             return roles;
         }
         return new Roles(roles.observers(),

@@ -179,6 +179,7 @@ abstract class MembershipChangeCommand extends ClientVerb {
             kept = present.filter(member -> member.role() != MemberRole.LEARNER)
                     .or(() -> present.map(learner -> new MembershipChange.Wanted(id,
                             MemberRole.VOTER, learner.priority(), learner.address())))
+                    .or(() -> Optional.ofNullable(kept))             // of the shard before
                     .or(() -> listed.map(member -> new MembershipChange.Wanted(id, member.after(),
                             member.priority(), member.address())))
                     .orElseThrow(() -> new BadInputException("there is no member " + id + " in the"

@@ -37,7 +37,8 @@ public record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
         out.set("shards", IntStream.range(0, shards).mapToObj(this::shardJson).toList());
         out.set("members", answers.stream().map(StatusJson::of).toList());
         out.set("requiredCutsOffNobody", SecurityStatusText.couldRequire(answers));
-        printExplanation(answers, shards, out);
+        printExplanation(answers.stream().filter(answer -> !isLeftOut(answer)).toList(), shards,
+                out);
         IntStream.range(0, shards).forEach(shard -> choice(shard).flatMap(SurvivorChoice::advice)
                 .ifPresent(advice -> out.note("\n" + advice)));
         answers.forEach(answer -> noteLoading(answer, out));
@@ -88,6 +89,10 @@ public record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
                         && !hasDisk(newer, own.member(answer.member().id())));
     }
 
+    private boolean isLeftOut(final MemberShardStatuses answer) {
+        return IntStream.range(0, shards).anyMatch(shard -> isLeftOut(answer, shard));
+    }
+
     private static boolean hasDisk(final Configuration members, final Configuration.Member disk) {
         return disk != null && members.member(disk.id()) != null
                 && members.member(disk.id()).identity() == disk.identity();
@@ -104,7 +109,7 @@ public record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
 
     private void noteOutsider(final MemberShardStatuses answer, final CommandOutput out) {
         final String member = "member " + answer.member().id();
-        if (IntStream.range(0, shards).anyMatch(shard -> isLeftOut(answer, shard))) {
+        if (isLeftOut(answer)) {
             out.note(member + " was left out by \"quorate recover\", but runs with its old data;"
                     + " stop it, keep its directory, and start it with an empty one before you add"
                     + " it");

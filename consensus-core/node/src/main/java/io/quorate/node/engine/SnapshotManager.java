@@ -97,9 +97,9 @@ final class SnapshotManager {
                     + storage.log().firstIndex() + " and no snapshot covers the earlier entries;"
                     + " put the original snapshots/ back, or keep the directory and follow"
                     + " docs/operations/DAMAGE.md");
-        } else if (raft.repair().isUnderWay()) {
+        } else if (committed.isStoreUnusable()) {
             committed.onRestoreBegun();
-            restorer.clearState();               // a store may be ahead of the log that is left
+            restorer.clearState();               // it is ahead of the log that a repair has left
         }
     }
 

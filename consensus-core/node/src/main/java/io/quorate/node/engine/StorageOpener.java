@@ -124,8 +124,8 @@ final class StorageOpener {
         if (isRestorable(patienceNs)) {
             return null;
         }
-        return "No leader that can repair it has answered within " + Units.duration(patienceNs)
-                + ": start the other members, and then this one again. ";
+        return "No leader of its own history has answered within " + Units.duration(patienceNs)
+                + "; if the other members are down, start them, and then this one again. ";
     }
 
     private boolean isRestorable(final long patienceNs) {

@@ -64,6 +64,7 @@ final class StoredNodeState implements NodeState {
     private final KeyedRecords records;
     private final UnsafeBuffer entry = new UnsafeBuffer(0, 0);
     private final ExpandableDirectByteBuffer bytes = new ExpandableDirectByteBuffer(FIXED_LENGTH);
+    private boolean isStoreUnusable;
     private long index;                                  // the last one that was offered
     private long term;                                   // of that entry
     private boolean isOffered;                           // true during onCheckpoint
@@ -211,6 +212,7 @@ final class StoredNodeState implements NodeState {
         members.putBytes(0, stored, membersAt, members.capacity());
         if (!origin.mayContinue(stored.getLong(CLUSTER_ID, LITTLE_ENDIAN), members, last,
                 stored.getLong(TERM, LITTLE_ENDIAN))) {
+            isStoreUnusable = true;
             return false;
         }
         restoreTables(stored, timersAt, membersAt);
@@ -218,6 +220,11 @@ final class StoredNodeState implements NodeState {
         term = stored.getLong(TERM, LITTLE_ENDIAN);
         applier.skipTo(last, members);
         return true;
+    }
+
+    /** Whether {@link #restore} has found a store with content that the log does not continue. */
+    boolean isStoreUnusable() {
+        return isStoreUnusable;
     }
 
     private void restoreTables(final DirectBuffer stored, final int timersAt, final int membersAt) {
