@@ -9,7 +9,7 @@ if defined JAVA_HOME set "q_java=%JAVA_HOME%\bin\java.exe"
 
 rem The user's options are for Quorate's JVM. Only Maven may need some of them, as for a proxy.
 setlocal
-set "MAVEN_OPTS=%JAVA_TOOL_OPTIONS% %MAVEN_OPTS%"
+set "MAVEN_OPTS=%JAVA_TOOL_OPTIONS% %JDK_JAVA_OPTIONS% %MAVEN_OPTS%"
 for %%v in (JDK_JAVA_OPTIONS JAVA_TOOL_OPTIONS _JAVA_OPTIONS q_main) do set "%%v="
 rem Versions before 17 refuse this option.
 "%q_java%" --enable-native-access=ALL-UNNAMED -version >nul 2>&1
@@ -26,7 +26,9 @@ if "%q_main%"=="io.quorate.server.Main" set "q_jar=server\target\quorate\lib\quo
 set "q_jars=%q_home%\%q_jar%"
 if defined QUORATE_CLASS_PATH set "q_jars=%q_jars%;%QUORATE_CLASS_PATH%"
 set "q_flags=%q_home%\consensus-core\raft\target\classes\io\quorate\jvm.flags"
-"%q_java%" "@%q_flags%" "-Dquorate.home=%q_home%" -cp "%q_jars%" %q_main% %*
+rem java.exe replaces characters outside its code page by "?", and expands "?" and "*".
+set QUORATE_TYPED=%*
+"%q_java%" "@%q_flags%" -Dquorate.typed "-Dquorate.home=%q_home%" -cp "%q_jars%" %q_main% %*
 exit /b %errorlevel%
 
 :no_java

@@ -162,6 +162,12 @@ public final class Build {
             final Process maven = new ProcessBuilder(File.separatorChar == '/' ? "mvn" : "mvn.cmd",
                     "-B", "-ntp", "-q", "-DskipTests", "-pl", module, "-am", "package")
                     .directory(home).redirectErrorStream(true).start();
+            // Maven must not outlive the lock.
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> {
+                maven.descendants().forEach(ProcessHandle::destroy);
+                maven.destroy();
+                maven.onExit().join();
+            }));
             System.err.println("quorate: building what has changed (the first build takes a minute"
                     + " or two) ...");
             return maven;

@@ -18,7 +18,9 @@ endlocal
 
 set "q_jars=%~dp0..\lib\quorate-server.jar"
 if defined QUORATE_CLASS_PATH set "q_jars=%q_jars%;%QUORATE_CLASS_PATH%"
-"%q_java%" "@%~dp0..\lib\jvm.flags" -cp "%q_jars%" io.quorate.server.Main %*
+rem java.exe replaces characters outside its code page by "?", and expands "?" and "*".
+set QUORATE_TYPED=%*
+"%q_java%" "@%~dp0..\lib\jvm.flags" -Dquorate.typed -cp "%q_jars%" io.quorate.server.Main %*
 exit /b %errorlevel%
 
 :no_java

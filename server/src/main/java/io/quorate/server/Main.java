@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import io.quorate.server.cli.RawArguments;
 import io.quorate.JvmFlags;
 import io.quorate.server.cli.Printable;
 import io.quorate.server.cli.StandardOutput;
@@ -49,7 +50,7 @@ public final class Main {
         System.getProperties().putIfAbsent("java.util.logging.SimpleFormatter.format",
                 "%4$s: %5$s%6$s%n");
         ClassArchiveCheck.run(err);
-        System.exit(run(new StandardOutput(System.out), err, arguments));
+        System.exit(run(new StandardOutput(System.out), err, RawArguments.asTyped(arguments)));
     }
 
     /** Runs the verb that the arguments begin with, and returns its exit code. */

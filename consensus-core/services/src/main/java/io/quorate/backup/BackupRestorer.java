@@ -112,11 +112,11 @@ final class BackupRestorer {
         }
     }
 
-    /** Lists a directory, except for the restore marker and {@code lost+found}. */
+    /** Lists a directory, except for the restore marker, {@code lost+found} and scratch files. */
     private static List<Path> contents(final Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
             return files.filter(file -> !file.equals(MemberDirectory.restoreMarker(directory))
-                    && !file.endsWith(LOST_AND_FOUND)).toList();
+                    && !file.endsWith(LOST_AND_FOUND) && !DurableFiles.isScratch(file)).toList();
         }
     }
 

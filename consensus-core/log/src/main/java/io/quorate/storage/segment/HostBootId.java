@@ -16,8 +16,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
- * Identifies the current boot of the host, as a part of the {@link PageCacheId}. Two boots never
- * have the same id, and neither sleep nor a change of the clock gives a boot another. Thread safe.
+ * Identifies the current boot of the host, as a part of the {@link PageCacheId}. Neither sleep nor
+ * a change of the clock gives a boot another id. Thread safe.
  */
 final class HostBootId {
     /** Returned where the host has no boot id, or hides it. */
