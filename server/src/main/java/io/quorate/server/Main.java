@@ -1,8 +1,8 @@
 package io.quorate.server;
 
-import io.quorate.server.cli.RawArguments;
 import io.quorate.JvmFlags;
 import io.quorate.server.cli.Printable;
+import io.quorate.server.cli.RawArguments;
 import io.quorate.server.cli.StandardOutput;
 import io.quorate.server.cli.Version;
 import java.io.PrintWriter;

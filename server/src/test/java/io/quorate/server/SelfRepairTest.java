@@ -86,10 +86,10 @@ class SelfRepairTest {
         ids.forEach(cluster::listAtNewPort);
         ids.forEach(id -> cluster.start(id, "bootstrap = true", "shards = 2"));
         for (int key = 0; key < 8; key++) {
-            assertEquals(0, Run.client(cluster.file(3, "shards = 2"),
+            assertEquals(0, Run.client(home.resolve("3.properties"),
                     "put key" + key + " " + VALUE + " --timeout 2m").code());
         }
-        Eventually.until("green shards", () -> !Run.client(cluster.file(3, "shards = 2"), "status")
+        Eventually.until("green shards", () -> !Run.client(home.resolve("3.properties"), "status")
                 .toString().matches("(?si).*(yellow|red|unreachable).*"));
         List.of(1, 2).forEach(cluster::stop);
         flipAByte(home.resolve("disk-1-0/shard-0/log"));

@@ -24,7 +24,7 @@ public enum VoteRefusal {
     /** The voter's log is empty, and it was only asked whether it is. */
     ONLY_ASKED("also has an empty log"),
     /** The voter repairs its log, and the candidate may lack entries that it had acknowledged. */
-    REPAIRING("is repairing its log, which may have been newer"),
+    REPAIRING("is repairing its log, which may have been newer; ask it to explain"),
     /** The answer to an inquiry for a repair: the sender can restore what the asker has lost. */
     CAN_RESTORE("can restore this member");
 

@@ -150,7 +150,7 @@ public enum Fault {
     /** A call of a state machine took up to several timeouts, while a second thread stood in. */
     SLOW_CALL(0.3),
     /** A member found its log or snapshot damaged, and repaired itself from the others. */
-    DAMAGED_FILE(0.6);
+    DAMAGED_FILE(0.4);
 
     private final double share;
     private final boolean hasSwitch;

@@ -157,7 +157,7 @@ class PersistentSimulationTest {
     void theDatabaseAndTheLogFitTogetherAfterEveryCrash() {
         for (long seed = 1; seed <= SEEDS; seed++) {
             final long commitEvery = 1 + seed % 4;
-            final SimulationReport report = Simulation.of(seed).nodes(3).minutes(3)
+            final SimulationReport report = Simulation.of(seed).nodes(3).minutes(4)
                     .persistentStateMachine(database -> new Machine(database, commitEvery))
                     .commands(PersistentSimulationTest::command).run();
             assertTrue(report.committed() > 100, report::toString);

@@ -149,9 +149,8 @@ final class ExplanationBuilder {
     private String whyNoElection() {
         final Standing.Member self = standing.member();
         if (report.damage().isRepairing()) {
-            return "cannot lead until it has repaired its log; if a majority is repairing, stop"
-                    + " those members, and accept their loss as docs/operations/DAMAGE.md"
-                    + " describes";
+            return "cannot lead until it has repaired its log; start all other members, and if they"
+                    + " elect no leader, accept its loss as docs/operations/DAMAGE.md describes";
         } else if (self.isDisplaced()) {
             return "is displaced: its own log names another disk for it, so it cannot lead";
         } else if (!self.isVoter()) {

@@ -27,7 +27,7 @@ public final class DamagedFiles extends OptionalFaultInjector {
         if (sim.nodes.size() > 1 && sim.cluster.canRestart() && !sim.isChurning
                 && Stream.of(Fault.REPLACED_DISK, Fault.RESTORED_DISK, Fault.CLONE,
                         Fault.MOVED_MEMBER, Fault.DIFFERING_FILES).noneMatch(sim::has)) {
-            repeat(4 * RunParameters.SECONDS, this::strike);
+            repeat(12 * RunParameters.SECONDS, this::strike);
         }
     }
 
