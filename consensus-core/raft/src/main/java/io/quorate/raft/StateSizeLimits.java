@@ -48,7 +48,10 @@ public final class StateSizeLimits {
         }
     }
 
-    /** The lowest limit of a voter; {@link Long#MAX_VALUE} if none has one. */
+    /**
+     * The lowest limit of a voter. While none is known, it is that of this member, which may lead
+     * during its own removal. It is {@link Long#MAX_VALUE} if this member has none either.
+     */
     public long lowest() {
         if (version != membership.version()) {
             findLowest();
@@ -70,6 +73,10 @@ public final class StateSizeLimits {
                 lowest = bytes;
                 lowestMember = member.id();
             }
+        }
+        if (lowest == Long.MAX_VALUE && own != NONE) {
+            lowest = own;
+            lowestMember = self;
         }
     }
 }

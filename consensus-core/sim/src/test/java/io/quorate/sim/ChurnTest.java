@@ -78,6 +78,12 @@ class ChurnTest {
         Simulation.of(1286).run();
     }
 
+    @Test
+    @Tag("ci")
+    void aLeaderThatIsNoVoterKeepsItsOwnLimitUntilItKnowsAnother() {
+        Simulation.of(1797).run();
+    }
+
     /** The operator removed one of three voters 11 ms after another had lost its disk for good. */
     @Test
     void noChangeReliesOnADiskThatWasJustLost() {
