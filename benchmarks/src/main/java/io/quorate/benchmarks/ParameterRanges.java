@@ -164,13 +164,10 @@ public final class ParameterRanges {
     }
 
     private void checkRelay(final Network network) {
-        final Links links = Links.ofLabel(params.get(Links.KEY));
-        if (links.hasHosts()) {
-            throw new IllegalArgumentException(benchmark.name()
-                    + " simulates the network with a relay on loopback," + (links == Links.SSH
-                            ? " but your hosts use their real network: leave out --hosts"
-                            : " which test hosts cannot reach: leave out links=hosts")
-                    + ", or leave out the parameters network and " + Network.ROUND_TRIP);
+        if (Links.ofLabel(params.get(Links.KEY)) == Links.SSH) {
+            throw new IllegalArgumentException(benchmark.name() + " simulates the network with a"
+                    + " relay on this machine, but your hosts use their real network: leave out"
+                    + " --hosts, or leave out the parameters network and " + Network.ROUND_TRIP);
         }
         final double commitMs = network.longestRoundTripMs(voters())
                 + IntStream.rangeClosed(1, voters())

@@ -12,13 +12,13 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 /**
  * Replaces the name of a network in a plan by its content. The content then is in every record of
  * the run, a resumed run notices a change, and no fork reads a file that may be edited meanwhile.
- * It also selects the links that a network between processes needs.
+ * It also selects the default links of a network between processes.
  */
 final class PlannedNetwork {
     static final String SELECTS_LOOPBACK =
-            "running with links=loopback, because a network between processes needs it";
+            "running with links=loopback, because that is the default with a network";
     static final String LABORATORY = "the network between the processes is a laboratory set-up: a"
-            + " relay on loopback delays their traffic, and shares this machine's processors";
+            + " relay delays their traffic, and shares this machine's processors";
 
     private static final int PER_CALL_MAX = 1024;
 
@@ -30,7 +30,7 @@ final class PlannedNetwork {
         return Network.isAskedFor(each.params()) && each.declaration().members().areProcesses();
     }
 
-    /** Returns whether a relay needs loopback where these cases have test hosts. */
+    /** Returns whether these cases default to loopback, the only links of an older relay. */
     static boolean needsLoopback(final List<BenchmarkCase> cases) {
         return cases.stream().anyMatch(each -> isRelayed(each)
                 && Links.HOSTS.label().equals(each.params().get(Links.KEY)));

@@ -47,7 +47,7 @@ public class DeployedCommitsBenchmark extends CommitBenchmarkBase {
     @Param({"hosts"})
     public String links;
 
-    /** {@code none}, a preset or a TOML file; see docs/TUNING.md. It needs loopback. */
+    /** {@code none}, a preset or a TOML file; see docs/TUNING.md. */
     @Param({"none"})
     public String network;
 

@@ -20,6 +20,7 @@ import io.quorate.server.BadInputException;
 import io.quorate.server.RemoteCluster;
 import io.quorate.shard.ShardedClient;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -36,7 +37,7 @@ import org.agrona.CloseHelper;
 
 /**
  * Runs a cluster as processes, each on its {@link Host}, started like {@code quorate node}. Faults
- * are signals, faked clocks, a relay that loses datagrams on loopback, and lost files; members are
+ * are signals, faked clocks, a relay that loses datagrams, and lost files; members are
  * observed by the counters that they publish. The same relay adds the plan's network. The processes
  * end when this is closed, or at the latest with this JVM.
  */
@@ -101,7 +102,9 @@ public final class ProcessCluster implements ClusterUnderTest {
 
     private Relay relay() {
         try {
-            return new Relay(ports, NodeConfig.loadCluster(remote.file()).wire(), plan.network,
+            return new Relay(IntStream.range(0, ports.size())
+                    .mapToObj(i -> new InetSocketAddress(hosts.get(i).address(), ports.get(i)))
+                    .toList(), NodeConfig.loadCluster(remote.file()).wire(), plan.network,
                     seeds.nextLong());
         } catch (final IOException e) {
             throw new BadInputException("cannot cut or delay the links between processes, because"

@@ -130,7 +130,7 @@ public final class ProcessClusterPlan {
 
     /**
      * Puts a network between the members, and between them and the clients of
-     * {@link ProcessCluster}. It needs links on loopback.
+     * {@link ProcessCluster}. It needs loopback or test hosts.
      *
      * @param draws returns the seed of jitter and loss; it is not called without a network
      */

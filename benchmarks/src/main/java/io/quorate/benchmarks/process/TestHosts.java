@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.process;
 
+import io.quorate.benchmarks.relay.Relay;
 import io.quorate.results.Links;
 import io.quorate.server.BadInputException;
 import java.io.IOException;
@@ -26,6 +27,7 @@ public final class TestHosts implements AutoCloseable {
     private static final String LINKS_VARIABLE = "QUORATE_TEST_LINKS";
     private static final int CLIENT = 0;
     private static final int MTU = 1500;
+    private static final String RELAY = Relay.ON_TEST_HOSTS + ".0.0/16";
 
     private final Links links;
     private final NetworkNamespace bridge;
@@ -87,7 +89,8 @@ public final class TestHosts implements AutoCloseable {
                 + " type veth peer name eth0 mtu " + MTU + " netns " + host.pid(),
                 "link set dev port" + number + " master bridge0 up");
         host.configure("address add " + address(number) + "/24 dev eth0", "link set dev eth0 up",
-                "link set dev lo up");
+                "link set dev lo up", number == CLIENT ? "route add local " + RELAY + " dev lo"
+                        : "route add " + RELAY + " via " + address(CLIENT));
         if (links != Links.HOSTS) {
             impair(host);
         }

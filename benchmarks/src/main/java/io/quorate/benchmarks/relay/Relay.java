@@ -30,9 +30,16 @@ import org.agrona.CloseHelper;
  * A cluster's log carries one address for each member, the same for all. So members are named, and
  * each process has a {@link #hosts file of hosts} of its own that says what a name means to it.
  *
+ * <p>On test hosts the relay is on the client's host, and the same addresses begin with
+ * {@value #ON_TEST_HOSTS}, which the members' hosts route there.
+ *
  * <p>A thread of its own does the work; the rest is for any thread.
  */
 public final class Relay implements AutoCloseable {
+    /** The first half of the relay's addresses on test hosts. */
+    public static final String ON_TEST_HOSTS = "10.233";
+
+    private static final String ON_LOOPBACK = "127.8";
     private static final String HOME = "127.0.0.1";
     private static final long WAIT_NS = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long NAP_NS = TimeUnit.MICROSECONDS.toNanos(20);
@@ -43,7 +50,7 @@ public final class Relay implements AutoCloseable {
         void onReady() throws IOException;
     }
 
-    private final List<Integer> ports;
+    private final List<InetSocketAddress> members;
     private final LossyLinks links;
     private final Network network;
     private final SplittableRandom seeds;
@@ -54,29 +61,30 @@ public final class Relay implements AutoCloseable {
     private volatile boolean isClosed;
     private volatile Exception failure;
 
-    /** Starts a relay that adds no network. */
+    /** Starts a relay between these ports of 127.0.0.1 that adds no network. */
     public Relay(final List<Integer> ports, final NodeConfig.Wire wire) throws IOException {
-        this(ports, wire, Network.NONE, 0);
+        this(ports.stream().map(port -> new InetSocketAddress(HOME, port)).toList(), wire,
+                Network.NONE, 0);
     }
 
     /**
-     * Starts a relay between members that listen on these ports of 127.0.0.1, for UDP and
-     * for the TCP connections that their settings call for.
+     * Starts a relay between members on loopback or on test hosts, for UDP and for the TCP
+     * connections that their settings call for.
      *
-     * @param ports of the members, whose ids begin at 1
-     * @param seed  decides jitter and loss
+     * @param members where they listen; their ids begin at 1
+     * @param seed    decides jitter and loss
      * @throws IOException if this host has no other addresses than 127.0.0.1 to lend
      */
-    public Relay(final List<Integer> ports, final NodeConfig.Wire wire, final Network network,
-            final long seed) throws IOException {
+    public Relay(final List<InetSocketAddress> members, final NodeConfig.Wire wire,
+            final Network network, final long seed) throws IOException {
         this.network = network;
         seeds = new SplittableRandom(seed);
-        this.ports = List.copyOf(ports);
-        links = new LossyLinks(ports.size());
+        this.members = List.copyOf(members);
+        links = new LossyLinks(members.size());
         selector = Selector.open();
         try {
-            for (int from = 1; from <= ports.size(); from++) {
-                for (int to = 1; to <= ports.size(); to++) {
+            for (int from = 1; from <= members.size(); from++) {
+                for (int to = 1; to <= members.size(); to++) {
                     if (from != to) {
                         open(from, to, wire);
                     }
@@ -92,7 +100,7 @@ public final class Relay implements AutoCloseable {
 
     private void open(final int from, final int to, final NodeConfig.Wire wire) throws IOException {
         final InetSocketAddress front = at(meeting(from, to), to);
-        final InetSocketAddress back = at(HOME, to);
+        final InetSocketAddress back = members.get(to - 1);
         ways.add(new RelayedDatagrams(selector, links, arrivals(), from, to, front, back));
         if (wire.hasLinks()) {
             // A watcher believes an end once its next connection is refused. That takes a round
@@ -113,16 +121,17 @@ public final class Relay implements AutoCloseable {
     }
 
     private InetSocketAddress at(final String host, final int member) {
-        return new InetSocketAddress(host, ports.get(member - 1));
+        return new InetSocketAddress(host, members.get(member - 1).getPort());
     }
 
-    private static String meeting(final int from, final int to) {
-        return "127.8." + from + "." + to;
+    private String meeting(final int from, final int to) {
+        return (members.get(0).getAddress().isLoopbackAddress() ? ON_LOOPBACK : ON_TEST_HOSTS)
+                + "." + from + "." + to;
     }
 
     /** The address of a member, by the name that all members use. */
     public String address(final int member) {
-        return name(member) + ":" + ports.get(member - 1);
+        return name(member) + ":" + members.get(member - 1).getPort();
     }
 
     private static String name(final int member) {
@@ -133,9 +142,9 @@ public final class Relay implements AutoCloseable {
     public String hosts(final int self) {
         final StringBuilder hosts = new StringBuilder(HOME + " localhost\n");
         hosts.append(HOME).append(' ').append(thisHost()).append('\n');
-        for (int member = 1; member <= ports.size(); member++) {
-            hosts.append(member == self ? HOME : meeting(self, member)).append(' ')
-                    .append(name(member)).append('\n');
+        for (int member = 1; member <= members.size(); member++) {
+            hosts.append(member == self ? members.get(self - 1).getHostString()
+                    : meeting(self, member)).append(' ').append(name(member)).append('\n');
         }
         return hosts.toString();
     }

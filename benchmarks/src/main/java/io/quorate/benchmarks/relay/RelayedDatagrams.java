@@ -3,6 +3,7 @@ package io.quorate.benchmarks.relay;
 import io.quorate.benchmarks.cluster.LossyLinks;
 import io.quorate.benchmarks.network.Arrivals;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.StandardSocketOptions;
@@ -29,6 +30,7 @@ final class RelayedDatagrams implements Relay.Ready {
     private final int from;
     private final int to;
     private final InetSocketAddress target;
+    private final InetAddress source;                    // of this relay, as the target sees it
     private final DelayedDatagrams forth;
     private final DelayedDatagrams replies;
     private final DatagramChannel front;
@@ -43,6 +45,7 @@ final class RelayedDatagrams implements Relay.Ready {
         this.from = from;
         this.to = to;
         this.target = target;
+        source = target.getAddress().isLoopbackAddress() ? target.getAddress() : at.getAddress();
         forth = new DelayedDatagrams(arrivals, from, to);
         replies = new DelayedDatagrams(arrivals, to, from);
         front = open(at, this);
@@ -71,7 +74,7 @@ final class RelayedDatagrams implements Relay.Ready {
 
         Flow(final SocketAddress sender) throws IOException {
             this.sender = sender;
-            back = open(new InetSocketAddress(target.getAddress(), 0), this);
+            back = open(new InetSocketAddress(source, 0), this);
         }
 
         @Override
