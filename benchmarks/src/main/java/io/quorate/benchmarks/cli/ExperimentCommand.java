@@ -3,10 +3,12 @@ package io.quorate.benchmarks.cli;
 import static java.util.Objects.requireNonNullElse;
 
 import io.quorate.benchmarks.LoadParams;
+import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.results.compare.RunNotes;
 import io.quorate.results.network.Network;
 import io.quorate.results.page.HtmlReport;
+import io.quorate.results.page.IntervalAnswer;
 import io.quorate.results.page.Plot;
 import io.quorate.results.page.RunPlotBuilder;
 import io.quorate.results.run.RecordedRun;
@@ -19,9 +21,12 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -41,13 +46,13 @@ import picocli.CommandLine.Option;
         round trip.
 
         The forks of all cells are interleaved. The result is a table, a plot with confidence
-        intervals (heartbeat.svg) and a report, in a folder under results/runs/.
+        intervals and a report, in a folder under results/runs/.
         """,
         footer = """
 
         Examples:
           quorate experiment --short
-          quorate experiment --short --network three-regions
+          quorate experiment --processes --network three-regions
           quorate experiment --heartbeats 10,50,200 --checks 0,20 -p storage=mapped""")
 final class ExperimentCommand extends Verb {
     private static final String RESUME = "--resume";
@@ -55,12 +60,21 @@ final class ExperimentCommand extends Verb {
     private static final double ROUND_TRIP_MS_PER_SCALE = 35;
     private static final int SCALE_MAX = 10;
     private static final int INTERVAL_MS_MAX = 1000;
+    private static final int WARM_UP_SECONDS = 20;       // of processes
+    /** A member that is paused twice in ten seconds lets the others go first in an election. */
+    private static final String CALM_MS = "4000";
     private static final String OF_THE_GRID =
             "heartbeat|election-timeout|detector|check\\..*|" + Spellings.SETTINGS;
 
     @Option(names = "--short", description = "Runs a small grid with few trials, in 10 to 15"
             + " minutes: heartbeats 5,15,40, checks 0,10, 3 forks of 5 trials, storage=mapped.")
     private boolean isShort;
+
+    @Option(names = "--processes", description = "Runs each member as a process on a test host,"
+            + " pauses the leader, and counts needless elections too. That takes about 40 minutes"
+            + " with a smaller grid: heartbeats 5,15,50 without checks, and checks 5,15,50 with"
+            + " the middle heartbeat; 5 forks of 5 trials, or 2 forks with --short.")
+    private boolean isOnProcesses;
 
     @Option(names = "--heartbeats", paramLabel = "MS", split = ",",
             description = "Heartbeat intervals; default: 5,10,25,50,100.")
@@ -94,6 +108,10 @@ final class ExperimentCommand extends Verb {
     public Integer call() {
         final PlanResolver resolver = new PlanResolver(new HostsOptions(), typed());
         final List<BenchmarkCase> cases = cases(resolver);
+        final OptionalInt moved = resolver.moveIfNeeded(false, out());
+        if (moved.isPresent()) {
+            return moved.getAsInt();
+        }
         final List<String> notes = resolver.notes();
         notes.forEach(note -> out().println("note: " + note));
         final MeasurementPlan plan = MeasurementPlan.of(
@@ -109,9 +127,11 @@ final class ExperimentCommand extends Verb {
         final Path folder = PlanRunner.record(plan, isResumed).get(0);
         final HtmlReport report = HtmlReport.of(List.of(folder));
         report.write(report.place());
+        final Optional<IntervalAnswer> answer = IntervalAnswer.of(RecordedRun.open(folder));
         for (final Plot plot : report.plots()) {
             out().println("\nMedians, with 95 % confidence intervals across forks:\n"
-                    + plot.table());
+                    + answer.map(whole -> whole.table().toString()).orElseGet(plot::table));
+            answer.ifPresent(whole -> whole.sentences().forEach(out()::println));
             out().println("picture " + plot.writeSvg(folder));
         }
         RunNotes.of(RecordedRun.open(folder)).forEach(note -> out().println("note: " + note));
@@ -124,10 +144,11 @@ final class ExperimentCommand extends Verb {
     List<BenchmarkCase> cases(final PlanResolver resolver) {
         final Map<String, List<String>> typed = BenchmarkCatalogue.parse(params);
         typed.putAll(asValues(network().params()));
-        final List<BenchmarkCase> cases = JmhStage.cases(stages());
-        GivenParameters.requireTaken(cases.stream().map(BenchmarkCase::benchmark).toList(), typed);
+        final List<BenchmarkCase> planned = JmhStage.cases(stages());
+        GivenParameters.requireTaken(planned.stream().map(BenchmarkCase::benchmark).toList(),
+                typed);
         ParameterEffects.replaced(params).forEach(resolver::note);
-        resolver.accept(cases, GivenParameters.of(typed));
+        final List<BenchmarkCase> cases = resolver.accept(planned, GivenParameters.of(typed));
         final List<BenchmarkCase> checked = cases.stream().filter(each -> MemberSettings
                 .hasChecks(each.settings().getOrDefault(MemberSettings.DETECTOR, ""))).toList();
         ParameterEffects.notes(checked, Map.of(MemberSettings.CHECK_INTERVAL, List.of()))
@@ -149,10 +170,10 @@ final class ExperimentCommand extends Verb {
 
     /** Returns a stage for each benchmark in each cell. */
     List<JmhStage> stages() {
-        final int rounds = requireNonNullElse(forks, isShort ? 3 : 5);
+        final int rounds = requireNonNullElse(forks, !isShort ? 5 : isOnProcesses ? 2 : 3);
         MeasurementPlan.requireValidForks(rounds);
         final Map<String, List<String>> typed = BenchmarkCatalogue.parse(params);
-        if (isShort) {
+        if (isShort && !isOnProcesses) {
             typed.putIfAbsent("storage", List.of("mapped"));     // its forks start sooner
         }
         final Network network = network();
@@ -162,6 +183,9 @@ final class ExperimentCommand extends Verb {
         final int nodes = given.matches("\\d") ? Integer.parseInt(given) : 0;    // refused later
         final int scale = (int) Math.max(1, Math.min(SCALE_MAX,
                 Math.round(network.longestRoundTripMs(nodes) / ROUND_TRIP_MS_PER_SCALE)));
+        if (isOnProcesses) {
+            return stagesOfProcesses(rounds, scale, typed, network.allowanceMs(nodes));
+        }
         final List<Integer> heartbeats = requireNonNullElse(heartbeatsMs,
                 isShort ? scaled(scale, 5, 15, 40) : scaled(scale, 5, 10, 25, 50, 100));
         final List<Integer> checks = requireNonNullElse(checksMs,
@@ -172,6 +196,24 @@ final class ExperimentCommand extends Verb {
                 .map(check -> new IntervalPlan.Cell(heartbeat, check))).distinct().toList(), rounds,
                 crashes, LoadParams.WARMUP_SECONDS, isShort ? 1 : 3, 1, typed,
                 network.allowanceMs(nodes)).stages();
+    }
+
+    /** Commits over a long network leave the compilers little to do, so they warm up briefly. */
+    private List<JmhStage> stagesOfProcesses(final int rounds, final int scale,
+            final Map<String, List<String>> typed, final int allowanceMs) {
+        final List<Integer> heartbeats = requireNonNullElse(heartbeatsMs, scaled(scale, 5, 15, 50))
+                .stream().distinct().sorted().toList();
+        final List<Integer> checks = requireNonNullElse(checksMs, scaled(scale, 5, 15, 50));
+        final int pauses = requireNonNullElse(trials, 5);
+        check(heartbeats, checks, pauses, typed);
+        typed.putIfAbsent("fault", List.of(Fault.PAUSE.label()));
+        typed.putIfAbsent("calmMs", List.of(CALM_MS));
+        final int middle = heartbeats.get((heartbeats.size() - 1) / 2);
+        return new IntervalPlan(Stream.concat(
+                heartbeats.stream().map(ms -> new IntervalPlan.Cell(ms, 0)),
+                checks.stream().map(ms -> new IntervalPlan.Cell(middle, ms))).distinct().toList(),
+                rounds, pauses, scale > 1 ? 4 : WARM_UP_SECONDS, 4, 1, typed, allowanceMs)
+                .stagesOfProcesses();
     }
 
     private static void check(final List<Integer> heartbeats, final List<Integer> checks,

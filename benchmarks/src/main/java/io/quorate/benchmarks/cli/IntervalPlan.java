@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /**
  * The plan of {@code quick} and of {@code experiment}: in each cell, elections of an idle cluster,
- * failovers under load, and commits.
+ * failovers under load, and commits. Processes have their elections timed within their failovers.
  *
  * @param trials      crashes in each fork
  * @param iterations  of commits in each fork, after {@code warmupSeconds}
@@ -25,6 +25,7 @@ record IntervalPlan(List<Cell> cells, int forks, int trials, int warmupSeconds, 
     private static final int HEARTBEATS_IN_A_TIMEOUT = 5;
     private static final int COMMIT_TIMEOUT_MS = 1000;   // no pause shall depose the leader
     private static final double RESTART_SECONDS = 0.2;
+    private static final double RESTING_SECONDS = 2;     // of processes, before a trial
 
     /** With a {@code checkMs} of 0 there are no checks, so that the election timeout decides. */
     record Cell(int heartbeatMs, int checkMs) {
@@ -38,8 +39,16 @@ record IntervalPlan(List<Cell> cells, int forks, int trials, int warmupSeconds, 
     List<JmhStage> stages() {
         return cells.stream().flatMap(cell -> Stream.of(
                 crashes("election", "ElectionLatencyBenchmark", cell, 0),
-                crashes("failover", "FailoverTimeBenchmark", cell, calmMs()), commits(cell)))
-                .toList();
+                crashes("failover", "FailoverTimeBenchmark", cell, calmMs()),
+                commits("CommitThroughputBenchmark", cell))).toList();
+    }
+
+    /** Returns the stages for members that are processes. */
+    List<JmhStage> stagesOfProcesses() {
+        return cells.stream().flatMap(cell -> Stream.of(
+                crashes("failover", "DeployedFailoverBenchmark", cell,
+                        calmMs() + 1000 * RESTING_SECONDS),
+                commits("DeployedCommitsBenchmark", cell))).toList();
     }
 
     private double calmMs() {
@@ -60,11 +69,11 @@ record IntervalPlan(List<Cell> cells, int forks, int trials, int warmupSeconds, 
                 RESTART_SECONDS + waitedMs / 1000);
     }
 
-    private JmhStage commits(final Cell cell) {
+    private JmhStage commits(final String benchmark, final Cell cell) {
         final Map<String, List<String>> all = params(cell, allowanceMs
                 + Math.max(COMMIT_TIMEOUT_MS, HEARTBEATS_IN_A_TIMEOUT * cell.heartbeatMs));
         all.putIfAbsent("window", List.of("64"));
-        return new JmhStage("commits, " + cell, "CommitThroughputBenchmark", all, forks,
+        return new JmhStage("commits, " + cell, benchmark, all, forks,
                 warmupSeconds, iterations, seconds, 1);
     }
 

@@ -96,7 +96,8 @@ final class PlanResolver {
     List<BenchmarkCase> accept(final List<BenchmarkCase> planned, final GivenParameters given) {
         sides = List.of(new Side("", planned, given));
         check();
-        return planned;
+        fallBackToLoopback();
+        return all();
     }
 
     private List<BenchmarkCase> all() {

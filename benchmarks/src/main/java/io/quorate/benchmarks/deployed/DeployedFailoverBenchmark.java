@@ -67,7 +67,7 @@ public class DeployedFailoverBenchmark {
     @Param({"hosts"})
     public String links;
 
-    /** {@code none}, a preset or a TOML file; see docs/TUNING.md. It needs loopback. */
+    /** {@code none}, a preset or a TOML file; see docs/TUNING.md. */
     @Param({"none"})
     public String network;
 
@@ -87,6 +87,7 @@ public class DeployedFailoverBenchmark {
     @Param({"auto"})
     public String driver;
 
+    /** How much heap each member touches as it starts, in MiB. */
     @Param({"256"})
     public int touchedMib;
 
@@ -96,6 +97,10 @@ public class DeployedFailoverBenchmark {
     /** {@code kill9}, or {@code pause}, which closes no link and so is silent. */
     @Param({"kill9"})
     public String fault;
+
+    /** How long each trial at least watches for needless elections, before its fault. */
+    @Param({"0"})
+    public int calmMs;
 
     /** Any settings of the members, such as {@code heartbeat=5ms check.interval=20ms}. */
     @Param({""})
@@ -111,7 +116,7 @@ public class DeployedFailoverBenchmark {
         cluster = new ProcessCluster(members.plan().touchedHeap((long) touchedMib << 20));
         cluster.awaitLeader();
         faults = new LeaderFaultTrial(cluster, Fault.ofLabel(fault), members.schedule(),
-                members.seed());
+                TimeUnit.MILLISECONDS.toNanos(calmMs), members.seed());
         trials = new TrialRunner(faults, params, members.seed());
     }
 

@@ -41,6 +41,7 @@ final class LeaderFaultTrial implements RepeatableTrial, AutoCloseable {
     private final ProcessCluster cluster;
     private final boolean isPaused;
     private final FaultSchedule schedule;
+    private final long calmNs;
     private final SplittableRandom random;
     private final QuorateClient client;
     private long beganNs;                                // when all members last had a leader
@@ -51,12 +52,18 @@ final class LeaderFaultTrial implements RepeatableTrial, AutoCloseable {
     private WitnessWrite witness;
     private List<Long> establishedBefore;                // by member, each by its own clock
 
-    /** Trials on a cluster; {@code seed} decides when in the schedule each fault strikes. */
+    /**
+     * Trials on a cluster.
+     *
+     * @param calmNs how long each trial at least watches the healthy cluster
+     * @param seed   decides when in the schedule each fault strikes
+     */
     LeaderFaultTrial(final ProcessCluster cluster, final Fault fault, final FaultSchedule schedule,
-            final long seed) {
+            final long calmNs, final long seed) {
         this.cluster = cluster;
         isPaused = fault == Fault.PAUSE;
         this.schedule = schedule;
+        this.calmNs = calmNs;
         random = new SplittableRandom(seed);
         client = cluster.connect(cluster.client().inline());
         CompilerThreads.yieldToOthers();                 // the members' processors are these, too
@@ -68,7 +75,8 @@ final class LeaderFaultTrial implements RepeatableTrial, AutoCloseable {
         cluster.awaitRest();
         final long term = cluster.awaitLeader().counter(NodeCounter.TERM);
         beganNs = System.nanoTime();
-        for (int i = 0; i < WRITES && System.nanoTime() - beganNs < WRITING_NS_MAX; i++) {
+        for (int i = 0; System.nanoTime() - beganNs < Math.max(calmNs,
+                i < WRITES ? WRITING_NS_MAX : 0); i++) {
             awaitCommit(client.submit(WRITE));
             LockSupport.parkNanos(INTERVAL_NS);
         }
@@ -153,6 +161,7 @@ final class LeaderFaultTrial implements RepeatableTrial, AutoCloseable {
                 Math.min(stoodNs, first(NodeCounter.LEADER_SUSPECTED_NS).orElse(stoodNs));
         final Map<Measure, Long> times = new EnumMap<>(Map.of(
                 Measure.FAILOVER_NS, answeredNs - killedNs,
+                Measure.ELECTION_NS, electedNs - killedNs,
                 Measure.DETECT_NS, suspectedNs - killedNs,
                 Measure.STAND_NS, stoodNs - suspectedNs,
                 Measure.VOTE_NS, electedNs - stoodNs,

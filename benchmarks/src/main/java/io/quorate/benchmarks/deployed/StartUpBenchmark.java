@@ -42,6 +42,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
         notOnHosts = "its time would include the requests that set up each host")
 public class StartUpBenchmark {
 
+    /** Whether members start with the archive of classes: {@code on} or {@code off}. */
     @Param({"on", "off"})
     public String archive;
 

@@ -56,6 +56,19 @@ class ExperimentCommandTest {
         plan.parameter("network").forEach(each -> assertTrue(each.startsWith("three-regions:")));
     }
 
+    @Test
+    void processesGetEachHeartbeatAndThenEachCheckIntervalWithTheMiddleOne() {
+        final Planned plan = planned(
+                "--processes --heartbeats 50,5,20 --checks 30 --round-trip 2 -p links=loopback");
+
+        assertEquals(List.of("5ms", "5ms", "20ms", "20ms", "50ms", "50ms", "20ms", "20ms"),
+                plan.setting("heartbeat"));
+        assertEquals("failover, heartbeat 20 ms, checks 30 ms", plan.cases().get(6).title());
+        assertEquals("104ms..208ms", plan.setting("election-timeout").get(6));
+        assertEquals("34ms", plan.setting("check.timeout").get(6));
+        assertEquals(List.of("pause", ""), plan.parameter("fault").subList(0, 2));
+    }
+
     private static Planned planned(final String words) {
         final ExperimentCommand command = new ExperimentCommand();
         new CommandLine(command).parseArgs(words.split(" ", -1));

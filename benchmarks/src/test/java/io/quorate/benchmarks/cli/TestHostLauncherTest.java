@@ -1,5 +1,7 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.results.page.IntervalAnswer;
+import io.quorate.results.TextTable;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -135,6 +137,25 @@ class TestHostLauncherTest {
         assertEquals(0, quorate(SHORT_RUN, ""), output);
         assertTrue(output.contains("links hosts: "), output);
         assertEquals("hosts", recordedSettings().get("links"));
+    }
+
+    @Test
+    @Tag("long")
+    void anExperimentOnTestHostsCrossesItsNetworkAndAnswersAllFourQuestions() throws Exception {
+        final StringWriter why = new StringWriter();
+        assumeTrue(TestHosts.orLoopback(false, new PrintWriter(why)) == Links.HOSTS, why::toString);
+
+        assertEquals(0, quorate("experiment --processes --round-trip 100 --heartbeats 100"
+                + " --checks 0 -f 1 -p calmMs=0", ""), output);
+
+        final Map<String, String> row = TextTable.read(IntervalAnswer
+                .of(RecordedRun.open(home.resolve("results/runs/latest"))).orElseThrow().table()
+                .toString()).get(0);
+        assertEquals("hosts", recordedSettings().get("links"));
+        assertTrue(Double.parseDouble(row.get("commits/s")) < 64 * 11, row::toString);
+        assertTrue(Double.parseDouble(row.get("election, ms")) > 700, row::toString);
+        assertTrue(Double.parseDouble(row.get("failover, ms")) > 800, row::toString);
+        assertTrue(row.get("needless").matches("\\d+ in .* s"), row::toString);
     }
 
     @Test

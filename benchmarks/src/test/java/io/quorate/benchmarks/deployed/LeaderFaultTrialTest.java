@@ -78,7 +78,7 @@ class LeaderFaultTrialTest {
     }
 
     private static LeaderFaultTrial trial(final ProcessCluster cluster, final Fault fault) {
-        return new LeaderFaultTrial(cluster, fault, FaultSchedule.of(50_000_000), 42);
+        return new LeaderFaultTrial(cluster, fault, FaultSchedule.of(50_000_000), 0, 42);
     }
 
     /** Its timeout is so long that a busy machine causes no election. */

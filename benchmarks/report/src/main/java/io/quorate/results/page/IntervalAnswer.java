@@ -1,6 +1,8 @@
 package io.quorate.results.page;
 
+import java.util.TreeMap;
 import io.quorate.results.TextTable;
+import io.quorate.results.network.Network;
 import io.quorate.results.run.NeedlessElections;
 import io.quorate.results.run.Quantity;
 import io.quorate.results.run.RecordedRun;
@@ -16,8 +18,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
-/** What a run of {@code quorate quick} says about the heartbeat and the check interval. */
+/**
+ * What a run of {@code quorate quick}, or of {@code quorate experiment --processes}, says about the
+ * heartbeat and the check interval.
+ */
 public final class IntervalAnswer {
     /** How to read the intervals of the table and of the plot. */
     public static final String INTERVALS = "Each figure is a median from one JVM. Its 95 % interval"
@@ -30,6 +36,8 @@ public final class IntervalAnswer {
     private final RecordedRun run;
     private final List<Trial> trials;
     private final List<Cell> cells;
+    private final boolean isOfProcesses;
+    private final String failovers;                      // how the benchmark's title begins
 
     /** The interval that decides when a follower suspects its leader. */
     private record Cell(String setting, String value) {
@@ -53,17 +61,30 @@ public final class IntervalAnswer {
     private IntervalAnswer(final RecordedRun run) {
         this.run = run;
         trials = run.trials();
+        isOfProcesses = isOfProcesses(run);
+        failovers = isOfProcesses ? "DeployedFailover" : "FailoverTime";
         cells = run.series().stream().filter(series -> series.benchmark().contains("Benchmark."))
                 .map(series -> Cell.of(series.params())).distinct()
                 .sorted(Comparator.comparing((Cell cell) -> cell.setting.equals(CHECKS))
                         .thenComparingDouble(Cell::millis)).toList();
     }
 
-    /** Returns the answer of a run; empty unless {@code quick} has varied the intervals in it. */
+    /** Returns the answer of a run; empty unless one of the two commands has made it. */
     public static Optional<IntervalAnswer> of(final RecordedRun run) {
+        if (isOfProcesses(run)) {
+            return Optional.of(new IntervalAnswer(run));
+        }
         return run.info().commandLine().indexOf("quick") != 0 ? Optional.empty()
-                : Optional.of(new IntervalAnswer(run)).filter(answer ->
-                        answer.cells.stream().anyMatch(cell -> cell.setting.equals(CHECKS)));
+                : Optional.of(new IntervalAnswer(run)).filter(answer -> answer.varies(CHECKS));
+    }
+
+    static boolean isOfProcesses(final RecordedRun run) {
+        return run.info().name().equals(RunPlotBuilder.EXPERIMENT)
+                && run.series().stream().anyMatch(series -> series.title().startsWith("Deployed"));
+    }
+
+    private boolean varies(final String setting) {
+        return cells.stream().anyMatch(cell -> cell.setting.equals(setting));
     }
 
     private Optional<Series> series(final Cell cell, final String benchmark, final String metric) {
@@ -73,22 +94,24 @@ public final class IntervalAnswer {
     }
 
     private Optional<Interval> election(final Cell cell) {
-        return series(cell, "ElectionLatency", "election").flatMap(Series::medianOfOneFork)
+        return series(cell, isOfProcesses ? failovers : "ElectionLatency", "election")
+                .flatMap(Series::medianOfOneFork)
                 .map(nanos -> nanos.dividedBy(NANOS_PER_MILLI));
     }
 
     private Optional<Interval> failover(final Cell cell) {
-        return series(cell, "FailoverTime", "failover").flatMap(Series::medianOfOneFork)
+        return series(cell, failovers, "failover").flatMap(Series::medianOfOneFork)
                 .map(nanos -> nanos.dividedBy(NANOS_PER_MILLI));
     }
 
     private Optional<Interval> commits(final Cell cell) {
-        return series(cell, "CommitThroughput", "throughput").flatMap(Series::medianOfOneFork);
+        return series(cell, isOfProcesses ? "DeployedCommits" : "CommitThroughput", "throughput")
+                .flatMap(Series::medianOfOneFork);
     }
 
     private Optional<NeedlessElections> needless(final Cell cell) {
         return NeedlessElections.of(trials.stream().filter(trial ->
-                trial.benchmark().contains("FailoverTime")
+                trial.benchmark().contains(failovers)
                 && Cell.of(trial.params()).equals(cell)));
     }
 
@@ -107,7 +130,7 @@ public final class IntervalAnswer {
 
     /** Returns a sentence on the heartbeat, and one on the check interval. */
     public List<String> sentences() {
-        return List.of(sentence(HEARTBEAT), sentence(CHECKS));
+        return Stream.of(HEARTBEAT, CHECKS).filter(this::varies).map(this::sentence).toList();
     }
 
     /** Names the shortest interval that was calm, and whose longer neighbours were calm too. */
@@ -124,7 +147,7 @@ public final class IntervalAnswer {
         }
         final Cell best = all.get(calm);
         final Cell baseline = setting.equals(HEARTBEAT) ? all.get(all.size() - 1)
-                : new Cell(HEARTBEAT, Spellings.ofMember(series(best, "FailoverTime", "failover")
+                : new Cell(HEARTBEAT, Spellings.ofMember(series(best, failovers, "failover")
                         .orElseThrow().params()).get(HEARTBEAT));
         final String usually = setting.equals(HEARTBEAT) ? " with " + baseline : " without checks";
         final String cost = commits(best).filter(rate -> !best.equals(baseline))
@@ -140,17 +163,36 @@ public final class IntervalAnswer {
     /** Plots the table, with a curve for the heartbeat and one for the check interval. */
     public Plot plot() {
         return new Plot("intervals", "Effect of the heartbeat and of the check interval",
-                "Without checks, the election timeout is 5 to 10 heartbeats. With checks, a"
-                        + " follower suspects its leader after 3 failed ones. A needless election"
-                        + " replaces a healthy leader. " + INTERVALS
-                        + " All cells and members share that"
-                        + " JVM, on " + run.environment().fact("cpu", "logical_count")
-                        + " processors.", "interval, ms",
-                List.of(panel("Election, idle", "ms", false, this::election),
+                method(), "interval, ms",
+                List.of(panel(isOfProcesses ? "Election" : "Election, idle", "ms", false,
+                        this::election),
                         panel("Failover, under load", "ms", false, this::failover),
                         panel("Commits", "ops/s", true, this::commits),
                         panel("Needless elections", "per minute", true, cell -> needless(cell)
                                 .map(seen -> Interval.unbounded(seen.perMinute())))));
+    }
+
+    /** Says how the intervals were set, and where the members ran. */
+    public String method() {
+        final String processors = run.environment().fact("cpu", "logical_count") + " processors.";
+        return "Without checks, the election timeout is 5 to 10 heartbeats. With checks, a follower"
+                + " suspects its leader after 3 failed ones. A needless election replaces a healthy"
+                + " leader. " + (isOfProcesses
+                        ? ofProcesses() + " The members are processes, and share " + processors
+                        : INTERVALS + " All cells and members share that JVM, on " + processors);
+    }
+
+    private String ofProcesses() {
+        final Map<String, String> params = cells.stream()
+                .sorted(Comparator.comparing(cell -> !cell.setting.equals(CHECKS)))
+                .flatMap(cell -> series(cell, failovers, "failover").stream()).findFirst()
+                .map(series -> Spellings.ofMember(series.params())).orElseGet(TreeMap::new);
+        return (varies(CHECKS) ? "The checks run with a heartbeat of " + params.get(HEARTBEAT)
+                + ". " : "") + "The fault is \"" + params.get("fault") + "\". "
+                + Network.of(params).filter(network -> !network.isNone()).map(network ->
+                        "A relay adds the network " + network.describe() + ", for which both"
+                        + " timeouts grow by two round trips. ").orElse("")
+                + "The 95 % intervals are across forks.";
     }
 
     private Plot.Panel panel(final String title, final String unit, final boolean isFromZero,

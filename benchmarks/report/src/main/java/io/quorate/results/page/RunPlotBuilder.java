@@ -67,7 +67,8 @@ public final class RunPlotBuilder {
      */
     public List<Plot> byHeartbeat() {
         final List<RecordedRun> experiments =
-                runs.stream().filter(run -> run.info().name().equals(EXPERIMENT)).toList();
+                runs.stream().filter(run -> run.info().name().equals(EXPERIMENT))
+                        .filter(run -> !IntervalAnswer.isOfProcesses(run)).toList();
         final List<Plot.Panel> panels = List.of(
                 heartbeats(experiments, "Election, idle", "ElectionLatency", "election"),
                 heartbeats(experiments, "Election, under load", "FailoverTime", "election"),

@@ -20,6 +20,7 @@ import java.util.Optional;
 public enum Measure {
     /**
      * t5 - t0: until another node gets the new leader's first message (the Raft thesis' metric).
+     * Members that are processes do not publish t5, so theirs ends at t4.
      */
     ELECTION_NS(Kind.HEADLINE),
     /** t7 - t0: until the first client request issued after the fault is acknowledged. */
