@@ -42,7 +42,8 @@ public abstract class PeerBenchmarkBase {
     final PeerConfig start(final String layout,
             final BiFunction<Durability, Path, PeerConfig> settings) {
         OrphanGuard.exitWithParent();
-        kind = PeerKind.builtIn(peer).orElseGet(() -> UserSuppliedPeers.ofThisJvm(peer));
+        kind = peer.equals(RedisPeer.KIND.label()) ? RedisPeer.KIND
+                : PeerKind.builtIn(peer).orElseGet(() -> UserSuppliedPeers.ofThisJvm(peer));
         directory = TempDataDirectory.in(TempDataDirectory.parent(""), "peer");
         final PeerConfig config = settings.apply(Durability.ofLabel(durability), directory.path())
                 .on(Links.ofLabel(links));

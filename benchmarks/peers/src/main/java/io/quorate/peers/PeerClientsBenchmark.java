@@ -111,7 +111,7 @@ public class PeerClientsBenchmark {
         OrphanGuard.exitWithParent();
         directory = TempDataDirectory.in(TempDataDirectory.parent(""), "peer");
         if (is(ClientsCommand.Store.REDIS)) {
-            redis = new RedisServer(firstHost(), directory.path());
+            redis = new RedisServer(firstHost(), directory.path(), false);
             return;
         }
         cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(Peer.NODES).defaultHeap()
@@ -137,7 +137,7 @@ public class PeerClientsBenchmark {
     /** Warms up with each kind of load, since each runs other code. */
     @Setup(Level.Iteration)
     public void begin() {
-        final List<ProcessHandle> processes = redis != null ? List.of(redis.handle())
+        final List<ProcessHandle> processes = redis != null ? List.of(redis.process().handle())
                 : cluster.members().stream().map(MemberProcess::handle).toList();
         final JitWarmUpMonitor warmUp = new JitWarmUpMonitor(System::nanoTime,
                 () -> ManagementFactory.getCompilationMXBean().getTotalCompilationTime()

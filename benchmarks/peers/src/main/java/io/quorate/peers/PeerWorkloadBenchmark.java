@@ -5,6 +5,7 @@ import io.quorate.benchmarks.ForkSeed;
 import io.quorate.benchmarks.deployed.RunningMembers;
 import io.quorate.benchmarks.input.JmhParamsConverter;
 import io.quorate.results.peers.WorkloadTables.Workload;
+import io.quorate.results.peers.WorkloadTables;
 import io.quorate.results.run.PeerSeries;
 import io.quorate.results.run.RunPart;
 import java.util.ArrayList;
@@ -25,18 +26,19 @@ import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.infra.IterationParams;
 
 /**
- * How does a key-value store serve a workload of YCSB? JMH's score is the throughput of a closed
+ * How does a key-value store serve a YCSB-like workload? JMH's score is the throughput of a closed
  * loop. After it, the same cluster gets each of the {@code rates} for a fifth as long, and their
- * latencies are recorded. A cluster for each rate would spend most of the run on warming up.
+ * latencies are recorded. Last comes the search for its {@link SustainedRate}. A cluster for each
+ * rate would spend most of the run on warming up.
  */
-@BenchmarkQuestion("How does another system serve YCSB's mixes of reads and updates?")
+@BenchmarkQuestion("How does another system serve YCSB-like mixes of reads and updates?")
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
 public class PeerWorkloadBenchmark extends PeerBenchmarkBase {
     /** Separates the {@link #rates}, because JMH splits a parameter at its commas. */
     static final String THEN = "-";
 
-    /** The closed loop lasts this many times as long as a rate, because it gives the headline. */
+    /** The closed loop and a sustained rate last this many times as long as one of the rates. */
     static final int PEAK_FACTOR = 5;
 
     private static final long SLICE_NS = TimeUnit.MILLISECONDS.toNanos(500);
@@ -60,6 +62,7 @@ public class PeerWorkloadBenchmark extends PeerBenchmarkBase {
     private RunningMembers members;
     private ResourceUsage before;
     private long term;
+    private long operations;                             // of the closed loop
 
     @Setup(Level.Trial)
     public void start() {
@@ -91,6 +94,7 @@ public class PeerWorkloadBenchmark extends PeerBenchmarkBase {
         }
         members = new RunningMembers(cluster.nodeProcesses());
         term = processes.term();
+        operations = 0;
         before = ResourceUsage.of(cluster);
     }
 
@@ -98,11 +102,13 @@ public class PeerWorkloadBenchmark extends PeerBenchmarkBase {
     @CompilerControl(CompilerControl.Mode.DONT_INLINE)   // so JMH runs the code of the warm-up
     public void operation() {
         load.next();
+        operations++;
     }
 
     @TearDown(Level.Iteration)
     public void offerRates(final IterationParams iteration) {
-        CostProfiler.showNoise(ResourceUsage.of(cluster).since(before));
+        final ResourceUsage atPeak = ResourceUsage.of(cluster).since(before);
+        CostProfiler.showNoise(atPeak);
         load.offer(rates().get(0), 4 * SLICE_NS);        // snapshots and write-back outlast a peak
         try (RunPart part = RunPart.ofThisJvm()) {
             for (final int rate : rates()) {
@@ -111,12 +117,29 @@ public class PeerWorkloadBenchmark extends PeerBenchmarkBase {
                         iteration.getTime().convertTo(TimeUnit.NANOSECONDS) / PEAK_FACTOR)));
             }
         }
+        final long forNs = iteration.getTime().convertTo(TimeUnit.NANOSECONDS);
+        CostProfiler.show(PeerSeries.SUSTAINED, SustainedRate.below(
+                operations * 1e9 / atPeak.clockNs(), rate -> sustains(rate, forNs)), "ops/s");
         members.requireAllRan();
         ConditionWaiter.await("all followers to catch up with the load", cluster::isCaughtUp);
         if (processes.term() != term) {
             throw new IllegalStateException("the leader changed during the measurement, so the"
                     + " figures would include an election; run it again on a quieter machine");
         }
+    }
+
+    /** If it does, also shows the share of a processor that the load and its clients took. */
+    private boolean sustains(final int rate, final long forNs) {
+        final var unused = load.sustains(rate, SLICE_NS);    // lets the load before it fade
+        final long startNs = System.nanoTime();
+        final long cpuNs = ResourceUsage.ownCpuNs();
+        final boolean isSustained = load.sustains(rate, Math.max(forNs, load.forTailNs(rate)));
+        if (isSustained) {
+            CostProfiler.show(WorkloadTables.GENERATOR,
+                    (double) (ResourceUsage.ownCpuNs() - cpuNs) / (System.nanoTime() - startNs),
+                    "share");
+        }
+        return isSustained;
     }
 
     private void record(final RunPart part, final int rate, final WorkloadLoad.Offered offered) {

@@ -10,27 +10,36 @@ import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
 /**
- * One Redis server that neither replicates nor writes to disk, and its protocol RESP. No replicated
- * store with one thread can answer a request for much less.
+ * One Redis server that does not replicate, and its protocol RESP. No replicated store with one
+ * thread can answer a request for much less.
  */
 final class RedisServer implements StoreProtocol, AutoCloseable {
     static final String PROGRAM = "redis-server";
 
     private final InetSocketAddress address;
+    private final List<String> options;
     private final ChildProcess process;
 
-    /** Starts the server, and returns when it listens. */
-    RedisServer(final Host host, final Path localDirectory) {
+    /**
+     * Starts the server, and returns when it listens.
+     *
+     * @param isSynced whether it syncs each write before it answers; else it writes nothing to disk
+     */
+    RedisServer(final Host host, final Path localDirectory, final boolean isSynced) {
         address = new InetSocketAddress(host.address(), host.freePorts(1).get(0));
-        process = new ChildProcess("Redis", host, List.of(
-                host.find(PROGRAM).orElseThrow().toString(), "--bind", host.address(),
-                "--port", Integer.toString(address.getPort()), "--protected-mode", "no",
-                "--save", "", "--appendonly", "no"),
-                host.write(host.directory(localDirectory).resolve("redis.log"), ""));
+        final Path log = host.write(host.directory(localDirectory).resolve("redis.log"), "");
+        options = List.of("--bind", host.address(), "--port", Integer.toString(address.getPort()),
+                "--protected-mode", "no", "--dir", log.getParent().toString(), "--save", "",
+                "--appendonly", isSynced ? "yes" : "no", "--appendfsync", "always",
+                "--auto-aof-rewrite-percentage", "0");
+        process = new ChildProcess("Redis", host, Stream.concat(
+                Stream.of(host.find(PROGRAM).orElseThrow().toString()), options.stream()).toList(),
+                log);
         process.start();
         ConditionWaiter.await("Redis to listen", this::listens);
     }
@@ -61,8 +70,16 @@ final class RedisServer implements StoreProtocol, AutoCloseable {
                 .replaceFirst("(?s).*? v=(\\S+).*", "$1");
     }
 
-    ProcessHandle handle() {
-        return process.handle();
+    ChildProcess process() {
+        return process;
+    }
+
+    InetSocketAddress address() {
+        return address;
+    }
+
+    String describeSettings() {
+        return String.join(" ", options).replace(" --", "\n--");
     }
 
     @Override

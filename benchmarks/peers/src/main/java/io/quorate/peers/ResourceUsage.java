@@ -27,10 +27,13 @@ record ResourceUsage(long clockNs, long cpuNs, long compilerNs, long allocatedBy
     private static final List<Integer> BUSY = List.of(1, 2, 3, 6, 7, 8);     // not idle, not iowait
 
     static ResourceUsage of(final Peer peer) {
-        final long cpuNs = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class)
-                .getProcessCpuTime();
-        return new ResourceUsage(System.nanoTime(), cpuNs + peer.outsideCpuNs(), compilerNsOf(peer),
-                allocated(), host());
+        return new ResourceUsage(System.nanoTime(), ownCpuNs() + peer.outsideCpuNs(),
+                compilerNsOf(peer), allocated(), host());
+    }
+
+    /** Returns the processor time of this JVM alone. */
+    static long ownCpuNs() {
+        return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime();
     }
 
     /** Returns the time of the JIT compilers of this JVM and of a peer's processes. */

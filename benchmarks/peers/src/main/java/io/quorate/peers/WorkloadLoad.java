@@ -14,11 +14,12 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.HdrHistogram.Histogram;
 
 /**
- * Gives the operations of a YCSB workload to many clients, from one thread. A value is random but
- * for the number of its key, by which each read is checked. Any failed operation ends the load.
+ * Gives the operations of a YCSB-like workload to many clients, from one thread. A value is random
+ * but for the number of its key, by which each read is checked. Any failed operation ends the load.
  */
 final class WorkloadLoad {
     /** The length of YCSB's record: ten fields of 100 bytes, here written and read whole. */
@@ -26,6 +27,7 @@ final class WorkloadLoad {
 
     /** A rate is missed if a backlog of this share of the time has built up: 1 % too slow. */
     private static final double BACKLOG = 0.0075;
+    private static final long LIMIT_NS = TimeUnit.MILLISECONDS.toNanos(WorkloadTables.P99_LIMIT_MS);
     private static final int FOR_TAIL = 360;             // a p99 needs 299, and arrivals are random
 
     private final List<KeyValueClient> clients;
@@ -76,13 +78,29 @@ final class WorkloadLoad {
      * to wait for room.
      */
     Offered offer(final int rate, final long forNs) {
+        return offer(rate, forNs, () -> false);
+    }
+
+    /**
+     * Offers a rate, and returns whether the p99 of both reads and updates was within
+     * {@link WorkloadTables#P99_LIMIT_MS}. It stops as soon as too many were slower than that.
+     */
+    boolean sustains(final int rate, final long forNs) {
+        final double onePercent = rate * (forNs / 1e9) / 100;
+        final double readShare = workload.readPercent() / 100.0;
+        return offer(rate, forNs, () -> reads.slow > onePercent * readShare
+                || updates.slow > onePercent * (1 - readShare)).isKeptUp()
+                && reads.hasTailInLimit() && updates.hasTailInLimit();
+    }
+
+    private Offered offer(final int rate, final long forNs, final BooleanSupplier isHopeless) {
         drain();
         final long startNs = System.nanoTime();
         reads = new Latencies(startNs + forNs * 3 / 4);
         updates = new Latencies(startNs + forNs * 3 / 4);
         double atNs = 0;
-        for (; atNs < forNs && System.nanoTime() - startNs < forNs + forNs / 2;
-                atNs += random.nextExponential() * 1e9 / rate) {
+        for (; atNs < forNs && System.nanoTime() - startNs < forNs + forNs / 2
+                && !isHopeless.getAsBoolean(); atNs += random.nextExponential() * 1e9 / rate) {
             final long dueNs = startNs + (long) atNs;
             for (long leftNs = dueNs - System.nanoTime(); leftNs > 0;
                     leftNs = dueNs - System.nanoTime()) {
@@ -167,6 +185,7 @@ final class WorkloadLoad {
         private final long lateFromNs;
         private long shortestNs = Long.MAX_VALUE;
         private long shortestLateNs = Long.MAX_VALUE;
+        private volatile long slow;                      // operations above the limit of the p99
 
         /** Operations that are due from {@code lateFromNs} on are the late ones. */
         Latencies(final long lateFromNs) {
@@ -175,10 +194,17 @@ final class WorkloadLoad {
 
         synchronized void record(final long dueNs, final long latencyNs) {
             all.recordValue(latencyNs);
+            if (latencyNs > LIMIT_NS) {
+                slow = slow + 1;
+            }
             shortestNs = Math.min(shortestNs, latencyNs);
             if (dueNs - lateFromNs >= 0) {
                 shortestLateNs = Math.min(shortestLateNs, latencyNs);
             }
+        }
+
+        synchronized boolean hasTailInLimit() {
+            return 100 * slow <= all.getTotalCount();
         }
 
         /** Returns the wait that no late operation has escaped. A stall that passes leaves none. */

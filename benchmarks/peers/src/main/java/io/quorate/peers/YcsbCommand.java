@@ -17,19 +17,23 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** {@code quorate peers ycsb}: latency against offered load, for YCSB's workloads A, B and C. */
+/** {@code quorate peers ycsb}: the sustained rate and latency against load, for YCSB-like mixes. */
 @Command(name = WorkloadTables.RUN, synopsisHeading = "%nUsage: ",
-        header = "Runs YCSB's workloads A, B and C on Quorate, etcd and ZooKeeper.",
+        header = "Finds the rate that Quorate, etcd and ZooKeeper sustain with a p99 of 10 ms.",
         description = """
 
-        Each system runs as three processes. Many clients read and update records of 1,000 random
-        bytes, and a few keys are much hotter than the others (Zipfian). Each fork first measures
-        the throughput with 1,024 operations outstanding, and then the latency at each offered rate.
-        Latency is measured from the moment an operation was due. A full run takes about an hour.
+        Each system runs as three processes, and one Redis server is the floor. Independent clients
+        read and update whole records of 1,000 random bytes, in the mixes of YCSB. A few keys are
+        much hotter than the others (Zipfian).
+
+        Each fork measures the throughput with 1,024 operations outstanding, and the latency at each
+        offered rate. It then lowers the rate in steps of 15 %% from that throughput, until reads
+        and updates both keep a p99 of at most 10 ms. Latency is measured from the moment an
+        operation was due. Each workload takes about 30 minutes.
         """,
         footer = """
 
-        Systems: quorate, etcd, zookeeper
+        Systems: quorate, etcd, zookeeper, redis
 
         Workloads:
           A   half reads, half updates
@@ -40,12 +44,13 @@ import picocli.CommandLine.Option;
           quorate peers ycsb --only quorate,etcd --workloads A --rates 2000,8000
 
         See docs/PEERS.md for the method and each system's read guarantees.""")
-final class YcsbCommand extends DeployedComparison<DeployedSystem> {
+final class YcsbCommand extends DeployedComparison<YcsbCommand.Store> {
     private static final int RATE_MIN = 100;
     private static final int RATE_MAX = 10_000_000;
     private static final int CLIENTS_MAX = 256;
     private static final int RECORDS_MAX = 100_000;
-    private static final double WARM_UP_SECONDS = 50;
+    private static final double WARM_UP_SECONDS = 35;
+    private static final int PEAKS_IN_A_FORK = 4;        // in time, with the search for a rate
 
     @Option(names = "--workloads", paramLabel = "NAME", split = ",", defaultValue = "A,B,C",
             description = "The workloads, separated by commas. Default: ${DEFAULT-VALUE}.")
@@ -65,15 +70,28 @@ final class YcsbCommand extends DeployedComparison<DeployedSystem> {
     private int records;
 
     @Option(names = "--seconds", paramLabel = "S", defaultValue = "2",
-            description = "How long a fork measures each rate. Peak throughput is measured five"
-            + " times as long. Default: ${DEFAULT-VALUE}.")
+            description = "How long a fork measures each rate. The throughput and the sustained"
+            + " rate are measured five times as long. Default: ${DEFAULT-VALUE}.")
     private double seconds;
 
     private List<Workload> workloads;
 
+    /** A key-value store, with what its reads promise. */
+    record Store(String label, PeerKind kind, String reads) implements Contender {
+    }
+
     @Override
-    List<DeployedSystem> possible() {
-        return Stream.of(DeployedSystem.values()).filter(each -> !each.reads().isEmpty()).toList();
+    List<Store> possible() {
+        return Stream.concat(Stream.of(DeployedSystem.values())
+                .filter(each -> !each.reads().isEmpty())
+                .map(each -> new Store(each.label(), each.kind(), each.reads())),
+                Stream.of(new Store(RedisPeer.KIND.label(), RedisPeer.KIND,
+                        "from one server, which replicates nothing"))).toList();
+    }
+
+    @Override
+    String describeProcesses() {
+        return "each cluster as three processes";
     }
 
     @Override
@@ -94,7 +112,8 @@ final class YcsbCommand extends DeployedComparison<DeployedSystem> {
                             "records", records,
                             "rates", rising.replace(",", PeerWorkloadBenchmark.THEN))),
                     forks, 0, 1, peakSeconds),
-                    WARM_UP_SECONDS + peakSeconds + (rates.size() + 1) * (seconds + 1))));
+                    WARM_UP_SECONDS + PEAKS_IN_A_FORK * peakSeconds
+                            + (rates.size() + 1) * (seconds + 1))));
         }
         return measure(cases, settings, List.of(), YcsbCommand::tables);
     }
@@ -121,9 +140,9 @@ final class YcsbCommand extends DeployedComparison<DeployedSystem> {
 
     private static String tables(final ComparedSystems systems) {
         final WorkloadTables tables = new WorkloadTables(systems);
-        final StringBuilder text = new StringBuilder("\nOperations a second with "
-                + WorkloadTables.OUTSTANDING + " outstanding (higher is better):\n"
-                + tables.peaks());
+        final StringBuilder text = new StringBuilder("\n" + WorkloadTables.SUSTAINED_CAPTION + "\n"
+                + tables.sustained() + "\nOperations a second with " + WorkloadTables.OUTSTANDING
+                + " outstanding, at any latency (higher is better):\n" + tables.peaks());
         for (final Workload workload : tables.workloads()) {
             text.append("\nWorkload " + workload.title() + ": latency in ms (lower is better):\n"
                     + tables.latencies(workload));

@@ -1,5 +1,7 @@
 package io.quorate.peers;
 
+import io.quorate.results.run.PeerSeries;
+import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -133,7 +135,7 @@ class DeployedComparisonTest extends PeersCommandLine {
     }
 
     @ParameterizedTest
-    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "AERON_CLUSTER")
+    @EnumSource(names = {"QUORATE", "ETCD", "ZOOKEEPER"})
     @Tag("long")
     void aWorkloadHasLatenciesAtALowRateAndNoneAtAnImpossibleOne(final DeployedSystem system) {
         assumeInstalled(system);
@@ -147,6 +149,18 @@ class DeployedComparisonTest extends PeersCommandLine {
         assertTrue(rows.get(rows.size() - 1).contains("overloaded"), rows.toString());
         assertEquals(system != DeployedSystem.QUORATE,
                 latest().version(system.kind().label()).isPresent());
+    }
+
+    @Test
+    @Tag("long")
+    void redisIsTheFloorOfAWorkloadAndSyncsLikeTheOthers() throws IOException {
+        assumeTrue(RedisServer.hindrance().isEmpty(), "no Redis");
+        assertEquals(0, run("peers ycsb --only redis --workloads A --forks 1 --records 500"
+                + " --seconds 1 --rates 1000 --durability fsync"), out + "\n" + err);
+
+        assertEquals(1, latest().scores(PeerSeries.SUSTAINED, Map.of()).count());
+        assertTrue(Files.readString(latest().run().path().resolve(
+                "settings/redis.reads.1000B.50-5000ms.txt")).contains("--appendonly yes"));
     }
 
     @Test

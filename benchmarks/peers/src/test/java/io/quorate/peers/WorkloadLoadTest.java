@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.load.SafetyViolation;
 import io.quorate.results.peers.WorkloadTables.Workload;
+import io.quorate.results.peers.WorkloadTables;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -109,6 +110,38 @@ class WorkloadLoadTest {
 
         assertEquals(15, growing.backlogNs());
         assertEquals(0, stalled.backlogNs());
+    }
+
+    @Test
+    void slowUpdatesEndATryAtOnceHoweverFastTheReadsAre() {
+        final Store store = new Store() {
+            @Override
+            public CompletableFuture<?> update(final String key, final byte[] value) {
+                return super.update(key, value).thenRunAsync(() -> {}, CompletableFuture
+                        .delayedExecutor(WorkloadTables.P99_LIMIT_MS + 1, TimeUnit.MILLISECONDS));
+            }
+        };
+
+        assertFalse(filled(store, Workload.B).sustains(10_000, TimeUnit.SECONDS.toNanos(10)));
+        assertTrue(store.reads < 50_000, store.reads + " of the 95,000 reads were sent");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"99, true", "98, false"})
+    void aTailIsWithinTheLimitIfOneOperationInAHundredExceedsIt(final int fast,
+            final boolean isWithin) {
+        final WorkloadLoad.Latencies latencies = new WorkloadLoad.Latencies(0);
+        for (int i = 0; i < 100; i++) {
+            latencies.record(i, 10_000_000 + (i < fast ? 0 : 1));
+        }
+
+        assertEquals(isWithin, latencies.hasTailInLimit());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"9000, 8500", "8000, 7225", "499, 0"})
+    void theSustainedRateIsTheFirstStepBelowThePeakThatHolds(final int limit, final int found) {
+        assertEquals(found, SustainedRate.below(10_000, rate -> rate <= limit));
     }
 
     @Test

@@ -10,30 +10,28 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /**
  * {@code quorate publish}: a run of this machine becomes a recorded one that the docs can cite. The
- * results page and the README's table are made from the recorded runs.
+ * tables of the docs are made from the recorded runs.
  */
 @Command(name = "publish",
         header = "Copies finished runs to results/recorded/, and puts their figures into the docs.",
         synopsisHeading = "%nUsage: ",
         description = """
 
-        Each published run gets a README.md with its tables, and is listed in
-        docs/authors/RESULTS.md. The results page, docs/RESULTS.md, shows the most complete run of
-        each kind, or the newest if several are equally complete. The project's README gets that
-        page's summary. Without a RUN, the pages are regenerated from results/recorded/.
+        Each recorded run gets a README.md with its tables. results/published.toml names the run
+        behind each table of the docs, and a page marks where that table goes. The project's
+        README gets a summary of the named runs; where they disagree, it shows the one that is
+        least favourable to Quorate. Without a RUN, only the pages are written again.
         """,
         footer = """
 
@@ -42,9 +40,6 @@ import picocli.CommandLine.Parameters;
 final class PublishCommand extends Verb {
     /** Where the recorded runs lie, from the project's directory. */
     static final String RECORDED = "results/recorded/";
-    private static final String RESULTS = "docs/RESULTS.md";
-    private static final String BEGIN = "<!-- figures of results/recorded, by quorate publish -->";
-    private static final String END = "<!-- end of figures -->";
 
     @Parameters(arity = "0..*", paramLabel = "RUN", description = "Folders of finished runs.")
     private List<Path> runs = List.of();
@@ -60,18 +55,21 @@ final class PublishCommand extends Verb {
             names.add(to.getFileName().toString());
             out().println("recorded " + to);
         }
-        final SortedMap<Path, String> pages = pages(home);
-        for (final Map.Entry<Path, String> page : pages.entrySet()) {
+        final PublishedRuns shown = PublishedRuns.read(home);
+        for (final Map.Entry<Path, String> page : pages(home, shown).entrySet()) {
             final Path file = page.getKey();
             if (!Files.exists(file) || !Files.readString(file).equals(page.getValue())) {
                 AtomicFileWriter.replace(file, page.getValue());
                 out().println("updated the figures in " + file);
             }
         }
-        names.stream().filter(name -> !pages.get(home.resolve(RESULTS)).contains(name))
-                .forEach(name -> out().println(name + " is not shown in " + RESULTS + ", which"
-                        + " shows only the most complete 'peers' and 'experiment' run of each kind."
-                        + " Its tables are in its own README.md."));
+        shown.all().forEach(run -> names.remove(run.path().getFileName().toString()));
+        names.forEach(name -> out().println("No page shows " + name + " until you name it in "
+                + PublishedRuns.FILE + ". Its tables are in its own README.md."));
+        if (shown.commits().size() > 1) {
+            out().println("WARNING: the pages mix runs of the commits "
+                    + String.join(", ", shown.commits()) + ".");
+        }
         out().println("The pages match the recorded runs.");
         out().flush();
         return ExitCode.OK;
@@ -95,38 +93,23 @@ final class PublishCommand extends Verb {
         return opened;
     }
 
-    /** Returns the text of each page with figures, generated from the recorded runs. */
-    static SortedMap<Path, String> pages(final Path home) throws IOException {
-        final List<RunSummary> newestFirst = new ArrayList<>();
-        try (Stream<Path> runs = Files.list(home.resolve(RECORDED))) {
-            runs.filter(Files::isDirectory).sorted(Comparator.reverseOrder())
-                    .forEach(run -> newestFirst.add(new RunSummary(run)));
-        }
-        final SortedMap<Path, String> pages = new TreeMap<>();
-        final List<RecordedRun> opened = newestFirst.stream().map(RunSummary::run).toList();
-        put(pages, home.resolve("README.md"), ResultsPage.summary(opened, ""));
-        pages.put(home.resolve(RESULTS), ResultsPage.of(opened));
-        put(pages, home.resolve("docs/authors/RESULTS.md"), newestFirst.stream()
-                .map(run -> "- [" + run.name() + "](../../" + RECORDED + run.name() + ")\n")
-                .collect(Collectors.joining()));
-        newestFirst.forEach(run -> pages.put(home.resolve(RECORDED + run.name() + "/README.md"),
-                run.markdown().strip() + "\n"));
-        return pages;
-    }
-
-    private static void put(final Map<Path, String> pages, final Path page, final String figures)
+    /** Returns the text of each page with figures, and of each recorded run's README. */
+    static SortedMap<Path, String> pages(final Path home, final PublishedRuns shown)
             throws IOException {
-        pages.put(page, withFigures(page, Files.readString(page), figures));
-    }
-
-    /** Returns {@code text} with the part between the two markers replaced by {@code figures}. */
-    static String withFigures(final Path page, final String text, final String figures) {
-        final int begin = text.indexOf(BEGIN);
-        final int end = text.indexOf(END);
-        if (begin < 0 || end < begin) {
-            throw new BadInputException(page + " has no line '" + BEGIN + "' with a line '" + END
-                    + "' after it; add both lines to mark where the figures go");
+        final SortedMap<Path, String> pages = new TreeMap<>();
+        try (Stream<Path> docs = Files.walk(home.resolve("docs"))) {
+            for (final Path page : Stream.concat(Stream.of(home.resolve("README.md")),
+                    docs.filter(file -> file.toString().endsWith(".md"))).toList()) {
+                final String text = Files.readString(page);
+                if (PageFigures.hasMarks(text)) {
+                    pages.put(page, new PageFigures(shown, page).fill(text));
+                }
+            }
         }
-        return text.substring(0, begin) + BEGIN + "\n\n" + figures + "\n" + text.substring(end);
+        try (Stream<Path> runs = Files.list(home.resolve(RECORDED))) {
+            runs.filter(Files::isDirectory).forEach(run -> pages.put(run.resolve("README.md"),
+                    new RunSummary(run).markdown().strip() + "\n"));
+        }
+        return pages;
     }
 }

@@ -15,8 +15,10 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,50 +28,77 @@ import org.junit.jupiter.params.provider.CsvSource;
 class PublishCommandTest {
     private static final Path HOME = Path.of("..");
     private static final Path PAGE = Path.of("PAGE.md");
+    private static final String BEGIN = "<!-- figures: summary, by quorate publish -->";
+    private static final String END = "<!-- end of figures -->";
 
     @Test
     void figuresGoBetweenTheirMarksAndNowhereElse() {
-        final String begin = "<!-- figures of results/recorded, by quorate publish -->";
-        final String end = "<!-- end of figures -->";
-        assertEquals("a\n" + begin + "\n\nnew\n" + end + "\nb", PublishCommand.withFigures(PAGE,
-                "a\n" + begin + "\nold\n" + end + "\nb", "new"));
-        assertThrows(BadInputException.class,
-                () -> PublishCommand.withFigures(PAGE, "a", "new"));
+        final String filled = summary().fill("a\n" + BEGIN + "\nold\n" + END + "\nb");
+
+        assertTrue(filled.startsWith("a\n" + BEGIN + "\n\n|"), filled);
+        assertTrue(filled.endsWith("|\n\n" + END + "\nb") && !filled.contains("old"), filled);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"summary, '', has no line", "commits, " + END + ", names no run for them"})
+    void aMarkWithoutAnEndOrWithoutARunIsRefused(final String name, final String end,
+            final String reason) {
+        final String said = assertThrows(BadInputException.class,
+                () -> summary().fill(BEGIN.replace("summary", name) + end)).getMessage();
+
+        assertTrue(said.contains(reason), said);
     }
 
     @Test
     @Tag("ci")
-    void thePagesShowWhatIsRecorded() throws IOException {
-        for (final Map.Entry<Path, String> page : PublishCommand.pages(HOME).entrySet()) {
+    void thePagesShowWhatIsRecordedAndNothingElseIsRecorded() throws IOException {
+        final PublishedRuns shown = PublishedRuns.read(HOME);
+        for (final Map.Entry<Path, String> page : PublishCommand.pages(HOME, shown).entrySet()) {
             assertEquals(page.getValue(), Files.readString(page.getKey()),
                     page.getKey() + " is out of date: run ./quorate publish");
+        }
+        try (Stream<Path> recorded = Files.list(HOME.resolve(PublishCommand.RECORDED))) {
+            assertEquals(shown.all().stream().map(RecordedRun::path).sorted().toList(),
+                    recorded.sorted().toList(), "delete the runs that no page shows");
         }
     }
 
     @Tag("ci")
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
-        "500;   Aeron Cluster | 1000 (1000 to 1000) | 5.4 times as fast",
-        "5000;  etcd | 5000 (5000 to 5000) | not clearly different",
-        "21800; etcd | 21.8k (21.8k to 21.8k) | 4.0 times as slow",
+        "500;   Aeron Cluster | 1000 (1000 to 1000) | 5.4 (4.2 to 7.1) times as fast | etcd",
+        "5000;  etcd | 5000 (5000 to 5000) | not clearly different | Aeron Cluster",
+        "21800; etcd | 21.8k (21.8k to 21.8k) | 4.0 (3.1 to 5.2) times as slow | Aeron Cluster",
     })
-    void aRowHasTheBestOtherSystemOfTheSameRunAndShowsALossLikeAWin(final int ofEtcd,
+    void aRowHasTheBestOtherSystemOfTheLeastFavourableRunAndShowsALossLikeAWin(final int ofEtcd,
             final String theirs, @TempDir final Path results) throws IOException {
+        final PageFigures page = summary(run(results, 100, 100), run(results, 1000, ofEtcd),
+                run(results, 200, 200));
+
+        assertEquals(List.of(" | 5400 (4200 to 7100) | " + theirs + " |"),
+                page.fill(BEGIN + END).lines().filter(line -> line.startsWith("| [commits"))
+                        .map(line -> line.replaceFirst(".*?\\]\\(.*?\\)", "")).toList());
+    }
+
+    private static PageFigures summary(final RecordedRun... runs) {
+        final Map<String, RecordedRun> byName = new LinkedHashMap<>();
+        Stream.of(runs).forEach(run -> byName.put("run " + byName.size(), run));
+        return new PageFigures(new PublishedRuns(byName), PAGE);
+    }
+
+    private static RecordedRun run(final Path results, final int ofAeron, final int ofEtcd)
+            throws IOException {
         final RunFolder run = RunFolder.create(results, new RunPlan("peers", List.of("peers"),
-                Map.of("durability", "page-cache", "links", "hosts"), 42, List.of()),
-                Environment.capture(results));
+                Map.of("durability", "fsync", "links", "hosts",
+                        "peers", "quorate-deployed,aeron-cluster-deployed,etcd"), 42, List.of()),
+                new Environment(Map.of()));
         Files.writeString(run.jmhFile(0), List.of(
                 commits("quorate-deployed", 32, "[4900], [5449], [6059]"),
-                commits("aeron-cluster-deployed", 32, "[1000], [1000], [1000]"),
-                commits("etcd", 32, "[" + ofEtcd + "], [" + ofEtcd + "], [" + ofEtcd + "]"),
+                commits("aeron-cluster-deployed", 32, "[%d], [%<d], [%<d]".formatted(ofAeron)),
+                commits("etcd", 32, "[%d], [%<d], [%<d]".formatted(ofEtcd)),
                 commits("quorate-deployed", 1024, "[900], [900], [900]")).toString());
         run.finish();
-
-        assertEquals(List.of("| [commits a second, 32 bytes, 1,024 outstanding]"
-                + " | 5400 (4200 to 7100) | " + theirs + " |"),
-                ResultsPage.summary(List.of(RecordedRun.open(run.path())), "").lines()
-                        .filter(line -> line.startsWith("| ["))
-                        .map(line -> line.replaceFirst("\\(results.*?\\)", "")).toList());
+        return RecordedRun.open(run.path());
     }
 
     @Test

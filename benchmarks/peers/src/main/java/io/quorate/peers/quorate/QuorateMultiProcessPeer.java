@@ -137,7 +137,7 @@ public final class QuorateMultiProcessPeer
         final Path file = cluster.member(1).file();
         return "# member 1; other keys have their defaults\n"
                 + cluster.member(1).host().call(() -> Files.readString(file))
-                + "\n# the client; those of YCSB's workloads have transport.client = " + TCP + "\n"
+                + "\n# the client; those of 'peers ycsb' have transport.client = " + TCP + "\n"
                 + Host.LOOPBACK.call(() -> Files.readString(cluster.remote().file()))
                 + "\n# JVM\n" + String.join(" ", cluster.member(1).jvmFlags());
     }

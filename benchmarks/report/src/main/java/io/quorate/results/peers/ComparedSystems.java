@@ -4,13 +4,14 @@ import io.quorate.results.Json;
 import io.quorate.results.Links;
 import io.quorate.results.compare.NetworkSetup;
 import io.quorate.results.run.JmhJson;
+import io.quorate.results.run.PeerSeries.Figure;
 import io.quorate.results.run.PeerSeries;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.Series;
+import io.quorate.results.stats.FigureFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,22 +31,16 @@ public record ComparedSystems(RecordedRun run, List<Map<String, String>> failed,
     /** Begins the line of a system's settings that names its version. */
     public static final String VERSION = "version = ";
 
+    /** Quorate's name in a run. */
+    public static final String OURS = "quorate-deployed";
+    /** The name of the one server that shows what a load costs without replication. */
+    public static final String FLOOR = "redis";
+
     /** The run's setting that lists the timeouts which the user has replaced. */
     public static final String REPLACED = "replaced";
 
     static final String PEER = "peer";
     static final String ERROR = "ERROR";
-
-    /** More forks than these do not make a run fuller. */
-    public static final int ENOUGH_FORKS = 5;
-
-    private static final int ENOUGH_TRIALS = 30;
-    private static final int ENOUGH_RATES = 6;
-    private static final double ENOUGH_SECONDS = 2;
-    private static final int ENOUGH_CLIENTS = 16;
-    private static final int ENOUGH_RECORDS = 10_000;
-    /** Without this system, a run of commits would overstate Quorate's lead. */
-    private static final String FASTEST_OTHER = "aeron-cluster-deployed";
 
     /** Reads the run's secondary metrics. */
     public ComparedSystems(final RecordedRun run, final List<Map<String, String>> failed) {
@@ -63,6 +58,7 @@ public record ComparedSystems(RecordedRun run, List<Map<String, String>> failed,
             case "quorate-deployed" -> "Quorate";
             case "aeron-cluster-deployed" -> "Aeron Cluster";
             case "zookeeper-deployed" -> "ZooKeeper";
+            case FLOOR -> "Redis";
             default -> peer;
         };
     }
@@ -74,48 +70,21 @@ public record ComparedSystems(RecordedRun run, List<Map<String, String>> failed,
                         + " cache.";
     }
 
+    /** Formats a system's figure divided by Quorate's; a dash if either is missing. */
+    static String relative(final Optional<Figure> figure, final Optional<Figure> ours) {
+        return figure.equals(ours) && ours.isPresent() ? "1"
+                : figure.flatMap(theirs -> ours.map(theirs::over)).map(FigureFormat::of)
+                        .orElse("-");
+    }
+
     /**
-     * Returns the runs of that name that can stand for their systems: on hosts with sound links,
-     * with the same timing for all, and with a real disk if they sync. The fullest come first, so
-     * that a small run does not replace a whole table. Equally full ones keep their order.
+     * Returns whether the run can stand for its systems: on hosts with sound links, with the same
+     * timing for all, and with a real disk if they sync.
      */
-    public static List<ComparedSystems> standard(final String name, final List<RecordedRun> runs) {
-        return runs.stream().filter(run -> run.info().name().equals(name))
-                .filter(run -> NetworkSetup.statedLinks(run).stream()
-                        .anyMatch(List.of(Links.HOSTS, Links.SSH)::contains))
-                .filter(run -> run.syncWarning().isEmpty())
-                .map(ComparedSystems::new).filter(each -> each.setting(REPLACED).isEmpty())
-                .sorted(Comparator.comparing(ComparedSystems::lacksQuorate)
-                        .thenComparingDouble(each -> -each.fullness())).toList();
-    }
-
-    private boolean lacksQuorate() {
-        return !peers().contains(Headline.OURS);
-    }
-
-    /** Multiplies the sizes of the run. Each counts only up to the size of a full run. */
-    private double fullness() {
-        final double systems = peers().size();
-        return size("forks", ENOUGH_FORKS) * switch (run.info().name()) {
-            case FailoverTable.RUN -> systems * listed(FailoverTable.FAULTS).size()
-                    * Math.min(ENOUGH_TRIALS, new FailoverTable(this).trials())
-                    * (scores(FailoverTable.LOADED, Map.of()).sum() > 0 ? 2 : 1);
-            case WorkloadTables.RUN -> systems * listed(WorkloadTables.WORKLOADS).size()
-                    * Math.min(ENOUGH_RATES, listed(WorkloadTables.RATES).size())
-                    * size("clients", ENOUGH_CLIENTS) * size("records", ENOUGH_RECORDS);
-            default -> Math.min(ENOUGH_SECONDS, secondsOfCommits())
-                    * (peers().contains(FASTEST_OTHER) ? 2 : 1);
-        };
-    }
-
-    /** A run of commits records its command line with all defaults filled in. */
-    private double secondsOfCommits() {
-        return run.info().commandLine().stream().dropWhile(word -> !word.equals("--seconds"))
-                .skip(1).mapToDouble(Double::parseDouble).findFirst().orElse(ENOUGH_SECONDS);
-    }
-
-    private double size(final String name, final int enough) {
-        return setting(name).isEmpty() ? 1 : Math.min(enough, Integer.parseInt(setting(name)));
+    public boolean isFair() {
+        return NetworkSetup.statedLinks(run).stream()
+                .anyMatch(List.of(Links.HOSTS, Links.SSH)::contains)
+                && run.syncWarning().isEmpty() && setting(REPLACED).isEmpty();
     }
 
     /** Returns a note, without a full stop, for each system that was measured while it compiled. */

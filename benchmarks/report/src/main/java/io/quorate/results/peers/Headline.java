@@ -10,15 +10,16 @@ import io.quorate.results.stats.FigureFormat;
 import io.quorate.results.stats.Interval;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /**
- * One figure by which Quorate is compared with the best other system of the same run. Which figures
- * these are is fixed here, so a loss gets a row like a win.
+ * One row of the README, which compares Quorate with the best other system of the same run. Which
+ * rows there are is fixed here, so a loss gets a row like a win. If several runs have a row's
+ * figure, it shows the one that is least favourable to Quorate.
  *
  * @param run     the name of the runs that have it
  * @param unit    what a figure is divided by to be shown
@@ -26,73 +27,60 @@ import java.util.function.Function;
  */
 public record Headline(String title, String run, String durability, double unit,
         boolean isHigherBetter, BiFunction<ComparedSystems, String, Optional<Figure>> figures) {
-    /** Quorate's name in a run. */
-    public static final String OURS = "quorate-deployed";
-    /** The README's table. */
-    public static final List<Headline> SUMMARY = List.of(
-            commits("page-cache", 32, 1, Statistic.P50),
-            commits("page-cache", 32, 1024, Statistic.THROUGHPUT),
-            workload(Workload.A), workload(Workload.C),
-            failover("kill9", "after `kill -9`"), failover("pause", "of a paused leader"));
+    private static final String FSYNC = "fsync";
+    private static final String PAGE_CACHE = "page-cache";
+    private static final List<Headline> ALL = List.of(
+            commits("median latency of one commit at a time in µs, with `fsync`", 1, Statistic.P50),
+            commits("commits a second of one client with 1,024 outstanding, with `fsync`", 1024,
+                    Statistic.THROUGHPUT),
+            sustained(FSYNC, "with"), sustained(PAGE_CACHE, "without"),
+            failover("pause", "of a paused leader"), failover("kill9", "after `kill -9`"));
+    /** The replicated systems that run as Quorate does: as processes, with a network client. */
+    private static final List<String> OTHERS = List.of("aeron-cluster-deployed", "etcd",
+            "zookeeper-deployed", "ratis-deployed", "sofajraft-deployed");
 
-    private static final List<String> OTHERS =
-            List.of("aeron-cluster-deployed", "etcd", "zookeeper-deployed");
-
-    /** A figure of the closed loop of {@code quorate peers}. */
-    public static Headline commits(final String durability, final int payload, final int window,
+    private static Headline commits(final String title, final int window,
             final Statistic statistic) {
         final boolean isRate = statistic == Statistic.THROUGHPUT;
-        return new Headline(String.format(Locale.ROOT, "%s, %s, %s%s",
-                isRate ? "commits a second"
-                        : statistic.name().toLowerCase(Locale.ROOT) + " commit latency in µs",
-                payload == 1024 ? "1 KiB" : payload + " bytes",
-                window == 1 ? "one at a time"
-                        : String.format(Locale.ROOT, "%,d outstanding", window),
-                durability.equals("fsync") ? ", with fsync" : ""),
-                "peers", durability, isRate ? 1 : 1e3, isRate, (systems, peer) ->
-                        new PeerSeries(systems.run().series())
-                        .figure(peer, payload, window, statistic));
+        return new Headline(title, CommitTables.RUN, FSYNC, isRate ? 1 : 1e3, isRate,
+                (systems, peer) -> new PeerSeries(systems.run().series())
+                        .figure(peer, 32, window, statistic));
     }
 
-    private static Headline workload(final Workload workload) {
-        return new Headline(String.format(Locale.ROOT,
-                "operations a second in YCSB %s, %,d outstanding", workload.title(),
-                WorkloadTables.OUTSTANDING), WorkloadTables.RUN, "page-cache", 1, true,
-                (systems, peer) -> new WorkloadTables(systems).peak(peer, workload));
+    private static Headline sustained(final String durability, final String with) {
+        return new Headline("operations a second of independent clients at a p99 of "
+                + WorkloadTables.P99_LIMIT_MS + " ms, " + with + " `fsync`", WorkloadTables.RUN,
+                durability, 1, true,
+                (systems, peer) -> new WorkloadTables(systems).sustained(peer, Workload.A));
     }
 
     private static Headline failover(final String fault, final String words) {
-        return new Headline("failover " + words + " in ms", FailoverTable.RUN, "page-cache", 1e6,
+        return new Headline("failover " + words + " in ms", FailoverTable.RUN, PAGE_CACHE, 1e6,
                 false, (systems, peer) -> new FailoverTable(systems).median(peer, fault));
     }
 
     /**
-     * Returns a row for each headline, if one of {@code runs} is a {@link #source} for it.
+     * Returns a row for each headline that one of the runs has.
      *
      * @param link returns the address of a run
      */
-    public static TextTable table(final List<Headline> headlines, final List<RecordedRun> runs,
+    public static TextTable table(final List<RecordedRun> runs,
             final Function<RecordedRun, String> link) {
+        final List<ComparedSystems> fair = runs.stream().map(ComparedSystems::new)
+                .filter(each -> each.isFair() && each.peers().contains(ComparedSystems.OURS))
+                .toList();
         final TextTable table = new TextTable().left("").right("Quorate").left("best other system")
-                .right("its figure").left("Quorate is");
-        for (final Headline headline : headlines) {
-            headline.source(runs).ifPresent(
-                    systems -> table.row(headline.row(systems, link.apply(systems.run()))));
-        }
+                .right("its figure").left("Quorate is").left("also measured");
+        ALL.forEach(headline -> headline.leastFavourable(fair).ifPresent(
+                systems -> table.row(headline.row(systems, link.apply(systems.run())))));
         return table;
     }
 
-    /**
-     * Returns the {@linkplain ComparedSystems#standard run} that this figure is taken from. In a
-     * table of failovers, Quorate may lack its figure because it had no failover.
-     */
-    public Optional<ComparedSystems> source(final List<RecordedRun> runs) {
-        return ComparedSystems.standard(run, runs).stream()
-                .filter(systems -> systems.setting("durability").equals(durability))
-                .filter(systems -> best(systems).isPresent())
-                .filter(systems -> run.equals(FailoverTable.RUN) ? systems.peers().contains(OURS)
-                        : figures.apply(systems, OURS).isPresent())
-                .findFirst();
+    private Optional<ComparedSystems> leastFavourable(final List<ComparedSystems> runs) {
+        return runs.stream().filter(systems -> systems.run().info().name().equals(run)
+                && systems.setting("durability").equals(durability) && best(systems).isPresent())
+                .min(Comparator.comparingDouble(systems ->
+                        lead(systems, true).map(Interval::estimate).orElse(0.0)));
     }
 
     private Optional<Map.Entry<String, Figure>> best(final ComparedSystems systems) {
@@ -101,30 +89,39 @@ public record Headline(String title, String run, String durability, double unit,
                         (isHigherBetter ? 1 : -1) * each.getValue().interval().estimate()));
     }
 
+    /** Returns by what factor Quorate, or else the best other system, is ahead. */
+    private Optional<Interval> lead(final ComparedSystems systems, final boolean isOurs) {
+        final Figure theirs = best(systems).orElseThrow().getValue();
+        return figures.apply(systems, ComparedSystems.OURS)
+                .map(ours -> isHigherBetter == isOurs ? ours.over(theirs) : theirs.over(ours));
+    }
+
     private List<String> row(final ComparedSystems systems, final String link) {
-        final Optional<Figure> ours = figures.apply(systems, OURS);
         final Map.Entry<String, Figure> best = best(systems).orElseThrow();
-        final Figure theirs = best.getValue();
         final String timing = !run.equals(FailoverTable.RUN) ? ""
                 : ", with a timeout of " + systems.setting("electionTimeoutMs") + " ms";
         return List.of("[" + title + timing + "](" + link + ")",
-                ours.map(own -> FigureFormat.of(own.interval().dividedBy(unit))).orElse("none"),
-                ComparedSystems.title(best.getKey()),
-                FigureFormat.of(theirs.interval().dividedBy(unit)),
-                ours.map(own -> isHigherBetter ? verdict(own, theirs) : verdict(theirs, own))
-                        .orElse("slower"));
+                figures.apply(systems, ComparedSystems.OURS).map(this::shown).orElse("none"),
+                ComparedSystems.title(best.getKey()), shown(best.getValue()), verdict(systems),
+                systems.peers().stream().filter(OTHERS::contains)
+                        .filter(peer -> !peer.equals(best.getKey())).map(ComparedSystems::title)
+                        .collect(Collectors.joining(", ")));
     }
 
-    /** Quorate is ahead if {@code first} is the larger figure. */
-    private static String verdict(final Figure first, final Figure second) {
-        final Interval lead = first.over(second);
-        if (!lead.isBounded()) {
-            return "not known, because one fork gives no interval";
-        }
-        if (lead.contains(1)) {
-            return "not clearly different";
-        }
-        return lead.estimate() > 1 ? FigureFormat.estimate(lead) + " times as fast"
-                : FigureFormat.estimate(second.over(first)) + " times as slow";
+    private String shown(final Figure figure) {
+        return FigureFormat.of(figure.interval().dividedBy(unit));
+    }
+
+    private String verdict(final ComparedSystems systems) {
+        return lead(systems, true).map(lead -> {
+            if (!lead.isBounded()) {
+                return "not known, because one fork gives no interval";
+            }
+            if (lead.contains(1)) {
+                return "not clearly different";
+            }
+            return lead.estimate() > 1 ? FigureFormat.of(lead) + " times as fast"
+                    : FigureFormat.of(lead(systems, false).orElseThrow()) + " times as slow";
+        }).orElse("slower");
     }
 }

@@ -2,12 +2,15 @@ package io.quorate.results.peers;
 
 import io.quorate.results.TextTable;
 import io.quorate.results.page.Plot;
+import io.quorate.results.run.BenchmarkMetric;
 import io.quorate.results.run.PeerSeries.Figure;
+import io.quorate.results.run.PeerSeries;
 import io.quorate.results.run.Series;
 import io.quorate.results.stats.FigureFormat;
 import io.quorate.results.stats.Interval;
 import io.quorate.results.stats.Quantiles.Quantile;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -16,8 +19,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Shows a run of {@code quorate peers ycsb}: each system's throughput, and its latency
- * against the offered load.
+ * Shows a run of {@code quorate peers ycsb}: the rate that each system sustains, its throughput,
+ * and its latency against the offered load.
  */
 public record WorkloadTables(ComparedSystems systems) {
     /**
@@ -25,6 +28,13 @@ public record WorkloadTables(ComparedSystems systems) {
      * closed loop must have as many as an offered rate, or that rate could exceed its throughput.
      */
     public static final int OUTSTANDING = 1_024;
+    /** A rate is sustained if the p99 of reads and that of updates are at most this long. */
+    public static final int P99_LIMIT_MS = 10;
+    /** Introduces {@link #sustained()}. */
+    public static final String SUSTAINED_CAPTION = "The highest offered rate with a p99 of at most "
+            + P99_LIMIT_MS + " ms (higher is better):";
+    /** JMH's secondary metric: the share of a processor that generating that rate took. */
+    public static final String GENERATOR = "sustained.generator";
     /** The name of such runs. */
     public static final String RUN = "ycsb";
     /** JMH's name of the closed loop. */
@@ -84,6 +94,41 @@ public record WorkloadTables(ComparedSystems systems) {
         return systems.listed(WORKLOADS).stream().map(Workload::valueOf).toList();
     }
 
+    /** Returns the rate that each system sustains, and what its load generator took for that. */
+    public TextTable sustained() {
+        final TextTable table = new TextTable().left("workload").left("system")
+                .right("operations/s").right("relative to Quorate")
+                .right("load generator, % of a processor");
+        for (final Workload workload : workloads()) {
+            for (final String peer : systems.peers()) {
+                final Optional<Figure> rate = sustained(peer, workload);
+                table.row(workload.title(), ComparedSystems.title(peer),
+                        rate.map(figure -> FigureFormat.of(figure.interval()))
+                                .orElse(gap(peer, workload, notSustained(peer, workload))),
+                        ComparedSystems.relative(rate, sustained(ComparedSystems.OURS, workload)),
+                        systems.scores(GENERATOR, cell(peer, workload)).average().stream()
+                                .mapToObj(share -> Long.toString(Math.round(100 * share)))
+                                .findAny().filter(any -> rate.isPresent()).orElse("-"));
+            }
+        }
+        return table;
+    }
+
+    /** Returns the rate that a system sustains; empty if one of its forks has sustained none. */
+    Optional<Figure> sustained(final String peer, final Workload workload) {
+        return closedLoop(peer, workload).flatMap(closed -> systems.run().series().stream()
+                .filter(series -> series.params().equals(closed.params())
+                        && series.metric().equals(BenchmarkMetric.sustainedRate()))
+                .findFirst()).flatMap(rates -> Figure.of(rates, 0.5));
+    }
+
+    private String notSustained(final String peer, final Workload workload) {
+        final double[] forks = systems.scores(PeerSeries.SUSTAINED, cell(peer, workload)).toArray();
+        return forks.length == 0 ? "-" : "none in "
+                + Arrays.stream(forks).filter(rate -> rate == 0).count() + " of " + forks.length
+                + " forks";
+    }
+
     /** Returns each system's operations a second in a closed loop, and what its reads promise. */
     public TextTable peaks() {
         final TextTable table = new TextTable().left("system");
@@ -112,7 +157,7 @@ public record WorkloadTables(ComparedSystems systems) {
     }
 
     /** Returns a system's operations a second in a closed loop. */
-    Optional<Figure> peak(final String peer, final Workload workload) {
+    private Optional<Figure> peak(final String peer, final Workload workload) {
         return closedLoop(peer, workload).flatMap(rates -> Figure.of(rates, 0.5));
     }
 
@@ -147,7 +192,7 @@ public record WorkloadTables(ComparedSystems systems) {
             }
         }
         return new Plot("ycsb-" + workload.name().toLowerCase(Locale.ROOT),
-                "YCSB " + workload.title() + ": latency against offered load",
+                "YCSB-like workload " + workload.title() + ": latency against offered load",
                 "Lower is better. A point is missing where a system could not keep up with the"
                         + " rate. Error bars are 95 % intervals. " + guarantees() + " "
                         + ComparedSystems.describe(systems.setting("durability"))

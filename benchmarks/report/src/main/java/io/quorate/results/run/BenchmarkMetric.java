@@ -37,6 +37,11 @@ public record BenchmarkMetric(String name, Unit unit, List<Double> quantiles, bo
         return new BenchmarkMetric("throughput", Unit.OPS_PER_SECOND, MIDDLE, true);
     }
 
+    /** The highest offered rate at which the p99 stays within a limit. */
+    public static BenchmarkMetric sustainedRate() {
+        return new BenchmarkMetric("sustained rate", Unit.OPS_PER_SECOND, MIDDLE, true);
+    }
+
     static BenchmarkMetric averageTime() {
         return new BenchmarkMetric("average time", Unit.NANOS, MIDDLE, true);
     }

@@ -2,6 +2,7 @@ package io.quorate.results.run;
 
 import io.quorate.results.stats.FigureFormat;
 import io.quorate.results.stats.Interval;
+import io.quorate.results.stats.SingleValueObservations;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -25,6 +26,9 @@ public final class PeerSeries {
 
     /** Followed by a rate: JMH's secondary metric that is 1 in a fork that has missed it. */
     public static final String MISSED = "missed.";
+
+    /** JMH's secondary metric with the highest rate that a fork has sustained; 0 for none. */
+    public static final String SUSTAINED = "sustained";
 
     /** JMH's secondary metric with the share of one processor that JIT compilers took. */
     public static final String COMPILERS = "noise.compilers";
@@ -96,6 +100,18 @@ public final class PeerSeries {
         return secondaries.stream().anyMatch(each -> each.score() > 0
                 && each.name().equals(MISSED + series.params().get("rate"))
                 && each.params().entrySet().containsAll(load));
+    }
+
+    /** Returns the rates that the forks of a closed loop have sustained; empty unless all have. */
+    static Optional<Series> sustained(final Series closedLoop,
+            final List<JmhJson.Secondary> secondaries) {
+        final List<double[]> forks = secondaries.stream()
+                .filter(each -> each.name().equals(SUSTAINED)
+                        && each.params().equals(closedLoop.params()))
+                .map(each -> new double[] {each.score()}).toList();
+        return forks.isEmpty() || forks.stream().anyMatch(fork -> fork[0] == 0) ? Optional.empty()
+                : Optional.of(new Series(closedLoop.benchmark(), closedLoop.params(),
+                        BenchmarkMetric.sustainedRate(), new SingleValueObservations(forks)));
     }
 
     /** Returns all the series. */

@@ -68,6 +68,8 @@ final class SeriesReader {
         final List<JmhJson.Secondary> secondaries =
                 logs.stream().anyMatch(log -> log.params().containsKey("workload"))
                         ? JmhJson.secondaries(run) : List.of();
+        List.copyOf(reader.byKey.values()).forEach(
+                series -> PeerSeries.sustained(series, secondaries).ifPresent(reader::add));
         logs.stream().filter(log -> !PeerSeries.isOfMissedRate(log, secondaries))
                 .forEach(reader::add);
         return reader.byKey.values().stream().map(PeerSeries::normalized).toList();

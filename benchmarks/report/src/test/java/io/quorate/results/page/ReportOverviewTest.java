@@ -7,6 +7,8 @@ import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RunFolder;
 import io.quorate.results.run.Runs;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class ReportOverviewTest {
-    private static final Path RECORDED = Path.of("../../results/recorded");
+    /** Two runs, as the release 7da6097a had them. */
+    private static final Path EARLIER_RUNS = Path.of("src/test/resources/earlier-runs.zip");
 
     @TempDir
     private Path results;
@@ -81,11 +84,11 @@ class ReportOverviewTest {
     }
 
     @Test
-    void anExperimentOpensWithTheEffectOfTheHeartbeatUnderOneDetector() {
+    void anExperimentOpensWithTheEffectOfTheHeartbeatUnderOneDetector() throws IOException {
         assertEquals("ElectionLatency.elect election: detector=election-timeout heartbeat=5ms"
                 + " takes 0.130 (0.105 to 0.160) times as long as"
                 + " detector=election-timeout heartbeat=40ms.",
-                overview(RECORDED.resolve("20261228T132118Z_experiment_8ee5112_vm")).answer()
+                overview(earlierRun("20261228T132118Z_experiment_8ee5112_vm")).answer()
                         .get(0));
     }
 
@@ -101,9 +104,19 @@ class ReportOverviewTest {
                 .endsWith("times as long as heartbeat=50ms; an interval needs more forks."));
     }
 
+    private Path earlierRun(final String name) throws IOException {
+        try (FileSystem archive = FileSystems.newFileSystem(EARLIER_RUNS);
+                Stream<Path> files = Files.walk(archive.getPath(name))) {
+            for (final Path file : files.toList()) {
+                Files.copy(file, results.resolve(file.toString()));
+            }
+        }
+        return results.resolve(name);
+    }
+
     @Test
-    void theReadmesRunOfPeersOpensWithTheRatioThatItPrinted() throws IOException {
-        final Path run = RECORDED.resolve("20261226T095847Z_peers_447a2d3_vm");
+    void aRunOfPeersOpensWithTheRatioThatItPrinted() throws IOException {
+        final Path run = earlierRun("20261226T095847Z_peers_447a2d3_vm");
 
         assertTrue(Files.readString(run.resolve("peers.txt")).contains("4.48 .. 6.62"));
         assertEquals("PeerCommits.commit throughput payload=32 window=1024: quorate-deployed is"

@@ -16,7 +16,6 @@ import io.quorate.results.run.Trial;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -74,40 +73,8 @@ class SideBySideTest {
                 Environment.capture(results).withHosts(List.of(host)));
         final RecordedRun recorded = finish(List.of()).run();
 
-        assertEquals(standing, ComparedSystems.standard("peers", List.of(recorded)).size());
+        assertEquals(standing == 1, new ComparedSystems(recorded).isFair());
         assertEquals(standing == 0, recorded.syncWarning().orElse("").contains("--hosts-dir"));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"ycsb, clients, 1", "ycsb, records, 1", "ycsb, rates, 1000", "ycsb, forks, 4",
-        "ycsb, peers, 'etcd,zookeeper-deployed'", "peers, peers, 'quorate-deployed,etcd'"})
-    void aNewerRunThatIsSmallerInOneWayComesSecond(final String name, final String setting,
-            final String smaller) {
-        final Map<String, String> settings = new HashMap<>(Map.of("links", "hosts", "forks", "5",
-                "peers", "quorate-deployed,aeron-cluster-deployed", "workloads", "A",
-                "rates", "1000,2000", "clients", "16", "records", "10000"));
-        begin(name, settings);
-        final RecordedRun full = finish(List.of()).run();
-        settings.put(setting, smaller);
-        begin(name, settings);
-        final RecordedRun small = finish(List.of()).run();
-
-        assertEquals(full.path(),
-                ComparedSystems.standard(name, List.of(small, full)).get(0).run().path());
-    }
-
-    @Test
-    void aNewerRunOfCommitsWithShorterMeasurementsComesSecond() {
-        final List<RecordedRun> runs = Stream.of("0.7", "2.0").map(seconds -> {
-            run = RunFolder.create(results, new RunPlan("peers",
-                    List.of("peers", "--seconds", seconds),
-                    Map.of("links", "hosts", "peers", "quorate-deployed"), 42, List.of()),
-                    Environment.capture(results));
-            return finish(List.of()).run();
-        }).toList();
-
-        assertEquals(runs.get(1).path(),
-                ComparedSystems.standard("peers", runs).get(0).run().path());
     }
 
     @ParameterizedTest
@@ -120,21 +87,6 @@ class SideBySideTest {
 
         assertEquals(warnings, finish(List.of()).run().warnings().stream()
                 .filter(warning -> warning.contains("not separate machines")).count());
-    }
-
-    @Test
-    void aNewerTableOfFailoversWithFewerTrialsComesSecond() {
-        final Map<String, String> settings =
-                Map.of("links", "hosts", "peers", "quorate-deployed,etcd", "faults", "pause");
-        begin(FailoverTable.RUN, settings);
-        fork("pause", 600, 610, 620, 630, 640, 650);
-        final RecordedRun full = finish(List.of()).run();
-        begin(FailoverTable.RUN, settings);
-        fork("pause", 600, 610, 620, 630, 640);
-        final RecordedRun small = finish(List.of()).run();
-
-        assertEquals(full.path(), ComparedSystems.standard(FailoverTable.RUN, List.of(small, full))
-                .get(0).run().path());
     }
 
     @Test
@@ -186,25 +138,38 @@ class SideBySideTest {
                 + " measurements of throughput."), tables.notes());
     }
 
-    @Test
-    void aSmallRunOrOneWithOtherTimeoutsOrLinksDoesNotStandForTheSystems() {
-        final RecordedRun whole = emptyRun("hosts", "kill9,pause", "", 5);
-        final RecordedRun hasty = emptyRun("hosts", "kill9,pause", "", 1);
-        final RecordedRun small = emptyRun("ssh", "kill9", "", 9);
+    @ParameterizedTest
+    @CsvSource({"hosts, '', true", "ssh, '', true", "loopback, '', false",
+        "hosts, quorate:heartbeat=1ms, false"})
+    void aRunWithOtherTimeoutsOrLinksDoesNotStandForTheSystems(final String links,
+            final String replaced, final boolean isFair) {
+        begin(FailoverTable.RUN, Map.of("links", links, ComparedSystems.REPLACED, replaced));
 
-        assertEquals(List.of(whole, small, hasty), ComparedSystems.standard(FailoverTable.RUN,
-                List.of(hasty,
-                        emptyRun("hosts", "kill9,pause", "quorate:heartbeat=1ms", 5),
-                        emptyRun("loopback", "kill9,pause", "", 5), small, whole)).stream()
-                .map(ComparedSystems::run).toList());
+        assertEquals(isFair, finish(List.of()).isFair());
     }
 
-    private RecordedRun emptyRun(final String links, final String faults, final String replaced,
-            final int forksOfCell) {
-        begin(FailoverTable.RUN, Map.of("peers", "etcd", "links", links, "faults", faults,
-                ComparedSystems.REPLACED, replaced, "forks", Integer.toString(forksOfCell)));
-        fork("kill9", 1);
-        return finish(List.of()).run();
+    @ParameterizedTest
+    @CsvSource({"500, 500 (500 to 500), 0.250 (0.250 to 0.250), 30",
+        "0, none in 1 of 2 forks, -, -"})
+    void aSustainedRateIsShownOnlyIfEachForkHasOne(final int second, final String rate,
+            final String relative, final String generator) throws IOException {
+        begin(WorkloadTables.RUN, Map.of("peers", "quorate-deployed,etcd", "workloads", "C"));
+        sustained(0, "quorate-deployed", 2_000);
+        sustained(1, "etcd", 500);
+        sustained(2, "etcd", second);
+        sustained(3, "quorate-deployed", 2_000);
+        reads(100);
+
+        assertEquals(List.of("C, 100 % reads", "etcd", rate, relative, generator),
+                cells(new WorkloadTables(finish(List.of())).sustained(), 1));
+    }
+
+    private void sustained(final int fork, final String peer, final int rate) throws IOException {
+        Files.writeString(run.jmhFile(fork), """
+                [{"benchmark": "%s", "mode": "thrpt", "params": {"peer": "%s", "workload": "C"},
+                  "primaryMetric": {"scoreUnit": "ops/s", "rawData": [[9000]]}, "secondaryMetrics":
+                  {"sustained": {"score": %d}, "sustained.generator": {"score": 0.3}}}]
+                """.formatted(WorkloadTables.BENCHMARK, peer, rate));
     }
 
     private void reads(final int... rates) {

@@ -1,0 +1,49 @@
+package io.quorate.results.peers;
+
+import io.quorate.results.TextTable;
+import io.quorate.results.run.PeerSeries.Figure;
+import io.quorate.results.run.PeerSeries.Statistic;
+import io.quorate.results.run.PeerSeries;
+import io.quorate.results.stats.FigureFormat;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Shows the closed loops of a run of {@code quorate peers}, each system in its fastest layout. */
+public record CommitTables(ComparedSystems systems) {
+    /** The name of such runs. */
+    public static final String RUN = "peers";
+
+    private static final double NANOS_PER_MICRO = 1e3;
+
+    /** Returns the values that the run has for {@code payload} or {@code window}. */
+    public List<Integer> values(final String parameter) {
+        return systems.run().series().stream()
+                .filter(series -> series.benchmark().equals(PeerSeries.COMMITS))
+                .map(series -> Integer.valueOf(series.params().get(parameter))).distinct().sorted()
+                .toList();
+    }
+
+    /** Returns the latencies with one command outstanding, and otherwise the throughputs. */
+    public TextTable table(final int payload, final int window) {
+        final Statistic main = window == 1 ? Statistic.P50 : Statistic.THROUGHPUT;
+        final TextTable table = new TextTable().left("system")
+                .right(window == 1 ? "p50, µs" : "commits/s").right("relative to Quorate")
+                .right("p99, µs");
+        final PeerSeries all = new PeerSeries(systems.run().series());
+        for (final String peer : systems.peers()) {
+            final Optional<Figure> figure = all.figure(peer, payload, window, main);
+            final List<String> row = new ArrayList<>(List.of(ComparedSystems.title(peer)));
+            row.add(shown(figure, window == 1 ? NANOS_PER_MICRO : 1));
+            row.add(ComparedSystems.relative(figure,
+                    all.figure(ComparedSystems.OURS, payload, window, main)));
+            row.add(shown(all.figure(peer, payload, window, Statistic.P99), NANOS_PER_MICRO));
+            table.row(row);
+        }
+        return table;
+    }
+
+    private static String shown(final Optional<Figure> figure, final double unit) {
+        return figure.map(each -> FigureFormat.of(each.interval().dividedBy(unit))).orElse("-");
+    }
+}
