@@ -73,7 +73,8 @@ final class ExperimentCommand extends Verb {
     @Option(names = "--processes", description = "Runs each member as a process on a test host,"
             + " pauses the leader, and counts needless elections too. That takes about 40 minutes"
             + " with a smaller grid: heartbeats 5,15,50 without checks, and checks 5,15,50 with"
-            + " the middle heartbeat; 5 forks of 5 trials, or 2 forks with --short.")
+            + " the middle heartbeat; 5 forks of 5 trials, or 2 forks with --short. The options"
+            + " below replace these values.")
     private boolean isOnProcesses;
 
     @Option(names = "--heartbeats", paramLabel = "MS", split = ",",
@@ -151,7 +152,8 @@ final class ExperimentCommand extends Verb {
         final List<BenchmarkCase> cases = resolver.accept(planned, GivenParameters.of(typed));
         final List<BenchmarkCase> checked = cases.stream().filter(each -> MemberSettings
                 .hasChecks(each.settings().getOrDefault(MemberSettings.DETECTOR, ""))).toList();
-        ParameterEffects.notes(checked, Map.of(MemberSettings.CHECK_INTERVAL, List.of()))
+        ParameterEffects.notes(checked, Map.of(MemberSettings.CHECK_INTERVAL, List.of())).stream()
+                .filter(note -> !resolver.notes().contains(note))
                 .forEach(note -> resolver.note("--checks: " + note));
         return cases;
     }

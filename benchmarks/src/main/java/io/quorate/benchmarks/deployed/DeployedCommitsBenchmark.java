@@ -23,7 +23,8 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 
 /**
  * How many commands a second do members commit that are processes on hosts of their own, and how
- * long does each take? By default they have the settings of {@code examples/}.
+ * long does each take? By default they have the settings of {@code examples/}. On a network with
+ * sites, the member that is nearest to the client leads.
  *
  * <p>Expect a window of 1 to take somewhat longer with more members, as a majority is larger, and a
  * window of 1,024 to be slower by the processor time that each further follower needs.
@@ -89,6 +90,7 @@ public class DeployedCommitsBenchmark extends CommitBenchmarkBase {
     protected TimedLoadLoop open(final BenchmarkParams params) {
         cluster = new ProcessCluster(new DeployedMembers(params).plan());
         cluster.awaitLeader();                           // a start can outlast a call's timeout
+        cluster.leadNearClient();
         idle = new IdleCrowd(cluster, idleClients);
         idle.connect();
         if (clients == 0) {

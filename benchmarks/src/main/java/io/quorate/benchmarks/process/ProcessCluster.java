@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.process;
 
+import io.quorate.results.network.Network;
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.cluster.FaultStrength;
@@ -200,6 +201,22 @@ public final class ProcessCluster implements ClusterUnderTest {
         final int[] leader = {0};
         await("a leader is elected", () -> (leader[0] = leaderId()) != 0);
         return member(leader[0]);
+    }
+
+    /**
+     * Makes the member lead that is nearest to the client, unless the leader is as near. Otherwise
+     * the first election would decide whether a commit takes one round trip or two.
+     */
+    public void leadNearClient() {
+        final Comparator<Integer> byDistance =
+                Comparator.comparingLong(id -> plan.network.link(Network.CLIENT, id).roundTripNs());
+        final int nearest = IntStream.rangeClosed(1, members.size()).boxed().min(byDistance).get();
+        if (byDistance.compare(members.indexOf(awaitLeader()) + 1, nearest) > 0) {
+            try (QuorateClient client = connect(client().callTimeout(plan.timeout))) {
+                await("member " + nearest + " leads", () -> leaderId() == nearest
+                        || client.transfer(nearest).handle((reply, refused) -> false).join());
+            }
+        }
     }
 
     /**
