@@ -1,5 +1,5 @@
 #!/usr/bin/env python3
-"""A client of "quorate node" in plain Python, written from docs/PROTOCOL.md.
+"""A client of "quorate node" in plain Python, written from docs/reference/protocol.md.
 
     quorate_client.py CLUSTER_ID HOST:PORT[,HOST:PORT...] put KEY VALUE
     quorate_client.py CLUSTER_ID HOST:PORT[,HOST:PORT...] get KEY

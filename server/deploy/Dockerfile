@@ -12,7 +12,14 @@
 #       -v quorate:/var/lib/quorate -v /etc/quorate:/etc/quorate:ro \
 #       quorate:0.1.0 node /etc/quorate/member.properties
 #
-# docs/operations/CONTAINERS.md explains each option.
+# docs/operate/install.md#docker explains each option.
+#
+# An image without a shell cannot run bin/quorate. Set LANG=C.UTF-8 there, and use this entry point:
+#
+#   java @/opt/quorate/lib/jvm.flags -jar /opt/quorate/lib/quorate-server.jar
+#
+# The jar also starts without that file of flags. But before JDK 22, the other members then notice
+# a little later that this one was killed.
 
 FROM maven:3.9-eclipse-temurin-25 AS build
 WORKDIR /build

@@ -7,7 +7,7 @@
 # Once status shows three healthy members, add join = true below and apply the file again.
 # Without keys, anyone who reaches the members' ports can read and write.
 #
-# docs/operations/CONTAINERS.md shows how to turn on keys, connect clients, restart the pods, replace
+# docs/operate/install.md shows how to turn on keys, connect clients, restart the pods, replace
 # a lost volume and change the number of members. Do not use kubectl scale for that.
 #
 # A pod gets its address late, and gets a new one after each update. So each member has a Service
@@ -24,7 +24,7 @@ metadata:
   labels:
     app.kubernetes.io/name: quorate
 data:
-  # The settings of all members. Each adds its own member.id. See docs/CONFIGURATION.md.
+  # The settings of all members. Each adds its own member.id. See docs/reference/settings.md.
   cluster.properties: |
     cluster.id = 1
     member.1 = quorate-0:9001
@@ -34,7 +34,7 @@ data:
     # A subdirectory, because a new member needs an empty one and a volume may hold lost+found.
     directory = /var/lib/quorate/member
 
-    # Set this to false after the first start of the cluster.
+    # Add join = true after the first start of the cluster.
     bootstrap = true
 
     # Uncomment the next line after you have created the Secret quorate-keys.
@@ -292,7 +292,7 @@ spec:
             optional: true
             # Mode 0440, readable through fsGroup. A member refuses a key with the default, 0644.
             defaultMode: 288
-        # For Aeron's buffers; see docs/operations/MEMORY.md. A container gets only 64 MiB by
+        # For Aeron's buffers; see docs/operate/plan.md. A container gets only 64 MiB by
         # default, and with less than 512 MiB free the member would use /tmp instead.
         - name: shm
           emptyDir:

@@ -82,7 +82,7 @@ groups:
           severity: warning
         annotations:
           summary: 'Member {{ $labels.member }} of {{ $labels.group }} refuses requests because of breaker.{{ $labels.breaker }}'
-          description: 'docs/operations/OVERLOAD.md explains each circuit breaker.'
+          description: 'docs/operate/repair.md#overload explains each circuit breaker.'
 
       - alert: QuorateDiskDamagesData
         expr: quorate_damage_total{place!="received"} > 0 or quorate_repairs_total > 0
@@ -117,7 +117,7 @@ groups:
           severity: warning
         annotations:
           summary: 'Member {{ $labels.member }} of {{ $labels.group }} has keys, but nothing is protected'
-          description: 'Its file has no "security" line. See docs/SECURITY.md.'
+          description: 'Its file has no "security" line. See docs/operate/security.md.'
 
       - alert: QuorateDiskNearlyFull
         expr: quorate_disk_free_bytes / quorate_disk_size_bytes < 0.1

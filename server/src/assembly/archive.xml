@@ -29,12 +29,11 @@
       <directory>${project.basedir}/..</directory>
       <outputDirectory>/</outputDirectory>
       <includes>
-        <include>docs/OPERATIONS.md</include>
-        <include>docs/CONFIGURATION.md</include>
-        <include>docs/NETWORK.md</include>
-        <include>docs/PROTOCOL.md</include>
-        <include>docs/SECURITY.md</include>
-        <include>docs/operations/*</include>
+        <include>docs/concepts.md</include>
+        <include>docs/operate/*</include>
+        <include>docs/reference/metrics-and-exit-codes.md</include>
+        <include>docs/reference/protocol.md</include>
+        <include>docs/reference/settings.md</include>
         <include>examples/python/*.py</include>
       </includes>
       <fileMode>0644</fileMode>

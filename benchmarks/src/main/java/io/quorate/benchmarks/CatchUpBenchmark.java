@@ -62,6 +62,7 @@ public class CatchUpBenchmark extends ClusterParams {
     @Param({"1"})
     public int window;
 
+    /** How many entries the follower has missed. */
     @Param({"1000000"})
     public int behind;
 

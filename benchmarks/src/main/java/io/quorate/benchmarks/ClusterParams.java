@@ -21,21 +21,30 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 @State(Scope.Benchmark)
 @Measures(members = Members.RIG)
 public abstract class ClusterParams {
+    /** The number of voters. */
     @Param({"3"})
     public int nodes;
 
     @Param({"aeron-udp"})
     public String transport;
 
-    /** The length of datagrams: 1,408 bytes, or 64 KiB with {@code loopback-64k}. */
+    /**
+     * How the members are connected: {@code loopback}, or {@code loopback-64k} for datagrams of 64
+     * KiB instead of 1,408 bytes. Members that are processes can also use {@code hosts} (network
+     * namespaces) or {@code ssh} (your own hosts).
+     */
     @Param({"loopback"})
     public String links;
 
-    /** {@code none}, a preset or a TOML file; see docs/TUNING.md. */
+    /**
+     * A simulated network that delays the messages: {@code none}, a network's name or a TOML file.
+     */
     @Param({"none"})
     public String network;
 
-    /** The round trip between all sites; without a network, between all members. */
+    /**
+     * The simulated round trip between the sites of {@code network}, or else between all members.
+     */
     @Param({"0"})
     public int roundTripMs;
 
@@ -45,17 +54,22 @@ public abstract class ClusterParams {
     @Param({"page-cache"})
     public String durability;
 
+    /** The size of a command, in bytes. */
     @Param({"32"})
     public int payload;
 
+    /** The directory under which the logs are created. Set it to measure a particular disk. */
     @Param({""})
     public String dir;
 
-    /** The seed of the run, from which each fork derives its own; see {@link ForkSeed}. */
+    /** The seed of the run's random choices, from which each fork derives its own. */
     @Param({"42"})
     public int seed;
 
-    /** Any settings of the members, such as {@code heartbeat=5ms check.interval=20ms}. */
+    /**
+     * Several settings of the members in one value, such as {@code heartbeat=5ms idle=yield}. Plain
+     * JMH needs this form.
+     */
     @Param({""})
     public String settings;
 

@@ -44,6 +44,7 @@ import org.openjdk.jmh.infra.IterationParams;
 public class CommitLatencyBenchmark extends LoadParams {
     private static final int OUTSTANDING = 1 << 14;
 
+    /** How many commands the client sends per second, whether or not earlier ones were answered. */
     @Param({"20000"})
     public int rate;
 

@@ -51,18 +51,23 @@ import org.openjdk.jmh.infra.IterationParams;
 public class CommitThroughputBenchmark extends LoadParams {
     private static final int COMMANDS = 1024;
 
+    /** The number of members that do not vote. */
     @Param({"0"})
     public int observers;
 
+    /** How many commands the client keeps outstanding, that is, sent but not yet answered. */
     @Param({"1", "64", "1024"})
     public int window;
 
+    /** With {@code on}, members in one JVM have the default circuit breakers. */
     @Param({"off"})
     public String breakers;
 
+    /** Whether commands are submitted {@code in-process} or over the {@code network}. */
     @Param({"in-process"})
     public String client;
 
+    /** With {@code own-thread}, Aeron's media driver has a thread of its own. */
     @Param({"auto"})
     public String driver;
 

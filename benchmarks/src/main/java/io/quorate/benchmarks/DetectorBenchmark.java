@@ -39,9 +39,11 @@ import org.openjdk.jmh.infra.Blackhole;
 @Measurement(iterations = 3, time = 1)
 @Measures(members = Members.NONE)
 public class DetectorBenchmark {
+    /** The failure detector that is measured. */
     @Param({"election-timeout-500..1000", "leader-check-100-200-x3", "phi-8", "rtt-3"})
     public String contender;
 
+    /** How the network disturbs the heartbeats. */
     @Param({"calm", "loss-2%"})
     public String weather;
 

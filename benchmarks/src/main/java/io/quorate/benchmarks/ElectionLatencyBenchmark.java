@@ -24,14 +24,15 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * happens at a random point of the heartbeat interval, and of the check interval if the detector
  * sends checks.
  *
- * <p>Expect the shorter of the survivors' timeouts, counted from the last heartbeat: with timeouts
- * of 50 to 100 ms about 67 ms less half a heartbeat, and at most a millisecond more for the votes.
+ * <p>Expect the shortest election timeout, counted from the last heartbeat: with timeouts of 50 to
+ * 100 ms about 50 ms less half a heartbeat, and at most a millisecond more for the votes.
  * A cold start waits for a timeout too, after the logs are opened. Each member has a thread of its
  * own, for the reason that {@link FailoverTimeBenchmark} gives.
  */
 @BenchmarkQuestion("How long does a cluster need to have a leader again?")
 @Measures(headline = "election")
 public class ElectionLatencyBenchmark extends LeaderLossBenchmarkBase {
+    /** What starts the election: {@code crash} or {@code cold-start}. */
     @Param({"crash"})
     public String cause;
 

@@ -26,11 +26,11 @@ import org.openjdk.jmh.infra.BenchmarkParams;
  * neither the leader nor its transport sends anything after it. Restarting the member is not part
  * of the time. A lost write, or two leaders in one term, is an error.
  *
- * <p>docs/benchmarks/FAILOVER.md lists the other faults. Only a commit in a later term ends the
- * time.
+ * <p>docs/measure/what-is-measured.md#choose-the-fault lists the other faults. Only a commit in a
+ * later term ends the time.
  *
- * <p>Expect the election timeout to decide nearly all of it: with timeouts of 50 to 100 ms among
- * two survivors about 67 ms less half a heartbeat, and a tail where both were candidates at once.
+ * <p>Expect the election timeout to decide nearly all of it: with timeouts of 50 to 100 ms about
+ * 50 ms less half a heartbeat, or 67 ms with {@code election=random}, whose candidates can tie.
  * With {@code evidence=connection} the crash closes the leader's links, and nobody waits. A member
  * with {@code storage=memory} restarts with the log object of before.
  *
@@ -43,6 +43,10 @@ public class FailoverTimeBenchmark extends LeaderLossBenchmarkBase {
     @Param({"1000"})
     public int rate;
 
+    /**
+     * What happens to the leader, such as {@code crash}, {@code pause} or {@code partition}.
+     * DeployedFailover takes {@code kill9} or {@code pause}.
+     */
     @Param({"crash"})
     public String fault;
 

@@ -62,6 +62,7 @@ public class FloorBenchmark {
     @Param({"32"})
     public int payload;
 
+    /** The number of messages in one operation: 2, or 4 with a client on the network. */
     @Param({"2"})
     public int legs;
 

@@ -21,9 +21,9 @@ import org.openjdk.jmh.infra.IterationParams;
 
 /**
  * The parameters and steps of benchmarks in which a leader is lost, trial after trial. Those of the
- * failure detectors correspond to the settings of the same names in docs/CONFIGURATION.md; each
- * detector ignores those of the others. With {@code evidence=connection} members also have the TCP
- * links of {@code detector.link = tcp}, and a crash closes them.
+ * failure detectors correspond to the settings of the same names in docs/reference/settings.md;
+ * each detector ignores those of the others. With {@code evidence=connection} members also have the
+ * TCP links of {@code detector.link = tcp}, and a crash closes them.
  */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.SingleShotTime)
@@ -45,6 +45,10 @@ public abstract class LeaderLossBenchmarkBase extends ClusterParams {
     @Param({"thread-per-node"})
     public String threading;
 
+    /**
+     * What a fork runs before its first trial, from cold to warm: {@code none}, {@code commits},
+     * {@code elections} or {@code hot}.
+     */
     @Param({"commits"})
     public String warm;
 

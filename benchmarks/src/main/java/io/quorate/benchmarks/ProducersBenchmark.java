@@ -40,6 +40,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 public class ProducersBenchmark extends LoadParams {
     private static final int COMMANDS = 1024;
 
+    /** How many threads submit commands. */
     @Param({"1", "2", "4", "8"})
     public int producers;
 

@@ -51,9 +51,17 @@ import org.openjdk.jmh.infra.IterationParams;
 public class ReadBenchmark extends LoadParams {
     private static final int READS = 1024;
 
+    /**
+     * The level of the reads: {@code linearizable}, {@code lease}, {@code bounded} or
+     * {@code local}.
+     */
     @Param({"linearizable", "lease", "bounded", "local"})
     public String level;
 
+    /**
+     * Which member gets the reads: {@code leader}, {@code follower} or {@code observer}.
+     * RemoteReads takes a member's id, or 0 for the leader.
+     */
     @Param({"leader", "follower", "observer"})
     public String member;
 

@@ -72,7 +72,7 @@ public class ShardsBenchmark {
     @Param({"loopback"})
     public String links;
 
-    /** {@code none}, a preset or a TOML file; see docs/TUNING.md. */
+    /** {@code none}, a preset or a TOML file; see docs/measure/tune.md. */
     @Param({"none"})
     public String network;
 

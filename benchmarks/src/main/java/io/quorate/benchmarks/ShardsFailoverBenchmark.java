@@ -70,7 +70,7 @@ public class ShardsFailoverBenchmark {
     @Param({"hosts"})
     public String links;
 
-    /** {@code none}, a preset or a TOML file; see docs/TUNING.md. */
+    /** {@code none}, a preset or a TOML file; see docs/measure/tune.md. */
     @Param({"none"})
     public String network;
 

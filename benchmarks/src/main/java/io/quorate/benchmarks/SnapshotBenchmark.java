@@ -50,6 +50,7 @@ public class SnapshotBenchmark extends LoadParams {
     @Param({"1"})
     public int window;
 
+    /** The size of the state, in MiB. */
     @Param({"256"})
     public int megabytes;
 

@@ -18,6 +18,7 @@ public class TermLookupBenchmark extends MicroBenchmark {
     private static final int ENTRIES = 1 << 20;
     private static final int DRAWN = 1 << 10;
 
+    /** How many terms the log has. */
     @Param({"1", "16", "1024"})
     public int terms;
 

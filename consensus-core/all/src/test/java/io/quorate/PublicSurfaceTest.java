@@ -1,6 +1,7 @@
 package io.quorate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
@@ -11,9 +12,11 @@ import com.tngtech.archunit.core.domain.JavaType;
 import com.tngtech.archunit.core.domain.properties.HasModifiers;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import io.quorate.port.StateMachine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -39,6 +42,8 @@ class PublicSurfaceTest {
             Pattern.compile("\\{@(?:link|linkplain|code)[\\s*]+(?:[a-z]+\\.)*([A-Z]\\w+)");
     private static final Pattern USE = Pattern.compile(
             "\\b([A-Z]\\w+)\\.(?!java|md)\\w|new ([A-Z]\\w+)\\(|import io.*\\.(\\w+);");
+    private static final Pattern OPTIONAL =
+            Pattern.compile("Optional: a \\{@link [\\w.]*StateMachine}");
 
     private final Set<String> found = new TreeSet<>();
 
@@ -107,10 +112,7 @@ class PublicSurfaceTest {
     @Test
     void noCommentOfAPublicTypeOrMemberPointsToAnInternalType() throws IOException {
         for (final JavaClass type : SURFACE.stream().filter(JavaClass::isTopLevelClass).toList()) {
-            final Path source = Stream.of("raft", "log", "node", "services", "sim")
-                    .map(layer -> Path.of("..", layer, "src/main/java",
-                            type.getName().replace('.', '/') + ".java"))
-                    .filter(Files::exists).findFirst().orElseThrow();
+            final Path source = sourceOf(type.getName());
             final Matcher comment = COMMENT.matcher(Files.readString(source));
             while (comment.find()) {
                 final boolean isShown = comment.group(3).matches("public|protected|[A-Z_]+")
@@ -137,8 +139,31 @@ class PublicSurfaceTest {
         assertEquals("", String.join("\n", found));
     }
 
-    /** The pages for authors describe the inside. */
+    @Test
+    void theCommentOfStateMachineNamesEachOptionalInterface() throws IOException {
+        final String comment = Files.readString(sourceOf(StateMachine.class.getName()));
+        final List<String> optional = new ArrayList<>();
+        for (final JavaClass type : SURFACE.stream().filter(JavaClass::isTopLevelClass).toList()) {
+            if (OPTIONAL.matcher(Files.readString(sourceOf(type.getName()))).find()) {
+                optional.add(type.getSimpleName());
+            }
+        }
+
+        assertTrue(optional.contains("LaunchListener"), optional.toString());
+        assertEquals(List.of(),
+                optional.stream().filter(name -> !comment.contains(name + "}, ")).toList());
+    }
+
+    private static Path sourceOf(final String type) {
+        return Stream.of("raft", "log", "node", "services", "sim")
+                .map(layer -> Path.of("..", layer, "src/main/java",
+                        type.replace('.', '/') + ".java"))
+                .filter(Files::exists).findFirst().orElseThrow();
+    }
+
+    /** The pages in docs/internals describe the inside. */
     private static boolean isForUsers(final Path file) {
-        return file.toString().matches(".*\\.(md|java)") && !file.getParent().endsWith("authors");
+        return file.toString().matches(".*\\.(md|java)")
+                && !file.getParent().endsWith("internals");
     }
 }

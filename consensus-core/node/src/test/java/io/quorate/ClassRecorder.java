@@ -23,7 +23,7 @@ import java.util.regex.Pattern;
  * scenario's {@link #baseline} are left out, since a duty cycle calls most parts anyway.
  */
 public final class ClassRecorder extends ClassLoader {
-    private static final Path PAGE = Path.of("../..", "docs", "authors", "ARCHITECTURE.md");
+    private static final Path PAGE = Path.of("../..", "docs", "internals", "architecture.md");
     private static final String TESTS = ".*(/test-classes/|-tests\\.jar!).*";
     private static final ThreadLocal<Set<String>> CALLED = new ThreadLocal<>();
     private static final Set<String> BASELINE = new HashSet<>();

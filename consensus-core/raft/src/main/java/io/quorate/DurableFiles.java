@@ -33,7 +33,7 @@ import org.agrona.UnsafeApi;
  * <li>Close a file before you rename another one over it. An open file can itself be renamed.
  * <li>Sync through a channel that may write. With any other, the JDK silently syncs nothing.
  * </ul>
- * {@code docs/operations/DURABILITY.md} cites what each system promises for a sync.
+ * {@code docs/operate/plan.md#platforms} cites what each system promises for a sync.
  */
 @Internal
 public final class DurableFiles {

@@ -10,6 +10,52 @@ import org.agrona.DirectBuffer;
  *
  * <p>Off-heap memory is reached through packages that the JDK keeps to itself, and only a flag at
  * start-up opens them. Immutable; any thread may call.
+ *
+ * <p>On the class path, {@code --add-opens=java.base/P=ALL-UNNAMED} opens the package P:
+ * <ul>
+ * <li>{@code jdk.internal.misc} and {@code java.util.zip} are required, for off-heap buffers and
+ *     their checksums.
+ * <li>{@code sun.nio.ch} lets one system call send or receive many datagrams. Without it, long
+ *     commands are slower, and one warning is logged.
+ * <li>{@code java.lang.reflect}, {@code jdk.internal.ref} and {@code sun.nio.ch} are required for
+ *     {@code storage = chronicle}.
+ * </ul>
+ *
+ * <p>{@code --enable-native-access=ALL-UNNAMED} lets the other members notice sooner that this
+ * process was killed, because its TCP connections then close before its memory is freed. That also
+ * needs Linux 5.9, the package {@code sun.nio.ch}, and permission for the system call
+ * {@code close_range}. JDK 17 needs the package {@code jdk.internal.module} too, and on JDK 18 to
+ * 20 it is not available.
+ *
+ * <p>{@code -XX:+UseTransparentHugePages} helps with that too, because Linux frees huge pages
+ * sooner.
+ *
+ * <p>{@code --sun-misc-unsafe-memory-access=allow} stops newer JDKs from warning about libraries
+ * that use {@code sun.misc.Unsafe}. {@code -XX:+IgnoreUnrecognizedVMOptions} lets a JDK start that
+ * does not know one of these flags.
+ *
+ * <p>With {@code java -jar}, the manifest's line {@code Add-Opens} can open the packages. From JDK
+ * 22 on, its line {@code Enable-Native-Access} replaces that flag. Put these lines into
+ * {@code manifestEntries} of the Maven jar plugin, which Spring Boot keeps when it repackages the
+ * jar. With the shade plugin use its {@code ManifestResourceTransformer}, and with Gradle use
+ * {@code manifest.attributes}.
+ *
+ * <p>On the module path, neither {@code ALL-UNNAMED} nor the manifest applies, so name the modules.
+ * The first two flags are required, and the last four are for Chronicle storage:
+ * <pre>
+ *   --add-opens=java.base/jdk.internal.misc=org.agrona
+ *   --add-opens=java.base/java.util.zip=consensus.core
+ *   --add-opens=java.base/sun.nio.ch=org.agrona,consensus.core,transport.aeron
+ *   --add-opens=java.base/jdk.internal.module=consensus.core
+ *   --enable-native-access=consensus.core
+ *   --add-modules=org.slf4j,jdk.unsupported
+ *   --add-opens=java.base/sun.nio.ch=chronicle.core
+ *   --add-opens=java.base/java.lang.reflect=chronicle.core
+ *   --add-opens=java.base/jdk.internal.ref=chronicle.core
+ * </pre>
+ *
+ * <p>Your module requires {@code consensus.core} and {@code org.agrona}. It must open the packages
+ * of its typed commands to {@code consensus.core}, which reads them by reflection.
  */
 public final class JvmFlags {
     private static final String OPENING = "--add-opens=java.base/";

@@ -1,14 +1,17 @@
 package io.quorate.server;
 
-/** The exit codes of the process. */
+/** The exit codes of the process. The manual's table is generated from their comments. */
 public final class ExitCode {
-    /** All went well. */
+    /** The command succeeded. */
     public static final int OK = 0;
-    /** A measurement or a node failed. */
+    /** The command, a member or a measurement failed, or a check found a regression. */
     public static final int FAILED = 1;
-    /** The arguments, or a file that they name, are wrong; nothing was run. */
+    /** The arguments, or a file or directory that they name, are wrong. Nothing was done. */
     public static final int BAD_INPUT = 2;
-    /** A node cannot listen at its address, for example as the port is in use; that may pass. */
+    /**
+     * A member cannot listen on its address, for example because the port is in use. A later
+     * attempt may succeed.
+     */
     public static final int ADDRESS_UNAVAILABLE = 3;
 
     private ExitCode() {

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
         Writes the private key to FILE, for use as security.key. Only the current user can read
         FILE, and an existing file is never overwritten. The printed line contains no secret: add it
         to the list that the members name in security.keys. Clients need only the members' lines.
-        See docs/SECURITY.md.
+        See docs/operate/security.md.
         """,
         footer = """
 

@@ -42,7 +42,8 @@ import picocli.CommandLine.Parameters;
         has refused its directory. A member repairs damage by itself while the others have a leader,
         so use this after a power failure with durability = page-cache, or if a majority is damaged.
         Copy the directory first. If several members need it, recover all of them first and then
-        start them together, so that the most complete log wins.
+        start them together, so that the most complete log wins. A majority waits five election
+        timeouts for the remaining voters, or twenty if one of them has a more complete log.
 
         With --members, recover makes the survivors of a lost majority the only voters. Stop only
         the member that "quorate client FILE status" names, run the command that it prints, and
@@ -51,7 +52,7 @@ import picocli.CommandLine.Parameters;
         the recovered cluster, but a client that reaches only those still uses their old data.
 
         In both cases the cluster begins a new history, which ends all sessions, unless a majority
-        that has lost nothing elects the next leader. See docs/operations/LOST-MAJORITY.md.
+        that has lost nothing elects the next leader. See docs/operate/repair.md.
         """,
         footer = """
 

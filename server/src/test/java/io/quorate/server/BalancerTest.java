@@ -19,8 +19,9 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Uses three processes through HAProxy, with the configuration of docs/NETWORK.md, while leaders
- * are killed. A Java client and the example in Python each check that every write ran exactly once.
+ * Uses three processes through HAProxy, with the configuration of docs/operate/network.md, while
+ * leaders are killed. A Java client and the example in Python each check that every write ran
+ * exactly once.
  */
 @Tag("ci")
 @Timeout(400)
@@ -84,7 +85,7 @@ class BalancerTest {
 
     private void start(final Wiring wiring) throws IOException {
         cluster = new OperatedCluster(home, wiring);
-        String balancer = Files.readString(Path.of("../docs/NETWORK.md"))
+        String balancer = Files.readString(Path.of("../docs/operate/network.md"))
                 .replaceAll("(?s).*\n(listen quorate\n.*?)```.*", "$1")
                 .replace("bind :10001", "bind " + entrance);
         for (int id = 1; id <= HOSTS.size(); id++) {

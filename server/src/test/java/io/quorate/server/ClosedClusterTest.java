@@ -47,8 +47,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * Tries to get into three processes with {@code security = required}, in the ways that
- * docs/SECURITY.md rules out. {@code RightsTest} and {@code MemberSecurityTest} of the core check
- * the same rules quickly.
+ * docs/operate/security.md rules out. {@code RightsTest} and {@code MemberSecurityTest} of the core
+ * check the same rules quickly.
  */
 @Tag("long")
 @ParameterizedClass

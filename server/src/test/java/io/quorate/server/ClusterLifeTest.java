@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Real processes go through all changes that docs/OPERATIONS.md describes, under the load of one
+ * Real processes go through all changes that docs/operate describes, under the load of one
  * client that was told of member 1 alone. It sees no error, and no write is lost or runs twice.
  */
 @Tag("long")

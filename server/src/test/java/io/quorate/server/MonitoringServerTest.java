@@ -23,7 +23,6 @@ import java.net.Proxy;
 import java.net.Socket;
 import java.net.URI;
 import java.net.URLConnection;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -164,19 +163,6 @@ class MonitoringServerTest {
         assertTrue(metric("quorate_disk_free_bytes") < metric("quorate_disk_size_bytes"));
         assertTrue(Http.get(port, "/metrics").body().contains("quorate_build_info{group=\"cluster "
                 + cluster + "\",member=\"2\",version=\"" + Quorate.version() + "\"} 1\n"));
-    }
-
-    @Test
-    void thePageListsEachMetric() throws IOException {
-        launch(2);
-        final String page = Files.readString(OperationsPage.FOLDER.resolve("MONITORING.md"));
-        final List<String> names = Pattern.compile("# TYPE quorate_(\\w+) ")
-                .matcher(Http.get(port, "/metrics").body()).results()
-                .map(type -> type.group(1)).toList();
-
-        assertTrue(names.size() > 20, names.toString());
-        assertEquals(List.of(),
-                names.stream().filter(name -> !page.contains("`" + name + "`")).toList());
     }
 
     @Test

@@ -7,17 +7,19 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The sessions in docs/operations: under each heading, the commands and what they print. */
+/** The sessions in docs/operate: under each heading, the commands and what they print. */
 final class OperationsPage {
-    static final Path FOLDER = Path.of("..", "docs", "operations");
-    /** In the order in which one cluster can go through them. */
-    static final List<String> WITH_SESSIONS = List.of("INSTALL.md", "STATUS.md", "MONITORING.md",
-            "SCRIPTS.md", "RESTART.md", "UPGRADE.md", "MEMBERS.md", "BACKUP.md", "SKIP.md",
-            "DAMAGE.md", "LOST-MAJORITY.md", "MOVE.md");
+    static final Path FOLDER = Path.of("..", "docs", "operate");
+    static final List<String> WITH_SESSIONS = List.of("install.md", "monitor.md",
+            "command-line.md", "change.md", "backup.md", "repair.md");
+    /** These tasks run last and in this order, because the move ends the use of gamma. */
+    private static final List<String> LAST =
+            List.of("Skip a command", "Damaged data", "Lost majority", "Move a member");
     private static final Pattern PROMPT = Pattern.compile("([a-z]+)\\$ (.*)");
     private static final String MORE = "...";
 
@@ -55,19 +57,23 @@ final class OperationsPage {
     private OperationsPage() {
     }
 
-    /** The steps of each task that has some. A task is a section with its subsections. */
+    /**
+     * The steps of each task that has some, in an order in which one cluster can go through them. A
+     * task is a section with its subsections.
+     */
     static Map<String, List<Step>> tasks() throws IOException {
         final Map<String, List<Step>> tasks = new LinkedHashMap<>();
         for (final String page : WITH_SESSIONS) {
             addTasks(FOLDER.resolve(page), tasks);
         }
+        LAST.forEach(task -> tasks.put(task, Objects.requireNonNull(tasks.remove(task), task)));
         return tasks;
     }
 
-    /** All pages for operators that have commands. */
+    /** All pages for operators. */
     static List<Path> all() throws IOException {
         try (Stream<Path> pages = Files.list(FOLDER)) {
-            return Stream.concat(pages, Stream.of(FOLDER.resolveSibling("SECURITY.md"))).toList();
+            return pages.toList();
         }
     }
 

@@ -28,14 +28,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Types the sessions in docs/operations into real processes, task after task on one cluster, and
+ * Types the sessions in docs/operate into real processes, task after task on one cluster, and
  * under a load that notices a write which is lost or runs twice.
  */
 @Timeout(1800)
 class OperationsPageTest {
     private static final String FOUND = "Start without a member";
     private static final String FIRST_START = "The first start";
-    private static final String MAJORITY_LOST = "Recover the cluster";
+    private static final String MAJORITY_LOST = "Lost majority";
     /** The commands during which a member is killed. */
     private static final Pattern CHANGE = Pattern.compile(".*quorate (recover|client \\S+ "
             + "(put|transfer|snapshot|upgrade|skip|report|backup save|members \\w+)) ?.*");
@@ -163,7 +163,7 @@ class OperationsPageTest {
     private void prepare(final String task) {
         switch (task) {
             case "Prepare a host for maintenance" -> lead("1");
-            case "Skip the entry that stops every member" -> {
+            case "Skip a command" -> {
                 poisonIndex = putPoison();
                 hosts.running().forEach(hosts::kill);
             }
@@ -172,9 +172,9 @@ class OperationsPageTest {
                 edit("delta", "scp alpha:/etc/quorate/member.properties ."
                         + " && sed -i 's/^member.id.*/member.id = 4/' member.properties");
             }
-            case "Replace a lost disk" -> editAll("/^member.4 *=/d");
+            case "Replace a disk" -> editAll("/^member.4 *=/d");
             case "Move a member" -> editAll("s/gamma:/epsilon:/");
-            case "Accept the loss" -> damage("beta");
+            case "Damaged data" -> damage("beta");
             case MAJORITY_LOST -> {
                 lead("1");                               // so the survivor has all that was written
                 stepsBefore = load.end();                // a new history leaves open calls in doubt

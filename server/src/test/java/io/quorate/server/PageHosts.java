@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The hosts of docs/operations on this one machine: each is a directory, two ports and at most
+ * The hosts of docs/operate on this one machine: each is a directory, two ports and at most
  * one process. It runs the page's lines as they are written, and stands in for systemd.
  */
 final class PageHosts implements AutoCloseable {

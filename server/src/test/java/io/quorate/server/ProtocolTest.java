@@ -36,8 +36,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The rules of docs/PROTOCOL.md, in raw bytes. Member 1 leads, member 2 forwards, member 3
- * redirects, and member 4 has stopped. {@code ForeignPeersTest} has the rules that take seconds.
+ * The rules of docs/reference/protocol.md, in raw bytes. Member 1 leads, member 2 forwards, member
+ * 3 redirects, and member 4 has stopped. {@code ForeignPeersTest} has the rules that take seconds.
  */
 @Timeout(240)
 class ProtocolTest {

@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.zip.CRC32C;
 
-/** A connection that follows docs/PROTOCOL.md byte by byte, and uses no code of Quorate. */
+/**
+ * A connection that follows docs/reference/protocol.md byte by byte, and uses no code of Quorate.
+ */
 final class RawClient implements AutoCloseable {
     static final int OPEN = 1;
     static final int COMMAND = 2;

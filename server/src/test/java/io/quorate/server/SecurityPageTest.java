@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The commands of docs/SECURITY.md work, and the tests that back its promises exist. */
+/** The commands of docs/operate/security.md work, and the tests that back its promises exist. */
 class SecurityPageTest {
     private static final Path ROOT = Path.of("..");
     private static final Pattern TEST = Pattern.compile("`(\\w+)#(\\w+)`");
@@ -28,7 +28,7 @@ class SecurityPageTest {
             List.of("consensus-core", "transport-aeron", "transport-tcp", "server", "benchmarks");
 
     private static String page() throws IOException {
-        return Files.readString(ROOT.resolve("docs/SECURITY.md"));
+        return Files.readString(ROOT.resolve("docs/operate/security.md"));
     }
 
     @Test
@@ -39,11 +39,12 @@ class SecurityPageTest {
                 files.forEach(file -> sources.put(file.getFileName().toString(), file));
             }
         }
-        final List<String> rows = Files.readString(ROOT.resolve("docs/authors/OPERATIONS-NOTES.md"))
-                .replaceAll("(?s).*\\| Promise \\| Test \\|\n.*?\n", "")
-                .lines().takeWhile(line -> line.startsWith("|")).toList();
+        final List<String> rows = page().lines()
+                .dropWhile(line -> !line.equals("## What is protected")).skip(1)
+                .takeWhile(line -> !line.startsWith("#")).filter(line -> line.startsWith("- "))
+                .toList();
 
-        assertTrue(rows.size() >= 10, "the table has " + rows.size() + " rows");
+        assertTrue(rows.size() >= 10, "the list has " + rows.size() + " items");
         for (final String row : rows) {
             final List<MatchResult> named = TEST.matcher(row).results().toList();
             assertFalse(named.isEmpty(), row);

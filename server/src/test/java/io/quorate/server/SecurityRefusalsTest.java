@@ -26,7 +26,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Each refusal has the exception, the exit code and the metric that docs/SECURITY.md promises. */
+/**
+ * Each refusal has the exception, the exit code and the metric that docs/operate/security.md
+ * promises.
+ */
 @Timeout(180)
 class SecurityRefusalsTest {
     private static final String DENIED = "security_denied_requests_total";

@@ -14,7 +14,10 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Follows the steps of docs/SECURITY.md on three processes, while a client checks each write. */
+/**
+ * Follows the steps of docs/operate/security.md on three processes, while a client checks each
+ * write.
+ */
 @Tag("long")
 @ParameterizedClass
 @EnumSource(Wiring.class)

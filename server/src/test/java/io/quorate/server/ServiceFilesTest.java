@@ -35,7 +35,7 @@ class ServiceFilesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"deploy/Dockerfile", "../docs/operations/CONTAINERS.md"})
+    @ValueSource(strings = {"deploy/Dockerfile", "../docs/operate/install.md"})
     void dockerIsGivenTheNamePortsAndVolumeOfTheFileAndStartsAfterAReboot(final String file)
             throws IOException {
         final String text = Files.readString(Path.of(file))

@@ -125,7 +125,7 @@ class TcpClientsTest {
     @Test
     @Tag("ci")
     void aProgramThatIsOnlyATcpClientNeedsNoAeronAndOnlyTheFlagsOfTheManual() throws IOException {
-        final String flags = Files.readAllLines(Path.of("../docs/NETWORK.md")).stream()
+        final String flags = Files.readAllLines(Path.of("../docs/operate/network.md")).stream()
                 .filter(line -> line.startsWith("--add-opens")).findFirst().orElseThrow();
         final String withoutAeron =
                 Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))

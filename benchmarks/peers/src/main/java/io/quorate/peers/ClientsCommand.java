@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
         Systems: quorate, quorate-tcp (with TCP between the members too), redis
         Example:
           quorate peers clients --only quorate,redis --forks 3
-        See docs/PEERS.md for the method.""")
+        See docs/measure/other-systems-and-hosts.md for the method.""")
 final class ClientsCommand extends DeployedComparison<ClientsCommand.Store> {
     private static final int SECONDS_MAX = 60;
     private static final double WARM_UP_SECONDS = 45;

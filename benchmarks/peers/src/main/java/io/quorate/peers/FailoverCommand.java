@@ -54,7 +54,7 @@ import picocli.CommandLine.Option;
           quorate peers failover --heartbeat 100
           quorate peers failover --set zookeeper:syncLimit=2 --timeouts
 
-        See docs/PEERS.md for the method and the reason for each timeout.""")
+        See docs/measure/other-systems-and-hosts.md for the method and the timeouts.""")
 final class FailoverCommand extends DeployedComparison<DeployedSystem> {
     private static final int HEARTBEATS_PER_TIMEOUT = 10;
     private static final int TIMEOUT_MAX_MS = 8_000;     // a trial's limit is 20 timeouts

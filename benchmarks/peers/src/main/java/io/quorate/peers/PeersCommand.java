@@ -72,7 +72,7 @@ import picocli.CommandLine.Option;
               quorate peers --full --only quorate-deployed,aeron-cluster-deployed
                                                                   32 B to 16 KiB, also with fsync
 
-            See docs/PEERS.md for how each system is tuned, and for the limits of these figures.""")
+            See docs/measure/other-systems-and-hosts.md for the method and its limits.""")
 public final class PeersCommand extends Verb {
     private static final String NAME = "peers";
     private static final List<Integer> WINDOWS = List.of(1, 64, 1024);

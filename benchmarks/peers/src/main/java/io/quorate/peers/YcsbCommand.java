@@ -43,7 +43,7 @@ import picocli.CommandLine.Option;
         Example:
           quorate peers ycsb --only quorate,etcd --workloads A --rates 2000,8000
 
-        See docs/PEERS.md for the method and each system's read guarantees.""")
+        See docs/measure/other-systems-and-hosts.md for the method.""")
 final class YcsbCommand extends DeployedComparison<YcsbCommand.Store> {
     private static final int RATE_MIN = 100;
     private static final int RATE_MAX = 10_000_000;

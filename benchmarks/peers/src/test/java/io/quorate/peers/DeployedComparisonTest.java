@@ -1,7 +1,5 @@
 package io.quorate.peers;
 
-import io.quorate.results.run.PeerSeries;
-import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,6 +15,7 @@ import io.quorate.results.peers.FailoverTable;
 import io.quorate.results.peers.WorkloadTables.Workload;
 import io.quorate.results.peers.WorkloadTables;
 import io.quorate.results.run.Measure;
+import io.quorate.results.run.PeerSeries;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.Trial;
 import java.io.IOException;
@@ -24,6 +23,7 @@ import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -15,6 +15,7 @@
  *                   Comparison --- ForkEstimate, Verdict  -->  ComparisonTable (TextTable)
  * </pre>
  * A folder that cannot be used is a {@link io.quorate.results.ResultsException}: one sentence that
- * names the file and the remedy. {@code results/README.md} documents every file and column.
+ * names the file and the remedy. docs/reference/parameters-and-run-files.md#the-files-of-a-run
+ * documents every file and column.
  */
 package io.quorate.results;

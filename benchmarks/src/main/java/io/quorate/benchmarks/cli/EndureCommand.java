@@ -24,8 +24,8 @@ import picocli.CommandLine.Option;
 
         Runs three "quorate node" processes on ports of 127.0.0.1, and injects one fault at a
         time. It kills and restarts a member, replaces its disk with an empty one (by the steps in
-        docs/operations/MEMBERS.md), or resets it to an older copy of its directory. The next
-        fault follows when that member has caught up.
+        docs/operate/change.md#replace-a-disk), or resets it to an older copy of its directory. The
+        next fault follows when that member has caught up.
 
         Exits with code 0 if every member came back, no acknowledged write was lost, and no
         command was executed twice. Otherwise it prints the cause, keeps the directory with the

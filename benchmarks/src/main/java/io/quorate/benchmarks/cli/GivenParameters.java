@@ -197,7 +197,7 @@ record GivenParameters(List<Map<String, List<String>>> layers) {
         return new BadInputException(refusal + "; did you mean "
                 + (known.contains(Spellings.PREFIX + name) ? Spellings.PREFIX + name
                         : TypoSuggestion.to(name, known))
-                + "? They take the settings of docs/CONFIGURATION.md, and "
+                + "? They take the settings of docs/reference/settings.md, and "
                 + own.stream().filter(each -> MemberSettings.keyOf(each).isEmpty())
                         .collect(Collectors.joining(", ")));
     }

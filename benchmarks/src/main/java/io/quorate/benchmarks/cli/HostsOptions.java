@@ -19,8 +19,9 @@ public final class HostsOptions {
     private static final Pattern HOST = Pattern.compile("([^-=\\s][^=\\s]*)(?:=([^=\\s]+))?");
 
     @Option(names = "--hosts", paramLabel = "A,B,C", description = "Runs each member on one of"
-            + " these hosts over ssh, and the client on this machine. HOST=ADDRESS sets the address"
-            + " at which the others reach a host; see docs/HOSTS.md.")
+            + " these hosts over ssh, and the client on this machine. The number of hosts sets the"
+            + " number of members. HOST=ADDRESS sets the address at which the others reach a host;"
+            + " see docs/measure/other-systems-and-hosts.md#your-own-hosts.")
     private String hosts;
 
     @Option(names = "--ssh-config", paramLabel = "FILE",

@@ -56,7 +56,7 @@ final class ListCommand extends Verb {
         params.forEach((name, values) ->
                 out.println("    -p " + name + "=" + String.join(",", values)));
         if (declared.members().takeSettings()) {
-            out.println("    and the other settings of docs/CONFIGURATION.md");
+            out.println("    and the other settings of docs/reference/settings.md");
         }
     }
 

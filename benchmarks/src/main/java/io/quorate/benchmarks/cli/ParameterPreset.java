@@ -207,7 +207,7 @@ public record ParameterPreset(String name, SortedMap<String, List<String>> param
             known.addAll(MemberSettings.names());
             throw new BadInputException(where + ": there is no key " + key + "; did you mean "
                     + TypoSuggestion.to(key, known) + "? Keys are the parameters that \"quorate"
-                    + " list\" shows, and the settings of docs/CONFIGURATION.md");
+                    + " list\" shows, and the settings of docs/reference/settings.md");
         }
     }
 

@@ -51,22 +51,29 @@ import picocli.CommandLine;
           experiment   Plots how the heartbeat affects elections, failovers and commits.
           peers        Compares Quorate with other systems in one run.
           scenario     Injects faults into a cluster, and shows what its clients see.
-          sim          Checks safety under faults, in virtual time.
-          history      Checks linearizability under faults, with members in one JVM.
-          endure       Checks safety under faults, with members as separate processes.
           doctor       Checks this host for problems that disturb measurements.
-          sweep        Measures a grid of heartbeats and timeouts; same as tune KEY=V1,V2.
-          gate         Checks a change for regressions, such as extra messages or system calls.
-          publish      Adds recorded runs to the docs.
-          paper        Reproduces published experiments.
-          detectors    Compares failure detectors.
-          selftest     Checks the suite's own measuring tools.
           keygen       Creates a private key, and prints its line for the list of trusted keys.
           backup       Checks or restores a backup.
-          recover      Recovers from damaged data or a lost majority, as a last resort.
-          status       Same as client FILE status.
-          members      Same as client FILE members.""")
+          recover      Recovers from damaged data or a lost majority, as a last resort.""")
 public final class Quorate {
+    private static final String HINT_AT_ALL =
+            "\"quorate help --all\" adds the verbs for Quorate's authors, and other spellings.";
+    /** What {@code help --all} adds to the help. */
+    private static final String OTHER_VERBS = """
+            Verbs for Quorate's authors:
+              sim          Checks safety under faults, in virtual time.
+              history      Checks linearizability under faults, with members in one JVM.
+              endure       Checks safety under faults, with members as separate processes.
+              gate         Checks a change for regressions, such as extra messages or system calls.
+              publish      Adds recorded runs to the docs.
+              paper        Reproduces published experiments.
+              detectors    Compares failure detectors.
+              selftest     Checks the suite's own measuring tools.
+
+            Other spellings:
+              sweep        Measures a grid of heartbeats and timeouts; same as tune KEY=V1,V2.
+              status       Same as client FILE status.
+              members      Same as client FILE members.""";
     /** The first page of the help, in the order in which people need them. */
     private static final List<Class<? extends Verb>> FIRST_VERBS = List.of(QuickCommand.class,
             TuneCommand.class, RunCommand.class, CompareCommand.class, ReportCommand.class,
@@ -96,6 +103,9 @@ public final class Quorate {
 
     /** Runs the command and returns the exit code. */
     public int run(final String... typed) {
+        if (typed.length > 1 && QUESTIONS.contains(typed[0]) && typed[1].equals("--all")) {
+            return help(OTHER_VERBS);
+        }
         final String[] arguments = typed.length > 1 && typed[0].equals("help")
                 ? askingForHelp(typed) : meant(typed);
         final String first = arguments.length == 0 ? "help" : arguments[0];
@@ -104,8 +114,7 @@ public final class Quorate {
             return ExitCode.OK;
         }
         if (QUESTIONS.contains(first)) {
-            commands(FIRST_VERBS.stream().map(Quorate::name).toList()::contains).usage(out);
-            return ExitCode.OK;
+            return help(HINT_AT_ALL);
         }
         final CommandRunner runner = new CommandRunner(out, err, Quorate::explain);
         final CommandLine commands = commands(first::equals);
@@ -118,6 +127,14 @@ public final class Quorate {
         } catch (final Exception e) {
             return runner.report(e);
         }
+    }
+
+    /** Prints the verbs for users, and then {@code ending}. */
+    private int help(final String ending) {
+        commands(FIRST_VERBS.stream().map(Quorate::name).toList()::contains).usage(out);
+        out.println();
+        ending.lines().forEach(out::println);
+        return ExitCode.OK;
     }
 
     /**

@@ -161,7 +161,7 @@ final class RunSummary {
                 .allMatch(title ->
                 rates().stream().anyMatch(series -> series.title().equals(title)))) {
             out.println("No goal applies to these parameters. The goals for commits and the floor"
-                    + " need --config bars;\ndocs/authors/GOALS.md lists them.\n");
+                    + " need --config bars;\ngoals.toml lists them.\n");
         }
     }
 
@@ -351,7 +351,7 @@ final class RunSummary {
                 .collect(Collectors.joining(" "));
     }
 
-    /** Holds a run against those goals of docs/authors/GOALS.md that it has all figures for. */
+    /** Holds a run against those goals of goals.toml that it has all figures for. */
     private static final class PerformanceGoalEvaluator {
         private static final double NANOS_PER_SECOND = 1e9;
 

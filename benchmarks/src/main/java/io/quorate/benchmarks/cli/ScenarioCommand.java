@@ -54,6 +54,7 @@ import picocli.CommandLine.Parameters;
         A scenario is either built in or a TOML file. The output shows each event with its time,
         each change of health (GREEN, YELLOW, RED), the effect on clients, and a verdict.
         --processes supports all faults except disk-stall; clock-step needs libfaketime.
+        A scenario with shards cannot run in one JVM, so it uses processes unless you give --sim.
 
         Exits with code 0 if the scenario's expectations are met and no acknowledged write is
         lost, and with code 1 if not. Exits with code 2, without running anything, if the scenario

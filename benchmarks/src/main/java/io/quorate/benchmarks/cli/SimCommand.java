@@ -51,7 +51,7 @@ import picocli.CommandLine.TypeConversionException;
           quorate sim --seeds 500 --with replaced-disk,wall-clock-step
 
         A seed prints the same trace hash in every run, on every machine and JDK.
-        docs/authors/SIMULATION.md explains what is simulated and which rules are checked.""")
+        docs/internals/testing.md explains what is simulated and which rules are checked.""")
 final class SimCommand extends Verb {
     private static final int USUAL_MINUTES = 5;
 
@@ -78,7 +78,7 @@ final class SimCommand extends Verb {
     @Option(names = "--with", paramLabel = "FAULT", split = ",",
             converter = FaultNameConverter.class,
             description = "Faults to enable in every run, regardless of its seed;"
-            + " docs/authors/SIMULATION.md lists them.")
+            + " docs/internals/testing.md lists them.")
     private List<Fault> with = List.of();
 
     @Option(names = "--without", paramLabel = "FAULT", split = ",",

@@ -38,6 +38,9 @@ import picocli.CommandLine.Parameters;
         thousands of elections in virtual time. Without it, each cell runs real elections on this
         machine, and also shows the simulated median for comparison.
 
+        A cell's median has a 95 %% interval from 6 elections on. Its p99 needs 300 elections, and
+        the interval of the p99 needs 750.
+
         Needless elections, which depose a healthy leader, are estimated from a sample of this
         host's pauses. Cells are ranked by the 95 %% upper bound on needless elections per hour,
         plus the elections that packet loss on the network causes.
@@ -69,7 +72,7 @@ final class SweepCommand extends Verb {
 
     @Option(names = "--budget", paramLabel = "TIME", defaultValue = "15m",
             description = "The time limit; default: ${DEFAULT-VALUE}. Cells that do not fit are"
-            + " left for the next run of the same command.")
+            + " left for the next run of the same command. 0s only prints the cells that exist.")
     private String budget;
 
     @Option(names = "--elections", paramLabel = "N", defaultValue = "2000",

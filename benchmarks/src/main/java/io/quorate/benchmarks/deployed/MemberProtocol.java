@@ -27,8 +27,8 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Speaks docs/PROTOCOL.md for one client with a session, and with linearizable reads. It is far
- * cheaper than a {@code QuorateClient}, but it knows no keys and survives no failover.
+ * Speaks docs/reference/protocol.md for one client with a session, and with linearizable reads. It
+ * is far cheaper than a {@code QuorateClient}, but it knows no keys and survives no failover.
  */
 public final class MemberProtocol implements StoreProtocol {
     private static final int PREFIX = Integer.BYTES;
@@ -93,7 +93,7 @@ public final class MemberProtocol implements StoreProtocol {
         final int answer = readFrame(channel).getByte(PREFIX + GREETING_ANSWER);
         if (answer != 0) {
             throw new IOException(address + " has refused the greeting with answer " + answer
-                    + "; see docs/PROTOCOL.md");
+                    + "; see docs/reference/protocol.md");
         }
     }
 

@@ -67,7 +67,7 @@ public class RestartBenchmark {
     @Param({"hosts"})
     public String links;
 
-    /** {@code none}, a preset or a TOML file; see docs/TUNING.md. */
+    /** {@code none}, a preset or a TOML file; see docs/measure/tune.md. */
     @Param({"none"})
     public String network;
 

@@ -19,6 +19,7 @@ import org.openjdk.jmh.annotations.Setup;
 public class CipherBenchmark extends MicroBenchmark {
     private static final int TAG_BITS = 128;
 
+    /** The length of the data. */
     @Param({"100", "1400", "32768"})
     public int bytes;
 

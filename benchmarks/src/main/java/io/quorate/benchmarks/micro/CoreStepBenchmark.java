@@ -52,6 +52,7 @@ public class CoreStepBenchmark extends MicroBenchmark {
     @Param({"3", "5", "7"})
     public int nodes;
 
+    /** How many entries are handled at once. */
     @Param({"1", "64"})
     public int batch;
 

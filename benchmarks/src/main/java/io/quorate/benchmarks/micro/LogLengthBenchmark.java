@@ -33,6 +33,7 @@ public class LogLengthBenchmark extends MicroBenchmark {
     @Param({"mapped", "chronicle"})
     public String storage;
 
+    /** How many entries the log has. */
     @Param({"1000000", "10000000"})
     public long entries;
 

@@ -23,6 +23,7 @@ public class SessionBenchmark extends MicroBenchmark {
     private static final int TIMEOUT_MS = 60_000;
     private static final int DRAWN = 1 << 16;
 
+    /** How many sessions are open. */
     @Param({"1000", "1000000"})
     public int sessions;
 

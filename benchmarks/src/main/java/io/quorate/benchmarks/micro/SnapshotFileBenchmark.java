@@ -40,6 +40,7 @@ public class SnapshotFileBenchmark extends MicroBenchmark {
     @Param({"memory", "mapped"})
     public String storage;
 
+    /** The size of the snapshot, in MiB. */
     @Param({"16"})
     public int mebibytes;
 

@@ -1,6 +1,5 @@
 package io.quorate.benchmarks.process;
 
-import io.quorate.results.network.Network;
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.cluster.FaultStrength;
@@ -17,6 +16,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
+import io.quorate.results.network.Network;
 import io.quorate.server.BadInputException;
 import io.quorate.server.RemoteCluster;
 import io.quorate.shard.ShardedClient;
@@ -295,7 +295,9 @@ public final class ProcessCluster implements ClusterUnderTest {
         }
     }
 
-    /** Removes and re-adds a voter that has lost its disk, by docs/operations/MEMBERS.md. */
+    /**
+     * Removes and re-adds a voter that has lost its disk, by docs/operate/change.md#replace-a-disk.
+     */
     private void addAgain(final int id) {
         changeMembers("member " + id + " is removed", change -> change.remove(id));
         member(id).configure(plan.memberFile(id, "join", this::addressForMembers));

@@ -28,7 +28,8 @@ import java.util.stream.Stream;
 
 /**
  * Describes a {@link ProcessCluster}: its members, the keys of their files and of their clients'
- * file, and their JVMs. Keys are those of docs/CONFIGURATION.md; a later value replaces an earlier.
+ * file, and their JVMs. Keys are those of docs/reference/settings.md; a later value replaces an
+ * earlier.
  */
 public final class ProcessClusterPlan {
     /** Clients use the transport of the members. */

@@ -19,6 +19,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
         "How many commands a second does a remote cluster commit, and how long does each take?")
 @Measures(members = Members.RUNNING, histogram = "remote-commit")
 public class RemoteCommitsBenchmark extends CommitBenchmarkBase {
+    /** The file of a running cluster, which {@code run --cluster} sets. */
     @Param({""})
     public String cluster;
 

@@ -18,7 +18,7 @@ import java.util.TreeMap;
  * @param nodes    voters, ids from 1
  * @param observers that replicate and never vote, ids after those of the voters
  * @param jvm      of each member, where it is a process of its own
- * @param settings of every member, by the keys of docs/CONFIGURATION.md
+ * @param settings of every member, by the keys of docs/reference/settings.md
  * @param load     what clients do
  * @param lengthNs from the beginning of the load to its end
  * @param steps    in the order of their times

@@ -46,8 +46,7 @@ class DocsCommandsTest {
     private static List<Path> pages() throws IOException {
         try (Stream<Path> docs = Files.walk(HOME.resolve("docs"))) {
             return Stream.concat(Stream.of(HOME.resolve("README.md")), docs)
-                    .filter(page -> page.toString().endsWith(".md")
-                            && !page.endsWith("RESULTS.md")).sorted().toList();
+                    .filter(page -> page.toString().endsWith(".md")).sorted().toList();
         }
     }
 

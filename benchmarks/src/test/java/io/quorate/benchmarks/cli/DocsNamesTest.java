@@ -18,7 +18,8 @@ import org.junit.jupiter.api.Test;
 /** The pages that explain the design name only what is in the code. */
 class DocsNamesTest {
     private static final Path HOME = Path.of("..");
-    private static final List<String> PAGES = List.of("ARCHITECTURE.md", "DECISIONS.md");
+    private static final List<String> PAGES =
+            List.of("architecture.md", "formats.md", "testing.md");
     private static final List<String> MODULES = List.of("consensus-core", "transport-aeron",
             "transport-tcp",
             "storage-chronicle", "server", "extensions", "benchmarks");
@@ -30,7 +31,7 @@ class DocsNamesTest {
     void thePagesOnTheDesignNameNoClassThatIsGone() throws IOException {
         final Set<String> named = new TreeSet<>();
         for (final String page : PAGES) {
-            final Set<String> ofPage = words(NAME, HOME.resolve("docs/authors").resolve(page));
+            final Set<String> ofPage = words(NAME, HOME.resolve("docs/internals").resolve(page));
             assertTrue(ofPage.size() > 10, "only " + ofPage + " were found in " + page);
             named.addAll(ofPage);
         }

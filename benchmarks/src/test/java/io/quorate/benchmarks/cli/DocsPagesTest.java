@@ -4,8 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +29,8 @@ class DocsPagesTest {
             "(?:]\\(|\\b(?:href|src|srcset)=\")(?!https?:)([^)\"#]*)#?([^)\"]*)[)\"]");
     private static final Pattern CODE_BLOCK = Pattern.compile("(?ms)^ *```.*?^ *```");
     private static final Pattern PAGE_NAME = Pattern.compile("\\bdocs/[\\w/-]+\\.md");
+    private static final Pattern PAGE_AND_HEADING =
+            Pattern.compile("(" + PAGE_NAME + ")#?([\\w-]*)");
 
     @Test
     void eachLinkLeadsToAFileAndAHeadingThatExist() throws IOException {
@@ -41,7 +47,7 @@ class DocsPagesTest {
         final Map<Path, Path> sources = ServerArchiveFiles.sources(HOME.resolve("server"));
         final List<Path> pages = sources.keySet().stream().filter(DocsPagesTest::isPage).toList();
 
-        assertTrue(pages.containsAll(List.of(Path.of("README.md"), Path.of("docs/OPERATIONS.md"))));
+        assertTrue(pages.containsAll(List.of(Path.of("README.md"), Path.of("docs/concepts.md"))));
         assertEquals("", brokenLinks(pages, sources::get));
     }
 
@@ -60,6 +66,45 @@ class DocsPagesTest {
         }
 
         assertEquals("", String.join("\n", missing));
+    }
+
+    @Test
+    void eachPageThatAMessageOrACommentNamesExistsWithItsHeading() throws IOException {
+        final List<String> missing = new ArrayList<>();
+        for (final Path source : sources()) {
+            for (final MatchResult name : PAGE_AND_HEADING
+                    .matcher(Files.readString(source, StandardCharsets.ISO_8859_1)).results()
+                    .toList()) {
+                final Path page = HOME.resolve(name.group(1));
+                if (!Files.exists(page) || !hasAnchor(page, name.group(2))) {
+                    missing.add(source + ": " + name.group());
+                }
+            }
+        }
+
+        assertEquals("", String.join("\n", missing));
+    }
+
+    /** Returns the project's own files, without what builds and runs have written. */
+    private static List<Path> sources() throws IOException {
+        final List<Path> sources = new ArrayList<>();
+        Files.walkFileTree(HOME, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(final Path folder,
+                    final BasicFileAttributes attributes) {
+                return folder.getFileName().toString().matches("target|data|\\.git|runs|recorded")
+                        ? FileVisitResult.SKIP_SUBTREE : FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFile(final Path file, final BasicFileAttributes of) {
+                if (of.isRegularFile() && !file.toString().endsWith(".zip")) {
+                    sources.add(file);
+                }
+                return FileVisitResult.CONTINUE;
+            }
+        });
+        return sources;
     }
 
     @Test

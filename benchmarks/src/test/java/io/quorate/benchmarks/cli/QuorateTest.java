@@ -14,6 +14,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class QuorateTest {
+    private static final List<String> FOR_USERS = List.of("quick", "tune", "run", "compare",
+            "report", "node", "client", "list", "experiment", "peers", "scenario", "doctor",
+            "keygen", "backup", "recover");
+
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();
 
@@ -23,8 +27,7 @@ class QuorateTest {
         assertEquals(0, run(typed));
 
         for (final String taught : new String[] {"quick", "run", "compare", "report", "node",
-            "list", "sim", "history",
-            "Exit codes:", "bad input", "Examples:"}) {
+            "list", "help --all", "Exit codes:", "bad input", "Examples:"}) {
             assertTrue(out.toString().contains(taught), taught + " in " + out);
         }
     }
@@ -42,18 +45,32 @@ class QuorateTest {
     }
 
     @Test
-    void helpBeginsWithThePathThroughTheSuiteAndNamesEveryOtherVerbBehindIt() {
+    void helpListsOnlyTheVerbsForUsersAndBeginsWithThePathThroughTheSuite() {
         assertEquals(0, run("help"));
 
-        // In Git Bash, picocli prints the verbs in bold.
-        final String[] pages =
-                out.toString().replaceAll("\\e\\[\\d+m", "").split("More verbs:", -1);
-        final List<String> first = Pattern.compile("(?m)^  ([a-z]+) {2,}[A-Z]").matcher(pages[0])
-                .results().map(found -> found.group(1)).toList();
-        assertEquals(List.of("quick", "tune", "run", "compare", "report", "node", "client"), first);
+        assertEquals(FOR_USERS, listedVerbs());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"help --all", "--help --all"})
+    void helpWithAllAddsEveryOtherVerb(final String typed) {
+        assertEquals(0, run(typed));
+
+        final List<String> listed = listedVerbs();
+        assertEquals(FOR_USERS, listed.subList(0, FOR_USERS.size()));
+        assertEquals(List.of("sim", "history", "endure", "gate", "publish", "paper", "detectors",
+                "selftest", "sweep", "status", "members"),
+                listed.subList(FOR_USERS.size(), listed.size()));
         new Quorate(new PrintWriter(out), new PrintWriter(err)).commands(any -> true)
-                .getSubcommands().keySet().stream().filter(verb -> !first.contains(verb))
-                .forEach(verb -> assertTrue(pages[1].contains(verb), verb + " in " + pages[1]));
+                .getSubcommands().keySet().forEach(verb -> assertTrue(listed.contains(verb), verb));
+        assertEquals("", err.toString());
+    }
+
+    private List<String> listedVerbs() {
+        // In Git Bash, picocli prints the verbs in bold.
+        return Pattern.compile("(?m)^  ([a-z]+) {2,}[A-Z]")
+                .matcher(out.toString().replaceAll("\\e\\[\\d+m", "")).results()
+                .map(found -> found.group(1)).toList();
     }
 
     @ParameterizedTest

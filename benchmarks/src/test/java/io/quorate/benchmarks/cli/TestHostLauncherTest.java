@@ -1,7 +1,5 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.results.page.IntervalAnswer;
-import io.quorate.results.TextTable;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +9,8 @@ import io.quorate.benchmarks.process.ChildProcess;
 import io.quorate.benchmarks.process.SshTestHosts;
 import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.results.Links;
+import io.quorate.results.TextTable;
+import io.quorate.results.page.IntervalAnswer;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.server.BadInputException;
 import java.io.IOException;

@@ -169,6 +169,9 @@ public final class ClientBuilder {
      * counts. Commands are then repeated only once the cluster has answered a short request that
      * was sent behind them. A failover does not wait for this timeout, because members tell their
      * clients of a new leader.
+     *
+     * <p>Reads are repeated at once. A TCP client is more patient with a long reply, and waits as
+     * long as its bytes keep arriving.
      */
     public ClientBuilder responseTimeout(final Duration timeout) {
         responseTimeout = timeout;
@@ -251,6 +254,11 @@ public final class ClientBuilder {
 
     /**
      * Connects over the network.
+     *
+     * <p>One correct address is enough. If the member that answers does not list most of the given
+     * ones, it may belong to another cluster. The first call then waits up to half a second for the
+     * others, and trusts that member if none answers. While a member is missing, the first call
+     * waits as long for silent hosts, because one of them may have been recovered.
      *
      * @throws ConfigException                    if the transport is not on the class path
      * @throws io.quorate.port.TransportException if an address cannot be used

@@ -7,6 +7,10 @@ import io.quorate.node.Outcome;
  * Thrown for a call that failed, or that may have been executed. {@link #outcome} tells what became
  * of it; the subclass tells what to do next, and the message names the kind of call and who was
  * asked.
+ *
+ * <p>If the call ran out of time, the message lists all members. It says which of them refused a
+ * request, did not answer or were not connected when the client last tried them. That attempt may
+ * belong to an earlier call.
  */
 public sealed class ClientException extends RuntimeException permits NoLeaderException,
         NobodyAnsweredException, OverloadedException, InDoubtException, QueryFailedException,

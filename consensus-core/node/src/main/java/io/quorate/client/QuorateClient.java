@@ -52,6 +52,18 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>A wait for a future throws an {@link IllegalStateException} on the thread that runs the
  * client, and on the thread of a member that the call needs, such as the leader. The call itself
  * goes on.
+ *
+ * <p>A wait in a state machine also throws on a follower that the call cannot finish without, as in
+ * a cluster of two. Any other follower logs a warning and waits, and executes nothing meanwhile. A
+ * wait between two calls of {@code doWork} throws after 2 seconds, unless another thread has taken
+ * over the loop by then. These waits are not detected, so they block:
+ * <ul>
+ * <li>on a future from {@code allOf}, {@code anyOf} or {@code minimalCompletionStage};
+ * <li>on a latch of your own, which a callback should release;
+ * <li>on a future that combines a finished call with a second call, by any method other than
+ *     {@code thenCompose};
+ * <li>in a callback, if the executor for callbacks has only one thread.
+ * </ul>
  */
 public final class QuorateClient implements AutoCloseable {
     private static final byte[] NOTHING = {};
@@ -359,7 +371,7 @@ public final class QuorateClient implements AutoCloseable {
 
     /**
      * Makes all members skip an entry on which their state machines fail. The members must have
-     * been started with {@code hold-entries}: see docs/operations/SKIP.md.
+     * been started with {@code hold-entries}: see docs/operate/repair.md#skip-a-command.
      *
      * @param index the entry's index, from the members' error message
      * @return a reply whose index is the entry that records the decision

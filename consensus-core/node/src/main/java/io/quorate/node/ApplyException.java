@@ -19,7 +19,7 @@ public final class ApplyException extends IllegalStateException {
                 + (isOfSession ? "of a session" : "without a session") + ", " + length
                 + " bytes): " + describe(reason)
                 + "; if no member can execute it, see"
-                + " docs/operations/SKIP.md for how to skip it", reason);
+                + " docs/operate/repair.md#skip-a-command for how to skip it", reason);
         this.index = index;
     }
 
@@ -27,8 +27,8 @@ public final class ApplyException extends IllegalStateException {
     public ApplyException(final long index, final long timer, final Throwable reason) {
         super("the state machine failed when timer " + timer + " expired at entry " + index + ": "
                 + describe(reason) + "; if no member can execute it, see"
-                + " docs/operations/SKIP.md for how to hold it as " + index + "+timers and skip it"
-                + " with --timers", reason);
+                + " docs/operate/repair.md#skip-a-command for how to hold it as"
+                + " " + index + "+timers and skip it with --timers", reason);
         this.index = index;
     }
 

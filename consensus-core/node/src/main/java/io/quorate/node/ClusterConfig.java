@@ -16,7 +16,7 @@ import java.util.function.Consumer;
  *   QuorateClient client = QuorateClient.connect(cluster);
  * </pre>
  * If all members have addresses, the link is {@link Link#TCP} unless it is set. So a member needs
- * its port for both UDP and TCP. All other defaults are those of docs/CONFIGURATION.md.
+ * its port for both UDP and TCP. All other defaults are those of docs/reference/settings.md.
  */
 public final class ClusterConfig {
     private final NodeConfigBuilder settings;            // never changed, never handed out
@@ -103,7 +103,7 @@ public final class ClusterConfig {
     }
 
     /**
-     * Sets any key of docs/CONFIGURATION.md, as a file does.
+     * Sets any key of docs/reference/settings.md, as a file does.
      *
      * @throws ConfigException if there is no such key; the value is checked when it is used
      */

@@ -71,7 +71,7 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
     }
 
     /**
-     * The formats of a member, as wire versions; docs/authors/COMPATIBILITY.md lists them.
+     * The formats of a member, as wire versions; docs/internals/formats.md lists them.
      *
      * @param newest   the newest that its build reads
      * @param inEffect the newest whose upgrade it knows to be committed

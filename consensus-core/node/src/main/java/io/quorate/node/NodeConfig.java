@@ -23,8 +23,8 @@ import java.util.Set;
 
 /**
  * The configuration of a node. Create it by {@link #builder} or read it from a file by
- * {@link #load}; both refuse contradictions. docs/CONFIGURATION.md lists every key with its unit,
- * range and default.
+ * {@link #load}; both refuse contradictions. docs/reference/settings.md lists every key with its
+ * unit, range and default.
  *
  * @param clusterId the same for all members, different between clusters
  * @param memberId  which of the members this node is
@@ -65,7 +65,7 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
         }
     }
 
-    /** Heartbeats and election timeouts, in nanoseconds; see docs/CONFIGURATION.md. */
+    /** Heartbeats and election timeouts, in nanoseconds; see docs/reference/settings.md. */
     public record Timing(long heartbeatNs, long electionTimeoutNsMin, long electionTimeoutNsMax,
             long promiseNs, Leading leading, Detection detection) {
         /** Checks that heartbeats are more frequent than election timeouts. */
@@ -256,7 +256,7 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
     }
 
     /**
-     * Reads a {@code .properties} file; see docs/CONFIGURATION.md.
+     * Reads a {@code .properties} file; see docs/reference/settings.md.
      *
      * @throws ConfigException naming file, line, key and remedy
      */

@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The metrics of a member, for any monitoring system; docs/operations/MONITORING.md lists them.
- * Reading them never waits for the node. So two values may be one duty cycle apart, and a client
- * may have its answer before a metric counts it. Any thread may call.
+ * The metrics of a member, for any monitoring system; docs/reference/metrics-and-exit-codes.md
+ * lists them. Reading them never waits for the node. So two values may be one duty cycle apart, and
+ * a client may have its answer before a metric counts it. Any thread may call.
  */
 public final class NodeMetrics {
     private final String group;

@@ -12,6 +12,10 @@ import java.util.concurrent.ThreadFactory;
  * <pre>
  *   RaftNode.launch(config, stateMachine, NodeParts.standard().transport(mine).threads(pool));
  * </pre>
+ *
+ * <p>A member with your own transport, storage or clocks uses only one thread, so a slow call of
+ * its state machine also stops its heartbeats. If a second thread may call your transport or
+ * storage, let its factory implement {@link io.quorate.port.Lendable}.
  */
 public final class NodeParts {
     private static final NodeParts STANDARD =

@@ -25,7 +25,7 @@ public final class Recovery {
     /**
      * Makes {@code survivors} the only voters, by rewriting the log of one of them, which must be
      * stopped. Lost entries are accepted as by {@link #acceptLoss}.
-     * docs/operations/LOST-MAJORITY.md tells when to do this, and what it may cost.
+     * docs/operate/repair.md#lost-majority tells when to do this, and what it may cost.
      *
      * @return the new configuration
      * @throws ConfigException                  naming an id that is no member, or the storage

@@ -4,6 +4,10 @@ package io.quorate.node;
  * When a node takes snapshots by itself, and how much of the log it keeps. Each of the first three
  * is off at 0; the one that is reached first counts.
  *
+ * <p>While commands arrive, a member, or each of its shards, writes an automatic snapshot slowly:
+ * at 31 MB a second plus four times the size of those commands. A snapshot that was asked for is
+ * written at full speed.
+ *
  * @param entries    entries applied since the newest snapshot
  * @param bytes      bytes of the entries applied since then
  * @param intervalNs time since then, if any entry was applied

@@ -2,7 +2,7 @@ package io.quorate.node;
 
 /**
  * How far one member is in the first upgrade of its cluster, that to wire version 5.
- * {@link MemberStatus#formats} tells of all upgrades; see docs/authors/COMPATIBILITY.md.
+ * {@link MemberStatus#formats} tells of all upgrades; see docs/internals/formats.md.
  */
 public enum UpgradeState {
     /** It runs a build that reads only the old formats. */

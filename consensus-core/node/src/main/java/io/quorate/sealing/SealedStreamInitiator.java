@@ -21,6 +21,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * HELLO for each listed key of the member, as it cannot know which of them that has, and repeats
  * them until one is answered. A new handshake follows each hour, after a suspension and when the
  * responder asks for it; the present keys go on until it is done.
+ *
+ * <p>Each old key in the list makes a handshake slightly slower. If a member has more than four, it
+ * counts the further HELLOs as rejected frames.
  */
 public final class SealedStreamInitiator {
     private static final long RENEW_NS = TimeUnit.HOURS.toNanos(1);

@@ -111,7 +111,7 @@ class MemberSecurityTest {
         assertEquals(2, cluster.count(1, NodeCounter.CLEAR_TEXT));
         assertEquals(List.of("member 1 communicates in clear text, which anybody can read and"
                 + " forge, with member 3 (its key is not listed), a client at host:9 (it has no"
-                + " key); see docs/SECURITY.md"), log.of(cluster.clusterId).stream()
+                + " key); see docs/operate/security.md"), log.of(cluster.clusterId).stream()
                         .filter(line -> line.startsWith("member 1")).toList());
     }
 

@@ -38,7 +38,8 @@ class NodeAgentStopTest {
             assertSame(bug, node.failure().getCause());
             assertEquals("the state machine failed at entry " + first + " (term 1, a command"
                     + " without a session, 1 bytes): " + bug + "; if no member can execute it, see"
-                    + " docs/operations/SKIP.md for how to skip it", node.failure().getMessage());
+                    + " docs/operate/repair.md#skip-a-command for how to skip"
+                    + " it", node.failure().getMessage());
             assertTrue(node.isStopped());
             assertEquals(1, cluster.countersOf(node).get(NodeCounter.STOPPED));
             assertEquals(List.of("1 INDETERMINATE", "2 INDETERMINATE"), client.answers());

@@ -188,7 +188,7 @@ class NodeConfigTest {
         "Heartbeat=10ms        | Heartbeat            | not a known key               | heartbeat?",
         "member.N=a:1          | member.N             | not a known key               | member.",
         "electionTimeout=1s    | electionTimeout      | not a known key    | election-timeout?",
-        "colour=red            | colour               | not a known key        | CONFIGURATION.md",
+        "colour=red            | colour               | not a known key        | settings.md",
         "member.4=gamma        | member.4 = gamma     | host:port               | localhost:9001",
         "member.4=gamma:0      | member.4 = gamma:0   | 1 to 65535              | localhost:9001",
         "member.4=gamma:99999  | member.4 = gamma:99999 | 1 to 65535            | localhost:9001",

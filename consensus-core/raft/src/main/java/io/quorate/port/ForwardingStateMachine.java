@@ -6,6 +6,10 @@ import org.agrona.MutableDirectBuffer;
 /**
  * Passes every call on to another state machine, those of its optional interfaces too. Extend it to
  * change some of the calls.
+ *
+ * <p>Register all typed handlers in the one state machine that you pass to the constructor. The
+ * member cannot see a second typed state machine inside the wrapper. That one would never learn of
+ * the cluster's upgrade, and would keep writing its snapshots in the older format.
  */
 public abstract class ForwardingStateMachine implements StateMachine {
     /** The state machine that gets the calls. */
@@ -26,6 +30,12 @@ public abstract class ForwardingStateMachine implements StateMachine {
      * Whether {@link #apply} may pass on other bytes than it gets, or pass them elsewhere. That is
      * assumed if a subclass overrides it. The leader cannot check typed commands then.
      * Return false if you only watch the commands.
+     *
+     * <p>While this returns true, the member logs a warning when it starts, and a typed command
+     * that cannot be decoded stops all members. A typed client makes up for that as far as it can.
+     * It asks one member before each command whose types differ from those of some member, or are
+     * not supported by the codec for records. That member is usually the leader. It can also be a
+     * follower, whose program may give a different answer.
      */
     protected boolean changesCommands() {
         try {

@@ -19,6 +19,11 @@ import org.agrona.DirectBuffer;
  * <p>The node refuses to start with a store of another cluster or shard, or with one that has
  * entries which the log has lost. A cluster that is restored from a backup is another cluster.
  * If the member repairs a damaged log, it clears a store that is ahead of it, and fills it again.
+ *
+ * <p>A restore can begin at the start or while the member runs, and begins again if a newer
+ * snapshot arrives. In {@code beginRestore}, first commit or discard any batches that are still
+ * pending. Commands, timers and queries that run before the next checkpoint must see the restored
+ * data, although it is not committed yet. That checkpoint comes even if no command arrives.
  */
 public interface PersistentStateMachine {
     /**

@@ -22,6 +22,8 @@ public interface SnapshotPart {
      * Returns a frozen view of the current state, which later commands must not change. Return null
      * if snapshots are not supported; the whole log is then kept. If this method or the view
      * throws, the node warns and tries again later.
+     *
+     * <p>The pause before that next attempt is between one second and one minute.
      */
     default SnapshotView snapshot() {
         return null;

@@ -8,11 +8,33 @@ import org.agrona.MutableDirectBuffer;
  * clock, no random numbers, no thread of its own.
  *
  * <p>Implement all methods of {@link SnapshotPart} to let the log be shortened, or none to keep the
- * whole log. For more, implement any of {@link LeadershipListener}, {@link MembershipListener},
- * {@link TimedStateMachine}, {@link TimerStateMachine}, {@link BatchListener},
- * {@link PersistentStateMachine}, {@link IncrementalStateMachine}, {@link GrowingStateMachine},
- * {@link UpgradeListener}, {@link SenderListener} and {@link CloseableStateMachine};
- * docs/STATE-MACHINES.md describes each.
+ * whole log. To wrap another state machine, extend {@link ForwardingStateMachine}.
+ * docs/embed/state-machine.md is the guide.
+ *
+ * <p>Everything else is optional: implement an interface, and the member calls it. These interfaces
+ * report the same facts on every member, so the result of a command may depend on them:
+ * <ul>
+ * <li>{@link TimedStateMachine}, to know the date;
+ * <li>{@link TimerStateMachine}, to set timers;
+ * <li>{@link MembershipListener}, to know which members the cluster has;
+ * <li>{@link SenderListener}, to know who sent a command or query;
+ * <li>{@link HistoryListener}, to learn of a recovery or a restore;
+ * <li>{@link UpgradeListener}, to know from which entry on no member runs an old build.
+ * </ul>
+ *
+ * <p>These are called at different moments on each member. The result of a command must not depend
+ * on those calls, or the members diverge:
+ * <ul>
+ * <li>{@link LeadershipListener}, to know when this member leads;
+ * <li>{@link BatchListener}, to know when a batch of commands ends;
+ * <li>{@link IncrementalStateMachine}, to keep the state in a database;
+ * <li>{@link PersistentStateMachine}, its simpler form for few clients and timers;
+ * <li>{@link GrowingStateMachine}, to keep the state from outgrowing the members' memory;
+ * <li>{@link WaitingStateMachine}, to hold a query back until something changes;
+ * <li>{@link CloseableStateMachine}, to free resources when the member closes or fails;
+ * <li>{@code io.quorate.node.LaunchListener}, to get the running member. This is the only call that
+ *     may run at the same time as others.
+ * </ul>
  *
  * <p>The calls come one at a time, and each sees what the one before has written:
  * <pre>
@@ -44,7 +66,8 @@ public interface StateMachine extends SnapshotPart {
      *
      * <p>An exception stops the member, as part of the command may have been executed. The same
      * command stops all other members too, so answer an invalid command instead of throwing. The
-     * member's failure names the entry, and docs/operations/SKIP.md tells how a cluster skips one.
+     * member's failure names the entry, and docs/operate/repair.md#skip-a-command tells how a
+     * cluster skips one.
      *
      * @param index   the entry's index; it rises, with gaps where the log has entries of its own
      * @param command valid only during the call, from {@code offset} for {@code length} bytes

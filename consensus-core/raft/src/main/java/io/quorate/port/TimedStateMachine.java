@@ -5,6 +5,12 @@ package io.quorate.port;
  * it is the same on all members and after a replay, and never runs backwards. It is within about a
  * second of the wall clocks of a majority of the voters, and jumps forward after an outage; for
  * durations see {@link Timers#scheduleAfter}. Its resolution is a millisecond.
+ *
+ * <p>The date jumps only forward, and only to a time on which a majority of the voters agrees.
+ * Otherwise it is corrected by 3 seconds per minute. If the clock of a new leader differs from the
+ * log's date, that leader first asks the other voters for their time, and commands wait for their
+ * answers. The clocks of observers have no effect. In a cluster that is not upgraded, the date
+ * never jumps.
  */
 public interface TimedStateMachine {
     /**

@@ -2,7 +2,7 @@ package io.quorate.port;
 
 /**
  * Optional: a {@link StateMachine} that implements this learns from which entry on no member runs
- * an old build of Quorate; see docs/authors/COMPATIBILITY.md. It may give later commands a new
+ * an old build of Quorate; see docs/internals/formats.md. It may give later commands a new
  * meaning.
  */
 public interface UpgradeListener {

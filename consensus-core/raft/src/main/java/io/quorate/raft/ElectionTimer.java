@@ -105,7 +105,11 @@ final class ElectionTimer {
         roundTripNs = ns;
     }
 
-    /** Records that member {@code id}, the leader of this term, has given up. That is final. */
+    /**
+     * Records that member {@code id}, the leader of this term, has given up. That is final, because
+     * an entry on the other lane can arrive after the notice. If it counted, this member would
+     * refuse its vote for another whole timeout.
+     */
     void onResignation(final int id) {
         resignedTerm = state.term();
         watchedId = id;

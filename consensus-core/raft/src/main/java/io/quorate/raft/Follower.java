@@ -112,7 +112,10 @@ final class Follower {
         piecesFrom = counter;
     }
 
-    /** Commits up to the leader's commit index, as far as the logs are known to agree. */
+    /**
+     * Commits up to the leader's commit index, as far as the logs are known to agree. A heartbeat
+     * can overtake entries, so its commit index may name entries that have not arrived yet.
+     */
     void onLeaderCommit(final long index) {
         leaderCommit = Math.max(leaderCommit, index);
         state.commitTo(Math.min(leaderCommit, agreedIndex));

@@ -20,6 +20,27 @@ import org.agrona.DirectBuffer;
  * Recovers a cluster that has permanently lost a majority of its voters: an operator decides which
  * members go on. Acknowledged commands may be lost. Members that were left out may still form a
  * cluster of their own, from which {@link ClusterIdentity} fences the recovered one.
+ *
+ * <p><b>The forced entry is recognized by its term.</b> That term lies at the end of a block that
+ * the recovery skips, and depends on the member's position in the member list. Three rules follow:
+ * <ul>
+ * <li>A follower drops such an entry before it compares its log with a leader's, because no
+ * election has made the entry's term unique.
+ * <li>An election counts that term as one block above the term of the entry before it. So a later
+ * or repeated recovery does not make a log look more complete.
+ * <li>{@code status} and {@code recover} ignore the entry when they choose the survivor with the
+ * most complete log, for the same reason.
+ * </ul>
+ * A file with the survivors next to the log would need none of these rules, but a storage that an
+ * application implements itself could not keep that file.
+ *
+ * <p><b>A recovered member does not judge its own disk by its log</b>, which may have lost the
+ * entry that admitted that disk. So it answers vote requests, and the candidate checks the disk
+ * against its own log, as for every vote. The forced entry keeps what the log says about the other
+ * survivors' disks, because an unrecorded disk could be replaced and vote twice.
+ *
+ * <p>Older builds drop the count of recoveries. So only the recovery of an upgraded cluster also
+ * forbids a lagging survivor to lead.
  */
 @Internal
 public final class LastResort {

@@ -9,6 +9,8 @@ import io.quorate.wire.VoteRefusal;
  *   message ----- stickiness: the shortest election timeout -----| ends early on own suspicion
  *           ----- promise: as long as the leader asked for ------| always kept, after a restart too
  * </pre>
+ * Stickiness keeps a member that returns from an outage from deposing a working leader. Each
+ * refusal says how long it will last, and the candidate asks again at that moment.
  */
 final class LeaderStickiness {
     private final RaftState state;

@@ -17,6 +17,6 @@ public final class LostHistoryException extends RuntimeException {
                 + " of term " + commitTerm + ", but its leader, member " + leaderId
                 + ", lacks some of them, because the cluster began a new history without them after"
                 + " \"quorate recover\". Keep this member's directory if you need those writes, and"
-                + " replace its disk as docs/operations/MEMBERS.md describes");
+                + " replace its disk as docs/operate/change.md#replace-a-disk describes");
     }
 }

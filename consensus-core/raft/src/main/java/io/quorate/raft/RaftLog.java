@@ -66,7 +66,8 @@ final class RaftLog {
         if (index < before) {
             throw new IllegalStateException("the newest snapshot ends at entry " + index
                     + ", but the log begins after entry " + before + ", so the entries in between"
-                    + " are lost; keep the directory, and follow docs/operations/DAMAGE.md");
+                    + " are lost; keep the directory, and follow"
+                    + " docs/operate/repair.md#damaged-data");
         }
         if (index == before || index > storage.lastIndex()) {
             return index == before && storage.termBeforeFirst() == term;

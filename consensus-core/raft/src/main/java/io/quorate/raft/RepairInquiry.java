@@ -15,6 +15,8 @@ import org.agrona.DirectBuffer;
  * Asks the other members whether one of them can restore this member, before it cuts anything off
  * its damaged data. It needs only the hard state, and changes nothing on any member. See
  * {@link Repair} for what follows. For one thread.
+ *
+ * <p>A starting member asks for up to twenty election timeouts, and then refuses its directory.
  */
 @Internal
 public final class RepairInquiry implements Transport.FrameHandler {

@@ -6,6 +6,9 @@ import io.quorate.Internal;
  * Makes a leader give way if no quorum receives its entries, as when its link drops long datagrams.
  * It has the longest log and would win again, so it then counts as unfit for a while: it starts an
  * election last, and no leader hands over to it. That time doubles when it happens again.
+ *
+ * <p>The leader gives way after eight times the shortest election timeout. It is then unfit for 30
+ * times the longest one. The doubling ends at 64 times that length.
  */
 @Internal
 public final class StalledLeadership {

@@ -14,6 +14,11 @@ import org.agrona.DirectBuffer;
  * <p>Only the member's own reading counts, never a peer's complaint, so a bad link cannot make a
  * leader step down. A new snapshot of the state in memory repairs both kinds: it replaces a damaged
  * snapshot, and it is sent in place of damaged entries. Only the node's thread may call this class.
+ *
+ * <p>A leader with a damaged entry hands over, and leads again only if no other member can, until a
+ * snapshot covers the entry. If the entry is not committed, the leader steps down at once, even if
+ * no other can be elected yet. A damaged snapshot makes it hand over only if that has happened
+ * before, or if there is no new snapshot after a minute.
  */
 @Internal
 public final class StoredDamage {

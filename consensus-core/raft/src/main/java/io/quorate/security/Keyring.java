@@ -47,7 +47,7 @@ public final class Keyring {
     /**
      * Loads a keyring from the files of {@code security.key} and {@code security.keys}. While a
      * member or a client uses it, a change of the list's file takes effect within a second, or
-     * after five if the file looks half written; docs/SECURITY.md has the rule.
+     * after five if the file looks half written; docs/operate/security.md has the rule.
      *
      * @throws KeyException naming the file that cannot be used
      */

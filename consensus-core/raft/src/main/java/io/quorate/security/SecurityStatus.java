@@ -22,8 +22,8 @@ public record SecurityStatus(SecurityMode members, SecurityMode clients, String 
     /** The status of a member whose settings name keys but lack {@code security}. */
     public static final SecurityStatus KEYS_UNUSED = new SecurityStatus(SecurityMode.OFF,
             SecurityMode.OFF, "", 0, List.of(), List.of(), "security is not set, so nothing is"
-                    + " protected; set security = required as docs/SECURITY.md describes, or"
-                    + " security = off if that is intended");
+                    + " protected; set security = required as docs/operate/security.md describes,"
+                    + " or security = off if that is intended");
 
     /** Keeps copies. */
     public SecurityStatus {

@@ -30,6 +30,10 @@ import org.agrona.CloseHelper;
  * The groups share their connections to the other members, the links of {@code detector.link},
  * and as few threads as the processors suggest. Each has its log and snapshots in a directory of
  * its own. A group that fails stops alone, which is logged. Any thread may call.
+ *
+ * <p>If one shard falls behind, the member buffers its incoming messages up to
+ * {@code window-bytes}, and at least 4 MiB. Beyond that it drops them and logs a warning. Nothing
+ * is lost, because the senders send them again.
  */
 public final class ShardedNode implements AutoCloseable {
     /** The least that may wait for one group. A leader's whole window always may. */

@@ -16,6 +16,9 @@ import java.lang.reflect.Type;
  *       }
  *   }
  * </pre>
+ *
+ * <p>Give all members and clients the same codec. You cannot switch to another one later, because
+ * members must still decode the commands that are in the log.
  */
 public interface Codec {
     /**
@@ -32,11 +35,14 @@ public interface Codec {
      * Fields are stored by name, so they may be added and reordered. One that an older entry lacks
      * is 0, false, empty or null. A field or constant must not be removed, and is renamed by
      * {@link StoredAs}. Decoded collections can be changed, and keep the order in which they were
-     * encoded. docs/CHANGING-TYPES.md lists the changes that are safe.
+     * encoded. docs/embed/typed-commands.md lists the changes that are safe.
      *
      * <p>If you call {@link #encode} yourself, it writes the bytes that older builds wrote. It
      * leaves out fields that have their default, and a null collection or {@code Optional} becomes
      * an empty one, with a warning. See {@link #exactRecords}.
+     *
+     * <p>Values may be nested 64 levels deep. A string with half of a surrogate pair is refused,
+     * because it is not valid Unicode.
      */
     static Codec records() {
         return RecordCodec.INSTANCE;

@@ -25,6 +25,23 @@ import java.util.function.UnaryOperator;
  * <p>A command that the members cannot read fails alone, before it enters the log. For that, the
  * client asks them before its first command of a class. With {@link Codec#records} it also asks
  * before the first use of each field, constant and width of a number.
+ *
+ * <p>The client asks all voters, and the observers in its configuration. A client that is limited
+ * to its listed members, or connected to nodes in its own process, asks only those. If all report
+ * the client's own types, it never checks that class again. You may notice these effects:
+ * <ul>
+ * <li>Typed commands wait while a check runs, so untyped ones, such as the release of a lock, can
+ *     overtake them. A check has its own call timeout.
+ * <li>The client waits for a silent member for two response timeouts, but at most for a quarter of
+ *     the call timeout. It then stops waiting for that member for 20 response timeouts, or until it
+ *     hears from it.
+ * <li>A check reaches the state machine as a query. If that throws, the command is refused.
+ * <li>Waiting commands that use the same new field or constant fail with the refused one.
+ * </ul>
+ *
+ * <p>A member whose program differs from the leader's can still stop at a command that it cannot
+ * read. That happens if it was not asked or did not answer, if it was rolled back after the check,
+ * or if it rejects only some values of a field, as in a stricter constructor.
  */
 public final class TypedClient implements AutoCloseable {
     private final QuorateClient client;

@@ -15,7 +15,7 @@ import javax.tools.ToolProvider;
 
 /**
  * Generates and compiles two versions of a program with many record shapes. The newer one has the
- * changes that docs/CHANGING-TYPES.md calls safe. What is renamed ends in {@link #RENAMED}.
+ * changes that docs/embed/typed-commands.md calls safe. What is renamed ends in {@link #RENAMED}.
  */
 final class GeneratedRecords implements AutoCloseable {
     static final int SHAPES = 60;

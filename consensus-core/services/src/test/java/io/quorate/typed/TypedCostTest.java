@@ -9,7 +9,7 @@ import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 
-/** Holds the figures of docs/TYPED-COMMANDS.md. */
+/** Holds the figures of docs/embed/typed-commands.md. */
 class TypedCostTest {
     private static final int COMMANDS = 2_000;
 

@@ -254,6 +254,9 @@ public final class Simulation {
     /**
      * Runs the simulation and returns its report.
      *
+     * <p>With your own state machine, the run also fails if a reply or a snapshot cannot be
+     * encoded, or if no command has reached a handler. Queries of that state machine are not sent.
+     *
      * @throws SimulationFailure if a checker finds a violation
      */
     public SimulationReport run() {

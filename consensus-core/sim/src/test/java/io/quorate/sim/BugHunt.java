@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.TestInfo;
 
 /**
- * Looks for a planted bug, and keeps the table in docs/authors/SIMULATION.md of the first seed that
+ * Looks for a planted bug, and keeps the table in {@code planted-bugs.txt} of the first seed that
  * finds it. That seed is tried first; the search from seed 1 follows only if the simulator has
  * changed so that it finds nothing. The long run always searches from seed 1, and so does {@code
  * -Dquorate.record=true}, which writes the seed into the table. A bug that the table does not name
@@ -30,7 +30,7 @@ final class BugHunt {
     private static final boolean IS_LONG_RUN = Boolean.getBoolean("quorate.long");
     /** It hung, or its history takes too long to judge: neither tells which rule was broken. */
     private static final String NO_VERDICT = "(?s)I13 .*|I11 linearizability: undecided.*";
-    private static final Path PAGE = Path.of("../../docs/authors/SIMULATION.md");
+    private static final Path FILE = Path.of("src/test/resources/planted-bugs.txt");
     private static final String HEAD = "| planted bug | found by | seeds |";
 
     private final String bug;
@@ -117,44 +117,44 @@ final class BugHunt {
     }
 
     private long recordedSeed() {
-        return page().stream().filter(line -> line.startsWith("| " + bug + " |"))
+        return lines().stream().filter(line -> line.startsWith("| " + bug + " |"))
                 .map(row -> Long.parseLong(row.replaceFirst(".*\\| (\\d+) \\|$", "$1")))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError(
-                        PAGE + " does not name \"" + bug + "\"; -Dquorate.record=true adds it"));
+                        FILE + " does not name \"" + bug + "\"; -Dquorate.record=true adds it"));
     }
 
     private void record(final String sentence, final long seed) {
         final String rule = sentence.replaceAll("(?s):.*", "")
                 .replaceFirst("^node \\d+ (misused) its", "$1");
         try {
-            Files.write(PAGE, with(page(), "| " + bug + " | " + rule + " | " + seed + " |"));
+            Files.write(FILE, with(lines(), "| " + bug + " | " + rule + " | " + seed + " |"));
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private static List<String> page() {
+    private static List<String> lines() {
         try {
-            return Files.readAllLines(PAGE);
+            return Files.readAllLines(FILE);
         } catch (final IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    /** The page with that row in its table, whose rows are in the order of the alphabet. */
-    private List<String> with(final List<String> page, final String row) {
-        final int first = page.indexOf(HEAD) + 2;
+    /** The lines with that row in their table, whose rows are in the order of the alphabet. */
+    private List<String> with(final List<String> lines, final String row) {
+        final int first = lines.indexOf(HEAD) + 2;
         int end = first;
         final Map<String, String> rows = new TreeMap<>();
-        while (end < page.size() && page.get(end).startsWith("|")) {
-            rows.put(page.get(end).substring(2, page.get(end).indexOf(" |", 2)), page.get(end));
+        while (end < lines.size() && lines.get(end).startsWith("|")) {
+            rows.put(lines.get(end).substring(2, lines.get(end).indexOf(" |", 2)), lines.get(end));
             end++;
         }
         rows.put(bug, row);
-        final List<String> written = new ArrayList<>(page.subList(0, first));
+        final List<String> written = new ArrayList<>(lines.subList(0, first));
         written.addAll(rows.values());
-        written.addAll(page.subList(end, page.size()));
+        written.addAll(lines.subList(end, lines.size()));
         return written;
     }
 }

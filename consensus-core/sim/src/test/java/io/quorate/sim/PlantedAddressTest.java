@@ -57,7 +57,10 @@ class PlantedAddressTest {
         }
     }
 
-    /** The newest process of a member counts, though nobody can answer it. */
+    /**
+     * The others listen only to the newest process of a member, even if that is a copy that nobody
+     * sends to.
+     */
     @Test
     void aCloneThatSilencesItsOriginalIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("I13 .*", seed -> Simulation.of(seed).minutes(1)
@@ -83,7 +86,7 @@ class PlantedAddressTest {
                 }));
     }
 
-    /** Whatever a process says of its address counts as an entry of a newer log. */
+    /** The others switch to a new address just because a process announces it as its own. */
     @Test
     void aMemberThatIsMovedByItsOwnWordIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("addresses: .*", seed -> Simulation.of(seed).minutes(1)

@@ -81,6 +81,7 @@ class PlantedBugTest {
         }
     }
 
+    /** The log reports entries as durable before they are synced. */
     @Test
     void aDiskThatClaimsTooEarlyIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("I10 .*", new PlantedBug() {
@@ -135,6 +136,7 @@ class PlantedBugTest {
         });
     }
 
+    /** A candidate counts a refused vote as granted. */
     @Test
     void aCandidateThatCountsRefusalsIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("I1 .*", new MessageForger() {
@@ -146,6 +148,7 @@ class PlantedBugTest {
         });
     }
 
+    /** A member starts an election although its pre-vote was refused. */
     @Test
     void aNodeThatStandsWithoutBeingWantedIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("pre-vote.*", new MessageForger() {
@@ -157,7 +160,10 @@ class PlantedBugTest {
         });
     }
 
-    /** Where a frame of the follower's ends, so that none is cut: its disk would not have that. */
+    /**
+     * A follower appends entries without checking the entry before them. They attach where one of
+     * its frames ends, because its disk cannot cut a frame.
+     */
     @Test
     void aFollowerThatDoesNotLookWhereEntriesAttachIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("I3 .*", new MessageForger() {
@@ -175,6 +181,7 @@ class PlantedBugTest {
         });
     }
 
+    /** A follower treats every entry that it receives as committed. */
     @Test
     void aFollowerThatCommitsWhatItWasMerelySentIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("I6 .*", new MessageForger() {
@@ -205,6 +212,7 @@ class PlantedBugTest {
         });
     }
 
+    /** Entries that were cut from the end of a log come back. */
     @Test
     void aSuffixThatOutlivesWhatReplacedItIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("I3 .*", () -> new PlantedBug() {

@@ -68,7 +68,9 @@ class PlantedClientTest {
                 connection -> PlantedFields.set(connection, "sessionless.readsMax", 0)));
     }
 
-    /** Two members that are cut off then pass the client back and forth. */
+    /**
+     * A client forgets whom it has asked, so two members that are cut off pass it back and forth.
+     */
     @Test
     void aSearchThatBeginsAnewAfterEachRefusalIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("I15 .* working majority.*", seed -> Simulation.of(seed)
@@ -124,7 +126,10 @@ class PlantedClientTest {
         }
     }
 
-    /** The command behind the long one is taken to have the same index. */
+    /**
+     * After a command that is too long for its batch, the leader gives the next command the wrong
+     * index.
+     */
     @Test
     void aBatchThatOutlivesACommandTooLongForItIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("(answers|I11).*", seed -> Simulation.of(seed).minutes(1)

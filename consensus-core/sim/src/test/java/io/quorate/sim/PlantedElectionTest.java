@@ -12,7 +12,7 @@ import org.junit.jupiter.api.TestInfo;
 /** Bugs that let the wrong member lead, or nobody. */
 @Tag("ci")
 class PlantedElectionTest {
-    /** Its log is empty, and it believes the same of all others. */
+    /** Empty members elect a leader although another member has said that it has a log. */
     @Test
     void aClusterThatIsFoundedBesideALogIsFound(final TestInfo test) {
         final PlantedBug plant = new MessageForger() {
@@ -34,6 +34,7 @@ class PlantedElectionTest {
                 .with(Fault.EMPTY_BESIDE_OLD).plant(plant));
     }
 
+    /** A member with priority 0 never starts an election, even when nobody else can win. */
     @Test
     void aPriorityOfZeroThatIsAVetoIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("I13 .*", seed -> Simulation.of(seed).minutes(1)
@@ -45,6 +46,7 @@ class PlantedElectionTest {
                 }));
     }
 
+    /** All survivors keep priority 0, and none starts an election. */
     @Test
     void aRecoveryThatLeavesNobodyWillingToLeadIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("I13 .*", seed -> Simulation.of(seed).minutes(1)
@@ -56,7 +58,10 @@ class PlantedElectionTest {
                 }));
     }
 
-    /** The preferred member sends and receives nothing, so that it never leads. */
+    /**
+     * A candidate always yields to a preferred candidate, even to one that cannot win. Here the
+     * preferred member can send but not receive.
+     */
     @Test
     void aMemberThatMakesWayAgainAndAgainIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("I13 .*", seed -> Simulation.of(seed).minutes(1).nodes(5)

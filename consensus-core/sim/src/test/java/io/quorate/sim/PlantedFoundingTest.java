@@ -9,7 +9,10 @@ import org.junit.jupiter.api.TestInfo;
 /** Bugs by which empty members found a second cluster. */
 @Tag("ci")
 class PlantedFoundingTest {
-    /** The seed decides alone whether a standalone member is grown. */
+    /**
+     * Empty members found a cluster although some listed members have not answered. The seed
+     * decides alone whether a standalone member is grown.
+     */
     @Test
     void emptyMembersThatFoundAClusterWithoutTheSilentAreFound(final TestInfo test) {
         new BugHunt(test).assertFound("I[1347] .*", new MessageForger() {

@@ -25,12 +25,14 @@ class PlantedReadTest {
         new BugHunt(test).assertFound("I11 .*", served(ReadLevel.LINEARIZABLE, ReadLevel.LOCAL));
     }
 
+    /** A linearizable read is served as a bounded read, so it can be stale. */
     @Test
     void aReadThatIsContentWithABoundIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("I11 .*",
                 served(ReadLevel.LINEARIZABLE, ReadLevel.BOUNDED));
     }
 
+    /** A bounded read is answered however old the member's state is. */
     @Test
     void aBoundedReadThatKnowsNoBoundIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("I11 reads: a BOUNDED .*",
@@ -46,7 +48,9 @@ class PlantedReadTest {
         };
     }
 
-    /** An answer that was under way for longer than its question counts for the next one. */
+    /**
+     * A delayed reply from the leader is taken as the reply to a newer request for the read index.
+     */
     @Test
     void anAnswerThatConfirmsALaterReadIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("I11 .*", () -> new MessageForger() {
@@ -102,8 +106,8 @@ class PlantedReadTest {
     }
 
     /**
-     * Who stands still after the reading, unnoticed, trusts in a lease that is long over. The rule
-     * of reads or the clients' history tells, whichever a seed brings first.
+     * A member reads its clock before it polls its messages, so after a pause it trusts an expired
+     * lease. The rule of reads or the clients' history reports it, whichever a seed brings first.
      */
     @Test
     void aClockThatIsReadBeforeTheEarsIsFound(final TestInfo test) {

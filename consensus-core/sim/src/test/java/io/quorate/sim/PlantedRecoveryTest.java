@@ -43,6 +43,7 @@ class PlantedRecoveryTest {
         });
     }
 
+    /** After a recovery, a follower still answers from entries that the cluster has given up. */
     @Test
     void aFollowerThatKeepsALostHistoryIsFound(final TestInfo test) {
         assertFound(test, "which was abandoned", new MessageForger() {
@@ -62,6 +63,7 @@ class PlantedRecoveryTest {
         });
     }
 
+    /** After a loss of writes, a candidate ignores a voter's answer that it has a better log. */
     @Test
     void aCandidateThatTakesARefusalForAnAbsenceIsFound(final TestInfo test) {
         assertFound(test, "a more complete log was started at the same time", new MessageForger() {

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.TestInfo;
 /** Bugs of what members remember of each other's storage when it is opened anew or replaced. */
 @Tag("ci")
 class PlantedReplacementTest {
-    /** A power cut may have taken entries that were acknowledged. */
+    /**
+     * A leader assumes that a restarted follower still has every entry that it had acknowledged. A
+     * power failure may have taken some.
+     */
     @Test
     void aLeaderThatTrustsALogBeyondItsRestartIsFound(final TestInfo test) {
         final PlantedBug plant = new MessageForger() {
@@ -42,6 +45,7 @@ class PlantedReplacementTest {
                 .durability(Durability.PAGE_CACHE).plant(plant));
     }
 
+    /** Messages from a member's new disk are dropped as if they came from an earlier run. */
     @Test
     void aNewStorageThatIsTakenForAnOldLifeOfItsMemberIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("I13 .* every replaced member .*", seed -> Simulation
@@ -53,6 +57,9 @@ class PlantedReplacementTest {
                 }));
     }
 
+    /**
+     * The requests of a member with a new disk are dropped as duplicates of those from its old one.
+     */
     @Test
     void requestsThatAreNumberedByMemberAndNotByStorageAreFound(final TestInfo test) {
         new BugHunt(test).assertFound("I13 .* an answer .*", seed -> Simulation.of(seed).minutes(1)
@@ -87,7 +94,7 @@ class PlantedReplacementTest {
         }
     }
 
-    /** The leader believes that the new storage has what the old one had. */
+    /** The leader assumes that a re-added member still has the entries of its old disk. */
     @Test
     void progressThatOutlivesTheRemovalOfItsMemberIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("I6 .*|I13 .*", seed -> Simulation.of(seed).minutes(1)
@@ -102,6 +109,10 @@ class PlantedReplacementTest {
                 }));
     }
 
+    /**
+     * A late reply makes the leader record the lost disk of a member that was removed and added
+     * again.
+     */
     @Test
     void aRemovedStorageThatIsBoundAgainIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("storage: .*", seed -> Simulation.of(seed).minutes(1)

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.TestInfo;
 /** Bugs of sessions: what is executed twice, not at all, or not by everybody. */
 @Tag("ci")
 class PlantedSessionTest {
+    /** A command counts as a duplicate if any session has used its sequence number. */
     @Test
     void aRepetitionThatIsKnownByItsNumberAloneIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("I12 .*", () -> new PlantedBug() {

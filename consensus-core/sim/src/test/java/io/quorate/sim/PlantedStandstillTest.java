@@ -22,6 +22,7 @@ class PlantedStandstillTest {
         };
     }
 
+    /** A leader keeps leading although only its heartbeats arrive, and none of its entries. */
     @Test
     void aLeaderThatTakesHeartbeatsForProgressIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("I13 .*", inEachCycle(PlantedRaft::neverGivesWay));
@@ -35,12 +36,19 @@ class PlantedStandstillTest {
                         .plant(inEachCycle(PlantedRaft::takesOverBlindly)));
     }
 
+    /**
+     * A member that has founded a cluster on an operator's order goes on waiting for the old log.
+     */
     @Test
     void aFounderThatWaitsForTheLogItHasReplacedIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("I13 .*", seed -> Simulation.of(seed).minutes(1)
                 .with(Fault.FAILED_FOUNDER).plant(inEachCycle(PlantedRaft::remembersTheLostLog)));
     }
 
+    /**
+     * A follower reports the last of several rejections instead of the lowest, so its log is never
+     * repaired.
+     */
     @Test
     void aSlowFollowerThatSendsOnlyItsLastRejectionIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("I13 .*", seed -> Simulation.of(seed).minutes(1)

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.TestInfo;
 /** Bugs that show only while members differ, in their builds or in their files. */
 @Tag("ci")
 class PlantedUpgradeTest {
+    /** A follower enforces its own size limit on entries that the leader has already accepted. */
     @Test
     void anOwnLimitThatIsAppliedToTheEntriesOfALeaderIsFound(final TestInfo test) {
         new BugHunt(test).assertFound(".* longer than this log accepts.*", new PlantedBug() {
@@ -37,6 +38,7 @@ class PlantedUpgradeTest {
         });
     }
 
+    /** A member stores the upgrade entry before it has marked its disk against old builds. */
     @Test
     void anUpgradeThatIsStoredBeforeItsMarkIsFound(final TestInfo test) {
         new BugHunt(test).assertFound("upgrade: .* would open its disk", new PlantedBug() {

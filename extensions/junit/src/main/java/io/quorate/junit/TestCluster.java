@@ -64,7 +64,7 @@ public final class TestCluster<M extends StateMachine>
         return new TestCluster<>(size, stateMachines);
     }
 
-    /** Sets a key of docs/CONFIGURATION.md for all members, before the cluster starts. */
+    /** Sets a key of docs/reference/settings.md for all members, before the cluster starts. */
     public TestCluster<M> set(final String key, final String value) {
         if (running != null) {
             throw new IllegalStateException("the cluster is already running; set " + key

@@ -13,6 +13,11 @@ import java.time.Duration;
  * call it. With shards, call it for each shard.
  *
  * <p>Calls wait for the answer, and fail as those of a {@link Store} do.
+ *
+ * <p>During the wait, {@link Session#lock} and {@link Session#lead} queue as usual, and
+ * {@link Session#tryLock(String)} finds no lock free. Reads, writes, watches and new sessions are
+ * not delayed. The wait lasts for the leader's {@code locks.max-timeout}, and time without a leader
+ * does not count.
  */
 public final class LockRecovery {
     private final Store store;

@@ -33,6 +33,16 @@ public final class SessionBuilder {
      * Sets how long the session may be silent before the cluster ends it: 100 ms to a day, 10 s by
      * default. The session survives a pause or a failover of half that time. A timeout above the
      * members' {@code locks.max-timeout}, a minute by default, is cut to it with a warning.
+     *
+     * <p>The owner measures the timeout with both the monotonic clock and the wall clock, because
+     * the monotonic clock stops while a machine is suspended.
+     *
+     * <p>A keep-alive skips the calls that wait inside the client, but not those that were sent: up
+     * to {@link io.quorate.client.ClientBuilder#window} commands, and as many reads or 1,024 if
+     * that is more. The client sends fewer reads if their replies would exceed 4 MiB, which it
+     * estimates from recent replies. If the cluster could take half the timeout to answer all
+     * these, choose a longer timeout or give the session a client of its own. Do the same if one
+     * large value can trigger thousands of watches on that client.
      */
     public SessionBuilder timeout(final Duration timeout) {
         timeoutMs = timeout.toMillis();
@@ -47,6 +57,10 @@ public final class SessionBuilder {
     /**
      * Sets the TCP address at which members monitor this process. The default is a free port on the
      * interface that leads to the members.
+     *
+     * <p>The members fall back to the timeout if they cannot reach the port, if this process dies
+     * before they have connected, or if a connection is only reset, which does not prove that the
+     * process has ended.
      */
     public SessionBuilder listenAt(final InetSocketAddress address) {
         return listenAt(address, null);
@@ -55,6 +69,17 @@ public final class SessionBuilder {
     /**
      * Listens at {@code address}, and tells members to connect to {@code forMembers}, as for a
      * mapped port.
+     *
+     * <p>If the forwarder stops, the members take this process for dead and release its locks. The
+     * process protects itself in three ways, none of which helps while it is paused:
+     * <ul>
+     * <li>While it holds a lock, it keeps a request open that is answered when the session ends.
+     * <li>Once the members' last connection has closed, {@link Term#isValid} and
+     *     {@link Lock#isHeld} block until a member confirms the session, or it is lost. On a thread
+     *     that must not block, such as the client's own, they return false instead.
+     * <li>If no member answers within half a second, it ends its terms and interrupts their
+     *     leaders. It skips that if the cluster has one voter, whose restart would look the same.
+     * </ul>
      */
     public SessionBuilder listenAt(final InetSocketAddress address,
             final InetSocketAddress forMembers) {

@@ -222,6 +222,15 @@ public final class Store {
      * Reports the current state of the keys with {@code prefix}, then each change, once and in
      * order. The watch needs no session. It runs until you close it or the client. A store's first
      * call waits for an answer of the cluster; later outages only delay the watch.
+     *
+     * <p>An open watch counts about 2 KiB towards {@code max-state}. If its client ends without
+     * closing it, it counts for ten more minutes. With security keys it needs the right
+     * {@code read}. Once all open watches take 16 MiB, further ones need {@code write}, so that
+     * read-only clients cannot use up the members' memory.
+     *
+     * <p>A client that is connected to members in its own process has room for about 1,000 watches
+     * and lock requests that wait at the same time. Beyond that they take turns, so a change can
+     * arrive several seconds late.
      */
     public Registration watch(final String prefix, final Watcher watcher) {
         return watch(prefix, 0, watcher);
@@ -230,6 +239,9 @@ public final class Store {
     /**
      * Resumes an earlier watch of {@code prefix}, reporting each change after {@code version}.
      * Starts with the current state if those changes are no longer known or {@code version} is 0.
+     *
+     * <p>The members keep the changes for ten minutes after the earlier watch was closed, or until
+     * watches of about 2,000 other prefixes have been closed. They keep 4 MiB of changes in all.
      */
     public Registration watch(final String prefix, final long version, final Watcher watcher) {
         return watch(LockNameValidator.watchedPrefix(prefix), version, watcher);

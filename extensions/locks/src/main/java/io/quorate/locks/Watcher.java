@@ -25,6 +25,9 @@ public interface Watcher {
     /**
      * Called when the watch has ended: its client was closed, the cluster refused it or was
      * replaced by a restore, or the keys change faster than their first state can be read.
+     *
+     * <p>The first state is tried for 20 seconds. A watch that is already running and cannot read a
+     * new state only logs a warning, and keeps trying.
      */
     default void onFailure(final String reason) {
         SystemScheduler.LOGGER.log(Level.WARNING, reason);

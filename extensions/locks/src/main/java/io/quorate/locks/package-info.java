@@ -1,7 +1,7 @@
 /**
  * Sessions, locks, leadership and watches. Clients begin with {@link io.quorate.locks.Session} and
  * {@link io.quorate.locks.Store}; members run a {@link io.quorate.locks.Coordinator}.
- * docs/LOCKS.md is the guide.
+ * docs/embed/locks.md is the guide.
  *
  * <p>The client's logic has no thread and never blocks: {@code SessionKeepAlive},
  * {@code LockRequest}, {@code LeadershipCampaign}, {@code KeyChangePoller} and

@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Registers the metrics of a member as meters, which docs/operations/MONITORING.md lists. Spring
- * Boot binds a bean of this class by itself; elsewhere:
+ * Registers the metrics of a member as meters, which docs/reference/metrics-and-exit-codes.md
+ * lists. Spring Boot binds a bean of this class by itself; elsewhere:
  * <pre>
  *   new QuorateMetrics(node).bindTo(registry);
  * </pre>

@@ -30,6 +30,13 @@ import picocli.CommandLine.Command;
             caught up. A change continues after the timeout; run the same command again to wait for
             it or to finish it.
 
+            FILE may be outdated, because the client also asks the members that the log names. If
+            two clusters with the same cluster.id answer, it uses the one that has most of the
+            addresses in FILE, and does nothing if neither has. It waits one to five seconds for a
+            silent address that could change that choice, whatever --timeout says. If only the wrong
+            cluster answers, it cannot notice that. The same holds for transfer, upgrade, skip and
+            backup.
+
             If a change fails, the message gives one of these reasons:
               ABORTED                 the new member stayed silent or slow, and has no vote: retry
               QUORUM_LOST             too few remaining voters are running: bring them back first

@@ -126,7 +126,16 @@ abstract class MembershipChangeCommand extends ClientVerb {
     }
 
     /** {@code members add}. */
-    @Command(name = "add", header = "Adds a running member.")
+    @Command(name = "add", header = "Adds a running member.", description = """
+
+            If the member stays silent or falls behind, the leader aborts the change, and the
+            command tries again until the timeout, in each shard. An attempt that is under way may
+            finish first. For an existing member, the command can change the priority.
+
+            To give up, stop this command before you run "members remove". Otherwise it may add the
+            member again after a change of leader, or leave it in only some shards. "members" then
+            prints the shards that differ, and "members remove" alone repairs that.
+            """)
     static final class Add extends MembershipChangeCommand {
         @Parameters(index = "1", paramLabel = "HOST:PORT", description = "The member's address.")
         private String address;

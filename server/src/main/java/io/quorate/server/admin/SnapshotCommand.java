@@ -18,7 +18,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code quorate client FILE snapshot}: has members take snapshots, and waits for them. */
-@Command(name = "snapshot", header = "Takes a snapshot on one member or on all.")
+@Command(name = "snapshot", header = "Takes a snapshot on one member or on all.",
+        description = """
+
+        Waits up to a minute for each member's snapshot; a large store may need a longer --timeout.
+        A member that does not answer at all is reported as down after ten seconds, or after
+        --timeout. That can also happen while it copies its state for an earlier snapshot.
+        """)
 public final class SnapshotCommand extends ClientVerb {
     private static final Duration WRITE_TIMEOUT = Duration.ofMinutes(1);
     private static final long PAUSE_NS = 20_000_000;

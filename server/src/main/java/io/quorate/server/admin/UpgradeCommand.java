@@ -19,6 +19,10 @@ import picocli.CommandLine.Command;
 
         Shards are upgraded one after the other. If a member fails midway, the earlier shards stay
         upgraded, so no member can go back; run the command again for the rest.
+
+        Run it with the new build, because an old client can mistake an earlier upgrade for this
+        one. A refusal does not prove that the old formats are still in use, because an earlier call
+        may have succeeded. The field "format" of "status --json" shows the formats in use.
         """)
 public final class UpgradeCommand extends ClientVerb {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);

@@ -6,26 +6,26 @@ import io.quorate.server.ExitCode;
 /**
  * Why a client verb was not done. JSON has the name as {@code error}. The code of its own is used
  * with {@code --json} or {@code --exit-codes}; without them, each code above 2 becomes 1. Names and
- * codes are stable.
+ * codes are stable. The manual's table is generated from the comments of the constants.
  */
 public enum CommandFailureCode {
-    /** Any other reason; the message tells it. */
+    /** The request failed for a reason that has no code of its own. */
     FAILED(ExitCode.FAILED),
-    /** The words or the file are wrong. */
+    /** The arguments or the configuration file are wrong. Nothing was done. */
     BAD_INPUT(ExitCode.BAD_INPUT),
-    /** The store has no such key. */
+    /** The store does not have the key. */
     NO_SUCH_KEY(4),
-    /** No member leads, or none answers; nothing was done. */
+    /** The cluster has no leader, or no member answers. Nothing was done. */
     NO_LEADER(5),
-    /** A member that was asked does not answer. */
+    /** A member that the client had to ask does not answer. */
     MEMBER_DOWN(6),
-    /** The value is not the expected one. */
+    /** {@code cas} (compare-and-set) found a value other than the expected one. */
     MISMATCH(7),
     /** The request may or may not have taken effect. */
     IN_DOUBT(8),
-    /** A lock was lost, or not granted in time. */
+    /** A lock was lost, or was not granted in time. */
     NOT_LOCKED(9),
-    /** The key of the file lacks the right; nothing was done. */
+    /** The client's key does not have the right that the request needs. Nothing was done. */
     MISSING_RIGHT(10),
     /** A member keeps its old list of keys because it has refused the newest one. */
     LIST_REFUSED(11);

@@ -15,6 +15,9 @@ import picocli.CommandLine.Command;
         description = """
         The list includes leaderships, which are locks too. Waiters are listed in queue order. To
         take a lock away, pass its holder's session to "sessions --end".
+
+        A list of more than 64 KiB is read in pages. If a long queue moves meanwhile, a waiter can
+        be missing from it.
         """)
 public final class HoldersCommand extends ClientVerb {
     @Override

@@ -22,6 +22,23 @@ import picocli.CommandLine.Option;
         runs in a process group of its own, and the lock is kept until that group is empty. TERM and
         INT go to the group, HUP and USR1 to the command alone. If the lock is lost, the group gets
         TERM and soon KILL. If this process is killed, the group is killed before the lock moves on.
+
+        After such a kill, a new client reads FILE again to release the lock. If FILE was a pipe,
+        the lock is released only when the session times out.
+
+        While no command runs, TERM and INT end this process, and HUP and USR1 are ignored.
+
+        The host needs /bin/sh, grep, sleep, and setsid or perl. With shards, NAME chooses the shard
+        as a key would. If NAME may start with a dash, write: lock -- NAME COMMAND...
+
+        The command differs from one that your shell starts:
+          - It inherits standard input, output and error, but no other open files. So put <(...)
+            inside a bash -c '...' that is part of the command.
+          - It has no controlling terminal, so it cannot ask for a password through /dev/tty, and
+            Ctrl-Z and Ctrl-\\ do not reach it.
+          - As a background job it can still read what you type, so add < /dev/null.
+          - It is started through sh, which may drop variables with names such as a.b.
+          - If its arguments are not valid text, they may have about 30 KB in total.
         """)
 public final class LockCommand extends LockHoldingVerb {
     @Option(names = "--wait", paramLabel = "TIME",

@@ -19,7 +19,8 @@ import picocli.CommandLine.Command;
 
         Works like lock, but survives the loss of its session: it stops the command, and starts it
         again when this process becomes the leader again. When the command ends by itself, lead
-        exits with the command's exit code.
+        exits with the command's exit code. It fails when it notices that the cluster was restored
+        from a backup.
         """)
 public final class RunWhileLeaderCommand extends LockHoldingVerb {
     @Override

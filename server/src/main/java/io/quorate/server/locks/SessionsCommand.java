@@ -27,6 +27,9 @@ import picocli.CommandLine.Option;
         --end tells the owner that its session is lost, and waits until the owner has released its
         locks or timed out. Only then are the locks granted again. If the cluster uses keys, --end
         needs the admin right.
+
+        --end fails if the session is still there after its own timeout plus --timeout. With
+        --force, it needs the admin right only for a session that another key has opened.
         """)
 public final class SessionsCommand extends ClientVerb {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(50);

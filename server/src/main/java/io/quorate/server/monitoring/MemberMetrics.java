@@ -44,8 +44,7 @@ final class MemberMetrics {
     private void addProcess(final MetricsPage page, final DiskUse use) {
         final Map<String, String> build = new LinkedHashMap<>(ofProcess);
         build.put("version", version);
-        page.gauge("quorate_build_info", "Always 1, with the version of Quorate as a label.",
-                build, 1);
+        page.gauge("quorate_build_info", "Always 1; shows the version of Quorate.", build, 1);
         page.gauge("quorate_disk_used_bytes", "The size of all files in the member's directory.",
                 ofProcess, use.usedBytes());
         page.gauge("quorate_disk_free_bytes", "The free space on the member's file system.",
@@ -64,7 +63,7 @@ final class MemberMetrics {
         final NodeMetrics metrics = group.metrics();
         final Map<String, String> labels = metrics.tags();
         metrics.list().forEach(metric -> page.add(metric, labels));
-        page.gauge("quorate_cycle_age_seconds", "The time since the last duty cycle began.", labels,
+        page.gauge("quorate_cycle_age_seconds", "The time since the main loop last ran.", labels,
                 HealthProbes.cycleAgeNs(group) / NS_PER_SECOND);
         page.gauge("quorate_snapshot_age_seconds", "The age of the newest snapshot; NaN if none.",
                 labels, snapshotMs == null ? Double.NaN

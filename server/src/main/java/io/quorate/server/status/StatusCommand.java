@@ -26,6 +26,28 @@ import picocli.CommandLine.Command;
 
         Exits with code 1 if there is no leader, a member does not answer, or a member refuses its
         list of keys. With --json or --exit-codes, these cases have the codes 5, 6 and 11.
+
+        The answer of --json has these fields. A value that is not known is null.
+          shards      for each shard: shard, health and leader; without a leader also mostComplete,
+                      the member with the most complete log, and recover, the command for it
+          members     for each member: id, address, up, version, security and shards
+          tcpPorts    the addresses at which the members in FILE accept TCP clients
+          requiredCutsOffNobody
+                      true if all connections are encrypted
+
+        Each of a member's shards has shard, role, membership, term, leader, first, last, durable,
+        commit, applied, snapshot, keys, bytes, health, cluster, upgrade, loading, format,
+        newestFormat and lastTerm. loading shows the progress of a snapshot, as bytes, received and
+        restored.
+
+        A member's security has these fields:
+          members, clients   its security modes
+          key                its public key
+          clearTextCount     the number of its unencrypted connections
+          clearText          those connections, each with member, address and reason
+          unproved           the members that have not proved their keys to it
+          listRefused        why it has refused its newest list of keys
+          keysUnused         true if it has keys but does not use them
         """)
 public final class StatusCommand extends ClientVerb {
     /** With the start of a JVM and of a media driver, the command ends within two seconds. */

@@ -40,7 +40,8 @@ public final class ListKeysCommand extends StoreVerb {
     private BinaryArgument prefix = BinaryArgument.EMPTY;
 
     @Option(names = "--after", paramLabel = "KEY",
-            description = "Starts after this key, which may be quoted as list prints it.")
+            description = "Starts after this key, which may be quoted as list prints it."
+            + " With --json or --base64, quotes have no special meaning.")
     private BinaryArgument after = BinaryArgument.EMPTY;
 
     @Option(names = "--limit", paramLabel = "N", description = "Prints at most N keys.")

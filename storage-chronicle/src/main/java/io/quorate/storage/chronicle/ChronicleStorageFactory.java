@@ -10,7 +10,12 @@ import io.quorate.port.StorageInspection;
 import io.quorate.storage.segment.SegmentedStorage;
 import java.util.List;
 
-/** Opens {@code storage = chronicle}: a log in Chronicle queues, and the hard state beside it. */
+/**
+ * Opens {@code storage = chronicle}: a log in Chronicle queues, and the hard state beside it.
+ *
+ * <p>On Windows, each new file is at least a quarter larger than the setting {@code segment},
+ * because Chronicle adds an unused end and a mapped file cannot be truncated there.
+ */
 public final class ChronicleStorageFactory implements StorageFactory, Lendable {
     /** Its name in configuration. */
     public static final String NAME = "chronicle";

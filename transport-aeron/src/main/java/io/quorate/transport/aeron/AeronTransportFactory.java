@@ -27,20 +27,7 @@ import org.agrona.concurrent.SystemNanoClock;
  * <p>Members on {@code aeron-ipc} communicate through the driver that they share; their addresses
  * are ignored.
  *
- * <p>Keys, all of them optional:
- * <ul>
- * <li>{@code transport.aeron.directory}: the directory of an external media driver.
- * <li>{@code transport.aeron.threading}: with {@code invoker}, the default, the threads that poll
- * the members and clients of this JVM run the embedded driver; {@code shared} gives it its own
- * thread.
- * <li>{@code transport.aeron.idle}: what the driver's own thread does while there is no work. With
- * {@code backoff}, the default, it sleeps until there is some; the others are {@code yield} and
- * {@code spin}. If the key is set, the driver has its own thread by default.
- * <li>{@code transport.aeron.offload}: with {@code auto}, the default, one system call sends or
- * receives many datagrams where Linux can do that; with {@code off} it never does.
- * <li>{@code transport.aeron.mtu}: the length of a datagram, 256B to 65504B. The default is 1408B,
- * which any Ethernet carries. More suits a network with jumbo frames.
- * </ul>
+ * <p>docs/reference/settings.md lists the keys under {@code transport.aeron}. All are optional.
  */
 public final class AeronTransportFactory implements TransportFactory, Lendable {
     /** The transport for members on any hosts. */

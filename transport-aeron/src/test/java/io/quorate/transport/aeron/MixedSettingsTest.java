@@ -102,7 +102,7 @@ class MixedSettingsTest {
             "transport.tcp.max-clients", "transport.tcp.connect", "transport.client");
     /** It needs the module transport-tcp, so {@code TcpClientsTest} lets it differ. */
     private static final String TCP_OFFSET = "transport.tcp.port-offset";
-    /** They differ while security is turned on, as docs/SECURITY.md tells. */
+    /** They differ while security is turned on, as docs/operate/security.md tells. */
     private static final Set<String> OF_SECURITY =
             Set.of("security", "security.clients", "security.key", "security.keys");
     /** A member's directory refuses another value by name. */
@@ -130,7 +130,7 @@ class MixedSettingsTest {
         open.removeAll(OF_SECURITY);
         open.removeAll(FIXED);
         open.remove(TCP_OFFSET);
-        assertEquals(Set.of(), open, "add them here, and to docs/operations/RESTART.md");
+        assertEquals(Set.of(), open, "add them here, and to docs/operate/change.md");
     }
 
     @Test

@@ -17,6 +17,9 @@ import org.agrona.collections.IntHashSet;
  * A client's connections with {@code transport.client = auto}: TCP, and the members' own transport
  * to each member that has never answered by TCP. That one is opened only when it is needed, because
  * a media driver takes time and shared memory.
+ *
+ * <p>A member is tried on the other transport once it has been silent by TCP for a quarter of a
+ * second.
  */
 final class FallbackClientTransport implements ClientTransport {
     /** Longer than most commands need to be done with the members that do answer. */

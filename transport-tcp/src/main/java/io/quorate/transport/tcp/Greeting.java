@@ -6,7 +6,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The first frame in each direction of a connection; docs/PROTOCOL.md describes it.
+ * The first frame in each direction of a connection; docs/reference/protocol.md describes it.
  * <pre>
  *  0        4    5    6     7      8                16       20       24        28       32
  *  +--------+----+----+-----+------+----------------+--------+--------+---------+--------+

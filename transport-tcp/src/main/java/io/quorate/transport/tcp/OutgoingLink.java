@@ -22,6 +22,9 @@ import org.agrona.DirectBuffer;
  * The calling end of one lane to one member. It connects, greets, makes the handshake if there are
  * keys, and begins again whenever the connection breaks or falls silent. The end of a connection
  * says nothing about the member, because proxies and firewalls end connections too.
+ *
+ * <p>A connection counts as silent after three seconds. The one that carries entries gets 15
+ * seconds, as long as the one for heartbeats works.
  */
 final class OutgoingLink implements Connection.Owner {
     /** How long an end may send nothing, once it has heard from the other or is a member. */

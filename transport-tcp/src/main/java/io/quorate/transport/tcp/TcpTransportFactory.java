@@ -13,7 +13,7 @@ import java.util.function.Function;
 
 /**
  * Opens the transport {@code tcp}. It is found by its name, so a program only needs this module on
- * its class path. docs/NETWORK.md explains its settings.
+ * its class path. docs/operate/network.md explains its settings.
  */
 public final class TcpTransportFactory implements TcpAdapter {
     @Override

@@ -14,7 +14,16 @@ import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
-/** Adds a TCP port for clients to a member whose transport is another one, such as Aeron. */
+/**
+ * Adds a TCP port for clients to a member whose transport is another one, such as Aeron.
+ *
+ * <p>Between waits, the member's thread checks the TCP sockets with a system call of their own.
+ * While no TCP client is connected, it does so only after a millisecond without a wait or a check,
+ * so that an unused port adds no system call to a commit.
+ *
+ * <p>With {@code transport.aeron.threading = shared}, that thread waits in no selector. An idle
+ * member then notices its first TCP connection only when its wait ends, after up to 20 ms.
+ */
 final class TransportWithTcpClients extends ForwardingTransport {
     private final Endpoint endpoint;
     private final Sockets sockets;

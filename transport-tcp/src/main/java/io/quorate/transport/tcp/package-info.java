@@ -1,6 +1,6 @@
 /**
  * The transport {@code tcp}: for clients of any member, and between members whose network has no
- * UDP. docs/NETWORK.md explains its use, and docs/PROTOCOL.md what it sends.
+ * UDP. docs/operate/network.md explains its use, and docs/reference/protocol.md what it sends.
  * <pre>
  *   member A                                           member B, at its port plus the offset
  *   TcpTransport                                       MemberPort

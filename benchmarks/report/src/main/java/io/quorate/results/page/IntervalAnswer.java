@@ -1,6 +1,5 @@
 package io.quorate.results.page;
 
-import java.util.TreeMap;
 import io.quorate.results.TextTable;
 import io.quorate.results.network.Network;
 import io.quorate.results.run.NeedlessElections;
@@ -17,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 

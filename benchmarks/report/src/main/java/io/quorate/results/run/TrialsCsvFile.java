@@ -13,7 +13,8 @@ import java.util.List;
 
 /**
  * A file of trials, one row each: written a line at a time, read whole, even while another process
- * still appends to it. {@code results/README.md} says what each column means.
+ * still appends to it. docs/reference/parameters-and-run-files.md#trialscsv says what each column
+ * means.
  */
 public final class TrialsCsvFile {
     private TrialsCsvFile() {

@@ -19,8 +19,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * How often a comparison is right, on runs whose truth is known: what {@code results/README.md}
- * says of it. Every draw is seeded. The spread is that of forks of one build, as a share.
+ * How often a comparison is right, on runs whose truth is known: what
+ * docs/reference/parameters-and-run-files.md#what-may-be-concluded says of it. Every draw is
+ * seeded. The spread is that of forks of one build, as a share.
  */
 @Tag("long")
 class ComparisonPowerTest {

@@ -13,7 +13,7 @@ final class FailureLatch {
     /** What an operator must know before the next start. */
     static final String AFTER_IO_ERROR = "After an I/O error with durability = page-cache,"
             + " the kernel may have dropped writes, so keep the directory, and follow"
-            + " docs/operations/DAMAGE.md";
+            + " docs/operate/repair.md#damaged-data";
 
     private final String what;
     private volatile Throwable cause;

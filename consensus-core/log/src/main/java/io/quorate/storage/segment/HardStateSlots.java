@@ -39,7 +39,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 final class HardStateSlots implements AutoCloseable {
     /** The advice for a directory whose votes are unknown. It may still hold the only copy. */
     static final String WITHOUT_VOTES = "keep the directory; if the other members have a leader,"
-            + " replace this member's disk, and otherwise follow docs/operations/DAMAGE.md";
+            + " replace this member's disk, and otherwise follow"
+            + " docs/operate/repair.md#damaged-data";
 
     private static final int SLOT_BYTES = 4 << 10;
     private static final int FILE_BYTES = 2 * SLOT_BYTES;

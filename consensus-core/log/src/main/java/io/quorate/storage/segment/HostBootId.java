@@ -18,6 +18,9 @@ import java.util.stream.Stream;
 /**
  * Identifies the current boot of the host, as a part of the {@link PageCacheId}. Neither sleep nor
  * a change of the clock gives a boot another id. Thread safe.
+ *
+ * <p>On Windows, logging out can count as a restart of the host. So does each kill of a member
+ * whose account sees no other process.
  */
 final class HostBootId {
     /** Returned where the host has no boot id, or hides it. */
@@ -63,6 +66,9 @@ final class HostBootId {
      * no process survives a restart. Windows has no random boot id, and its count of boots repeats
      * when a system disk is restored. It stores a start time once, whereas Linux computes it from
      * the clock.
+     *
+     * <p>So a member can be refused without need, if that process ends. A restart is missed only if
+     * a process gets the same pid at the same millisecond of the clock again.
      */
     static UUID ofOldest(final Stream<ProcessHandle> processes) {
         return processes.filter(process -> process.pid() > LAST_FIXED_PID)

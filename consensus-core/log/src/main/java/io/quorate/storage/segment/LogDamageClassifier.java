@@ -16,6 +16,11 @@ import org.agrona.DirectBuffer;
  * anything; there the page cache may have been lost since, and the hard state must not call the
  * entries durable either. Anything else is damage that only other members can repair, unless the
  * snapshot covers it: cutting it off could lose entries that this member has acknowledged.
+ *
+ * <p>In three rare cases a member needs a repair although the snapshot covers the damaged entries.
+ * The damaged batch also holds newer entries, and either its header is destroyed or the term
+ * changes within it. Or only a half-written batch follows it. Or the member was killed and the
+ * header of its last batch is damaged, so that it cannot tell which entries that batch held.
  */
 final class LogDamageClassifier {
     private static final int SECTOR = 512;

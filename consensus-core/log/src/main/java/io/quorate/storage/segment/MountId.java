@@ -13,6 +13,10 @@ import java.util.List;
  * removes it when the last mount is gone. The directory gets a new inode number each time. That
  * number is the same in all containers and for all bind mounts, which is not true of the ids in
  * {@code mountinfo}. A device number would not do either, as the next volume may get the same.
+ *
+ * <p>Where the mount is {@link #UNKNOWN}, a member cannot notice that its volume was disconnected.
+ * With {@code page-cache} it then starts without its newest writes. With {@code fsync} it takes a
+ * half-written last batch for damage, until the host is restarted or {@code recover} is run.
  */
 final class MountId {
     /** Returned for other file systems and systems, and where {@code /sys} is hidden. */

@@ -224,7 +224,7 @@ public final class SegmentedStorage {
             throw new StorageException(settings.directory() + " does not contain a member's data;"
                     + " set bootstrap = true if this is the cluster's first start; otherwise check"
                     + " that the right disk is mounted, or set join = true and replace the lost"
-                    + " disk as docs/operations/MEMBERS.md describes");
+                    + " disk as docs/operate/change.md#replace-a-disk describes");
         }
     }
 

@@ -37,7 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Backs each cell of the table in docs/operations/DURABILITY.md that says what a durability can
+ * Backs each cell of the tables in docs/operate/plan.md that say what a durability can
  * lose. The member has entries 1 to 30 in batches of 10, and a snapshot of entry 15.
  */
 public abstract class DurabilityTableContract {

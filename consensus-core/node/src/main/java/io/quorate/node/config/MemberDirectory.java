@@ -183,7 +183,7 @@ public final class MemberDirectory {
             throw new ConfigException(directory + " holds committed entries that its cluster"
                     + " discarded when it began a new history after \"quorate recover\"; keep the"
                     + " directory if you need those writes, and replace this member's disk as"
-                    + " docs/operations/MEMBERS.md describes");
+                    + " docs/operate/change.md#replace-a-disk describes");
         }
     }
 

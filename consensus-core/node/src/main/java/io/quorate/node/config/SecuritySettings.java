@@ -62,7 +62,7 @@ final class SecuritySettings {
             final SecurityMode mode) {
         if (!given.containsKey(setting.key())) {
             throw new ConfigException(setting.key() + " is missing; security = " + mode.label()
-                    + " needs key files; see docs/SECURITY.md for how to create them");
+                    + " needs key files; see docs/operate/security.md for how to create them");
         }
         try {
             return Path.of(setting.parse(given.get(setting.key())));

@@ -296,7 +296,7 @@ public final class Settings {
             null, "The seed for the member's random choices, such as its election timeouts. If you"
                     + " leave it out, the member picks a new seed at every start.");
 
-    /** Each has a row in docs/CONFIGURATION.md. */
+    /** Each has a row in docs/reference/settings.md. */
     public static final List<Setting<?>> ALL = List.of(
             CLUSTER_ID, MEMBER_ID, MEMBERS, PRIORITIES, DIRECTORY, BOOTSTRAP, JOIN, REPAIR, SHARDS,
             HEARTBEAT, ELECTION_TIMEOUT, DETECTOR, LINK, LINK_UNSHARE, CHECK_INTERVAL,
@@ -440,7 +440,7 @@ public final class Settings {
             }
         }
         return shortest <= Math.max(2, key.length() / 2) ? "did you mean " + nearest + "?"
-                : "remove it, or see docs/CONFIGURATION.md for the valid keys";
+                : "remove it, or see docs/reference/settings.md for the valid keys";
     }
 
     /** The edit distance between two words. */

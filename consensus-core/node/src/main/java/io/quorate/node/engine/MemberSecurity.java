@@ -128,7 +128,7 @@ public final class MemberSecurity implements AutoCloseable {
                     + " forge, with " + firstOf(clear).stream().map(ClearText::toString)
                             .collect(Collectors.joining(", "))
                     + (clear.size() > NAMED_MAX ? " and " + (clear.size() - NAMED_MAX) + " more"
-                            : "") + "; see docs/SECURITY.md");
+                            : "") + "; see docs/operate/security.md");
         }
     }
 
@@ -190,6 +190,11 @@ public final class MemberSecurity implements AutoCloseable {
      * the last confirmed majority, and each one that it has seen since. Otherwise a short outage
      * would let a refused list in, and so become a lasting one. The node's thread calls
      * {@link #update}; any thread may ask.
+     *
+     * <p>The guard relies on what this member has seen. The transport needs some seconds to report
+     * that a voter is down. A member that has not reached a majority since its start counts all
+     * voters, even those that are down. If several voters fail at once and leave no majority, it
+     * still counts them all, and may accept a list that leaves out the one that returns first.
      */
     private static final class KeyListMajorityGuard implements KeyListChangeGuard {
         private final int self;

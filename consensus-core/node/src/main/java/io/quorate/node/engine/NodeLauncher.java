@@ -80,8 +80,8 @@ final class NodeLauncher {
         } catch (final OutOfMemoryError e) {
             transport.close();
             throw new ConfigException("the JVM has too little memory to start this member: "
-                    + e.getMessage() + "; raise -XX:MaxDirectMemorySize or -Xmx; see \"Memory for"
-                    + " the network\" in docs/operations/MEMORY.md", e);
+                    + e.getMessage() + "; raise -XX:MaxDirectMemorySize or -Xmx; see"
+                    + " docs/operate/plan.md#memory-for-the-network", e);
         } catch (final RuntimeException | Error e) {
             transport.close();              // opened first, as it leaves no files
             throw e;

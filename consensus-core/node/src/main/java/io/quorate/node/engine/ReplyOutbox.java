@@ -19,9 +19,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * those have left. So a client that does not read costs little memory and no work.
  *
  * <p><b>A request is answered, or its connection ends.</b> Once a backlog is long, the member stops
- * reading from that client. If the transport cannot do that, it {@linkplain #refusesWork refuses}
- * the client's further work. Replies to commands that were accepted before may still exceed the
- * memory. The client is then disconnected, so that it asks again.
+ * reading from that client. If the transport cannot do that, as with Aeron, it
+ * {@linkplain #refusesWork refuses} the client's further work as overloaded. Replies to commands
+ * that were accepted before may still exceed the memory. The client is then disconnected, so that
+ * it asks again.
  *
  * <p>One receiver may use as much memory as it leaves free for the others. This class allocates
  * only while there is a backlog.

@@ -96,7 +96,7 @@ final class SnapshotManager {
             throw new IllegalStateException("the log begins with entry "
                     + storage.log().firstIndex() + " and no snapshot covers the earlier entries;"
                     + " put the original snapshots/ back, or keep the directory and follow"
-                    + " docs/operations/DAMAGE.md");
+                    + " docs/operate/repair.md#damaged-data");
         } else if (committed.isStoreUnusable()) {
             committed.onRestoreBegun();
             restorer.clearState();               // it is ahead of the log that a repair has left

@@ -160,7 +160,7 @@ final class StorageOpener {
         return obstacle + (LastResort.liesBetween(remains.term(), readableTerm)
                 ? "The damage hides who the members are since \"quorate recover\", so this may be"
                         + " the only copy of the data. Copy it, and do not trust the leader of"
-                        + " members that were left out; see docs/operations/LOST-MAJORITY.md"
+                        + " members that were left out; see docs/operate/repair.md#lost-majority"
                 : adviceAmongOthers(remains));
     }
 
@@ -174,7 +174,7 @@ final class StorageOpener {
         return "Keep the directory. If the other members have a leader, you can replace this"
                 + " member's disk" + (remains.canGoOn() ? "; if too many refuse their directories"
                         + " for that, run " + RECOVER + " on each" : "")
-                + "; see docs/operations/DAMAGE.md";
+                + "; see docs/operate/repair.md#damaged-data";
     }
 
     private void warn(final String text) {

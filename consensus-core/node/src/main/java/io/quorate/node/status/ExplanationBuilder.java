@@ -150,7 +150,8 @@ final class ExplanationBuilder {
         final Standing.Member self = standing.member();
         if (report.damage().isRepairing()) {
             return "cannot lead until it has repaired its log; start all other members, and if they"
-                    + " elect no leader, accept its loss as docs/operations/DAMAGE.md describes";
+                    + " elect no leader, accept its loss as docs/operate/repair.md#accept-the-loss"
+                    + " describes";
         } else if (self.isDisplaced()) {
             return "is displaced: its own log names another disk for it, so it cannot lead";
         } else if (!self.isVoter()) {
@@ -201,7 +202,7 @@ final class ExplanationBuilder {
         if (ballot.hasOtherStorage()) {
             return "its vote does not count, because this member's log names another"
                     + " disk for it; start all other voters, and if there is still no leader, read"
-                    + " docs/operations/LOST-MAJORITY.md";
+                    + " docs/operate/repair.md#lost-majority";
         } else if (ballot.isGranted() || ballot.refusal() == VoteRefusal.NONE) {
             return "grants its vote";
         }
@@ -260,8 +261,8 @@ final class ExplanationBuilder {
         if (report.isPaused()) {
             find(APPLYING, "this member pauses before entry " + (report.applied() + 1) + ", which"
                     + " is in its hold-entries; skip the entry if the state machine fails on it"
-                    + " (docs/operations/SKIP.md), or else correct that setting and restart the"
-                    + " member", List.of());
+                    + " (docs/operate/repair.md#skip-a-command), or else correct that setting and"
+                    + " restart the member", List.of());
             return;
         }
         find(APPLYING, (standing.log().commitIndex() - report.applied())

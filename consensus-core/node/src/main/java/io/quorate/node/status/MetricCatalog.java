@@ -13,7 +13,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.LongSupplier;
 
-/** Names and describes the metrics of a member, and says where their values come from. */
+/**
+ * Names and describes the metrics of a member, and says where their values come from. The manual's
+ * table is generated from the descriptions.
+ */
 final class MetricCatalog {
     private static final String PREFIX = "quorate.";
     private static final String NO_UNIT = "";
@@ -41,8 +44,9 @@ final class MetricCatalog {
         catalog.addDamage("log", NodeCounter.DAMAGE_IN_LOG);
         catalog.addDamage("snapshot", NodeCounter.DAMAGE_IN_SNAPSHOTS);
         catalog.addDamage("received", NodeCounter.DAMAGE_RECEIVED);
-        catalog.add(Kind.COUNTER, "repairs", NO_UNIT, "Repairs of this member's damaged log or"
-                + " snapshot from the other members.", Map.of(), catalog.of(NodeCounter.REPAIRS));
+        catalog.add(Kind.COUNTER, "repairs", NO_UNIT, "1 if this process has repaired a damaged log"
+                + " or snapshot from the other members, or is doing so.", Map.of(),
+                catalog.of(NodeCounter.REPAIRS));
         return List.copyOf(catalog.all);
     }
 
@@ -66,16 +70,18 @@ final class MetricCatalog {
         gauge("cluster.health", "0 green, 1 yellow (a voter is missing or behind), 2 red (no"
                 + " leader, or this member has stopped).", of(NodeCounter.CLUSTER));
         all.add(new Metric(Kind.GAUGE, PREFIX + "member.health", NO_UNIT, "0 healthy, 1 slow disk,"
-                + " 2 slow state machine, 3 late duty cycle; NaN once it has stopped.", Map.of(),
+                + " 2 slow state machine, 3 late main loop; NaN once it has stopped.", Map.of(),
                 () -> isRunning() ? (double) counters.get(NodeCounter.HEALTH) : Double.NaN,
                 () -> 0));
     }
 
     private void addLog(final MetricsSampler sampler) {
-        gauge("index.last", "The last entry of the log.", of(NodeCounter.LAST_INDEX));
-        gauge("index.commit", "The last committed entry.", of(NodeCounter.COMMIT_INDEX));
-        gauge("index.applied", "The last applied entry.", of(NodeCounter.APPLIED_INDEX));
-        gauge("index.snapshot", "The last entry of the newest snapshot.",
+        gauge("index.last", "The index of the last entry in the log.", of(NodeCounter.LAST_INDEX));
+        gauge("index.commit", "The index of the last committed entry.",
+                of(NodeCounter.COMMIT_INDEX));
+        gauge("index.applied", "The index of the last applied entry.",
+                of(NodeCounter.APPLIED_INDEX));
+        gauge("index.snapshot", "The index of the last entry that the newest snapshot covers.",
                 of(NodeCounter.SNAPSHOT_INDEX));
         add(Kind.COUNTER, "commits", NO_UNIT, "Committed commands that this member has executed.",
                 Map.of(), of(NodeCounter.EXECUTED));
@@ -90,15 +96,16 @@ final class MetricCatalog {
     }
 
     private void addRequests() {
-        gauge("sessions", "Open client sessions.", of(NodeCounter.SESSIONS));
+        gauge("sessions", "Open client sessions. Every member of a group reports the same ones, so"
+                + " do not add up their values.", of(NodeCounter.SESSIONS));
         for (final NodeCounter answer : ANSWERS) {
             add(Kind.COUNTER, "answers", NO_UNIT, "Requests that this member has answered.",
                     Map.of("outcome", answer.name().toLowerCase(Locale.ROOT)), of(answer));
         }
         for (final Breaker breaker : Breaker.values()) {
             final Map<String, String> tag = Map.of("breaker", breaker.label());
-            add(Kind.GAUGE, "breaker.used", BYTES, "Bytes that a circuit breaker counts.", tag,
-                    of(breaker.used()));
+            add(Kind.GAUGE, "breaker.used", BYTES, "Bytes that currently count towards a circuit"
+                    + " breaker's limit.", tag, of(breaker.used()));
             add(Kind.COUNTER, "breaker.trips", NO_UNIT, "Requests that a circuit breaker refused.",
                     tag, of(breaker.trips()));
         }
@@ -113,10 +120,10 @@ final class MetricCatalog {
         add(Kind.COUNTER, "security.rejected.frames", NO_UNIT, "Frames that were rejected because"
                 + " they had no listed key, or were replayed or damaged.", Map.of(),
                 of(NodeCounter.TRANSPORT_REJECTED));
-        add(Kind.COUNTER, "security.refused.lists", NO_UNIT, "New lists of keys that were refused.",
-                Map.of(), of(NodeCounter.KEY_LISTS_REFUSED));
-        gauge("security.list.outdated", "1 while the newest list of keys is refused, else 0.",
-                of(NodeCounter.KEY_LIST_OUTDATED));
+        add(Kind.COUNTER, "security.refused.lists", NO_UNIT, "Changed lists of keys that this"
+                + " member has refused.", Map.of(), of(NodeCounter.KEY_LISTS_REFUSED));
+        gauge("security.list.outdated", "1 while this member uses an old list of keys because it"
+                + " has refused the newest one, else 0.", of(NodeCounter.KEY_LIST_OUTDATED));
         gauge("security.keys.unused", "1 if the settings name keys but do not set security.",
                 of(NodeCounter.KEYS_UNUSED));
         gauge("security.cleartext.connections", "Connections in clear text although security is"

@@ -37,7 +37,7 @@ final class OpenPortWarning {
                         .filter(open -> WARNED.add(member.address()))
                         .ifPresent(open -> log.accept(Level.WARNING, "listens at " + open + " with"
                                 + " security = off: anyone who can reach that port can read, write"
-                                + " and change the members; see docs/SECURITY.md"));
+                                + " and change the members; see docs/operate/security.md"));
             }
         }
     }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * An operator who moves members as docs/operations/MOVE.md says: one, followed by
+ * An operator who moves members as docs/operate/change.md#move-a-member says: one, followed by
  * {@code members move}, or all at once, with nothing but new files. The next move waits until the
  * log has the last one. Files may keep old addresses or get wrong ones, and members may be
  * {@linkplain MachineClones cloned}.

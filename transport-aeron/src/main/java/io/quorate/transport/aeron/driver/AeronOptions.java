@@ -14,7 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The options of the Aeron transports, from the keys that {@code AeronTransportFactory} documents.
+ * The options of the Aeron transports. The manual's table is generated from the keys' comments.
  *
  * @param directory   the directory of an external media driver; null for an embedded one
  * @param isInvoked   whether the threads that poll run the embedded driver, not its own thread
@@ -25,10 +25,38 @@ import java.util.regex.Pattern;
 public record AeronOptions(String directory, boolean isInvoked, Idle idle, boolean usesOffload,
         int mtu) {
     private static final String PREFIX = "transport.";
+    /**
+     * The directory of a media driver that runs as a separate process. If you leave it out, the
+     * built-in driver is used.
+     */
     private static final String DIRECTORY = "aeron.directory";
+    /**
+     * Which thread runs the built-in media driver. With {@code invoker}, the default, the thread of
+     * the member or client runs it. With {@code shared}, the driver has its own thread, which frees
+     * the member's thread from system calls but makes every message pass between threads.
+     */
     private static final String THREADING = "aeron.threading";
+    /**
+     * What the driver's own thread does while it has no work: {@code backoff}, {@code yield} or
+     * {@code spin}. With {@code backoff}, the default, it sleeps for up to 1 ms, and wakes when
+     * there is something to receive or send. Setting this key makes {@code shared} the default of
+     * {@code transport.aeron.threading}.
+     */
     private static final String IDLE = "aeron.idle";
+    /**
+     * With {@code auto}, the default, one system call sends or receives many datagrams, if Linux
+     * and the network device support that. With {@code off}, it never does. The datagrams on the
+     * wire stay the same. Offload needs the JVM flag
+     * {@code --add-opens=java.base/sun.nio.ch=ALL-UNNAMED}, and you get one warning if the flag is
+     * missing.
+     */
     private static final String OFFLOAD = "aeron.offload";
+    /**
+     * The largest size of a datagram, a multiple of 32B from 256B to 65504B. The default is
+     * {@code 1408B}, which fits any Ethernet, or {@code 32KiB} with {@code aeron-ipc}. On a network
+     * with jumbo frames, {@code 8KiB} saves processor time. This does not limit a batch of entries
+     * or commands, which can have up to 64 KiB and is split into datagrams.
+     */
     private static final String MTU = "aeron.mtu";
     private static final List<String> KEYS = List.of(DIRECTORY, THREADING, IDLE, OFFLOAD, MTU);
 

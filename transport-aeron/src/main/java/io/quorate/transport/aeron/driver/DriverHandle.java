@@ -34,6 +34,9 @@ import org.agrona.concurrent.YieldingIdleStrategy;
 /**
  * An embedded or external media driver, as the transports use it. It starts and owns the parts of
  * an embedded driver, and any number of transports may share it.
+ *
+ * <p>An external driver lacks those parts. It does not adapt the data in flight to the link. If
+ * large datagrams fail to arrive, it logs no warning, and the connection stays blocked.
  */
 public final class DriverHandle implements AutoCloseable {
     static final long ALIVE_MS = 10_000;

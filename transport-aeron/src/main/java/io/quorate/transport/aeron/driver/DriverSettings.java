@@ -74,7 +74,7 @@ public final class DriverSettings {
             return context;
         } catch (final ReflectiveOperationException failure) {
             throw new TransportException("cannot configure the Aeron media driver: " + failure
-                    + "; use a version of Aeron listed in docs/operations/HOSTS.md", failure);
+                    + "; use a version of Aeron listed in docs/operate/plan.md#platforms", failure);
         }
     }
 

@@ -13,6 +13,9 @@ import org.agrona.concurrent.status.CountersReader;
  * Recovers incoming streams whose file could not be mapped, as at the open file limit. Aeron tries
  * only once, yet keeps the sender connected, so nobody would ever read such a stream. Once its
  * image is rejected and what it holds is skipped, the driver frees it and accepts the stream anew.
+ *
+ * <p>Each failed attempt holds shared memory for some seconds, so a member needs more of it while
+ * it is at the open file limit.
  */
 final class UnmappedImages {
     // Aeron names the stream only in the text of the error.

@@ -15,6 +15,10 @@ import java.util.concurrent.TimeUnit;
  * limit. Then only long datagrams cause a measurement, once a second, so small commits cost no
  * system call.
  *
+ * <p>A member that often pauses receives its datagrams in bursts, so it notices the link's queue
+ * later and asks for more data at once. Heartbeats can then wait in that queue several times as
+ * long as one pause.
+ *
  * <p>For a driver whose conductor and receiver share a thread.
  */
 final class AdaptiveReceiverWindow implements CongestionControl {

@@ -104,7 +104,7 @@ public final class OutgoingStreams {
                             MethodType.methodType(int.class, long.class));
         } catch (final ReflectiveOperationException otherAeron) {
             AeronErrors.warn("this version of Aeron sends one datagram at a time, which makes long"
-                    + " commands slow; use a version listed in docs/operations/HOSTS.md");
+                    + " commands slow; use a version listed in docs/operate/plan.md#platforms");
             return null;
         }
     }

@@ -15,6 +15,9 @@ import java.nio.channels.DatagramChannel;
  *
  * <p>The JDK has no name for these socket options, so they are set through its package
  * {@code sun.nio.ch}. If the JVM keeps that package closed, a warning names the flag once.
+ *
+ * <p>If the kernel, the device or the route refuses joined datagrams, single ones are sent, and
+ * offload is tried again after 10 seconds.
  */
 final class UdpOffload {
     private static final int SOL_UDP = 17;
