@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
+import io.quorate.DurableFiles;
 import io.quorate.port.Durability;
 import io.quorate.port.LogStorage;
 import io.quorate.port.Storage;
@@ -182,13 +183,16 @@ class ChronicleDamageTest {
         copy(root.resolve("node"), image);
     }
 
-    /** All but the segment that is being made ready just now. */
-    private static void copy(final Path from, final Path to) throws IOException {
-        try (Stream<Path> files = Files.walk(from)) {
+    /** All but the segment that is being made ready just now, and the scratch files of that. */
+    private void copy(final Path from, final Path to) throws IOException {
+        if (from.equals(QueueDirectory.of(root.resolve("node/log"), 2).path())
+                || DurableFiles.isScratch(from)) {
+            return;
+        }
+        Files.copy(from, to);
+        try (Stream<Path> files = Files.isDirectory(from) ? Files.list(from) : Stream.empty()) {
             for (final Path file : files.toList()) {
-                if (!file.startsWith(QueueDirectory.of(from.resolve("log"), 2).path())) {
-                    Files.copy(file, to.resolve(from.relativize(file).toString()));
-                }
+                copy(file, to.resolve(file.getFileName()));
             }
         }
     }
