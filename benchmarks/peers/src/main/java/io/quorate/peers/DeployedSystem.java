@@ -2,7 +2,9 @@ package io.quorate.peers;
 
 import io.quorate.peers.aeron.AeronSettings;
 import io.quorate.peers.etcd.EtcdPeer;
+import io.quorate.peers.jraft.JRaftTimeouts;
 import io.quorate.peers.quorate.QuorateMultiProcessPeer;
+import io.quorate.peers.ratis.RatisSettings;
 import io.quorate.peers.zookeeper.ZooKeeperSettings;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +24,11 @@ public enum DeployedSystem implements DeployedComparison.Contender {
     /** The etcd on the PATH. */
     ETCD("etcd", "linearizable"),
     /** Apache ZooKeeper. */
-    ZOOKEEPER("zookeeper", "local to a server, so they may be stale");
+    ZOOKEEPER("zookeeper", "local to a server, so they may be stale"),
+    /** Apache Ratis, which is a library and no key-value store. */
+    RATIS("ratis", ""),
+    /** SOFAJRaft, which is a library too. */
+    SOFAJRAFT("sofajraft", "");
 
     /** Begins the names of the system properties by which a fork learns a user's timeouts. */
     private static final String PROPERTY = "quorate.peers.timeout.";
@@ -54,6 +60,8 @@ public enum DeployedSystem implements DeployedComparison.Contender {
             case AERON_CLUSTER -> PeerKind.AERON_CLUSTER_DEPLOYED;
             case ETCD -> PeerKind.ETCD;
             case ZOOKEEPER -> PeerKind.ZOOKEEPER_DEPLOYED;
+            case RATIS -> PeerKind.RATIS_DEPLOYED;
+            case SOFAJRAFT -> PeerKind.SOFAJRAFT_DEPLOYED;
         };
     }
 
@@ -69,6 +77,8 @@ public enum DeployedSystem implements DeployedComparison.Contender {
             case AERON_CLUSTER -> AeronSettings.advisedTimeouts(heartbeatMs, timeoutMs);
             case ETCD -> EtcdPeer.advisedTimeouts(heartbeatMs, timeoutMs);
             case ZOOKEEPER -> ZooKeeperSettings.advisedTimeouts(heartbeatMs, timeoutMs);
+            case RATIS -> RatisSettings.advisedTimeouts(timeoutMs);
+            case SOFAJRAFT -> JRaftTimeouts.advised(heartbeatMs, timeoutMs);
         };
     }
 

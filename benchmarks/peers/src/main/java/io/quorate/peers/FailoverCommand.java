@@ -29,18 +29,18 @@ import picocli.CommandLine.Option;
 
 /** {@code quorate peers failover}: one table of how long each system needs after each fault. */
 @Command(name = FailoverTable.RUN, synopsisHeading = "%nUsage: ",
-        header = "Measures how long Quorate, Aeron Cluster, etcd and ZooKeeper take to fail over.",
+        header = "Measures how long Quorate and five other systems take to fail over.",
         description = """
 
         Each system runs as three processes, and its client sends a write every 2 ms. Failover time
         runs from the fault until a new leader answers a write that was sent after the fault.
         Shorter timeouts always improve that time, so the table also counts the needless elections
         that each system holds under full load, without a fault. The full table takes about
-        70 minutes.
+        two hours.
         """,
         footer = """
 
-        Systems: quorate, aeron-cluster, etcd, zookeeper
+        Systems: quorate, aeron-cluster, etcd, zookeeper, ratis, sofajraft
 
         Faults (all are applied to the leader):
           kill9         its process is killed

@@ -43,14 +43,17 @@ import org.openjdk.jmh.runner.format.OutputFormat;
  */
 record PeerForkStarter(Map<String, String> settings, List<String> ownFlags,
         UserSuppliedPeers external) implements ForkStarter {
-    private static final String VERSIONS = "/io/quorate/peers/versions.properties";
+    static final String VERSIONS = "/io/quorate/peers/versions.properties";
+    /**
+     * With fewer threads in the common pool, up to JDK 24 each asynchronous task gets a new thread:
+     * on two cores, two for each command of Ratis.
+     */
+    static final String COMMON_POOL = "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2";
+
     private static final String RELEASE = "release";
     private static final List<String> FLAGS = Stream.concat(JmhLauncher.flags().stream(),
             Stream.of(
-                    "-Xms3g", "-Xmx3g", "-XX:+UseParallelGC", "-XX:-UsePerfData",
-                    // With fewer, up to JDK 24 each asynchronous task gets a new thread: on two
-                    // cores, two for each command of Ratis.
-                    "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2",
+                    "-Xms3g", "-Xmx3g", "-XX:+UseParallelGC", "-XX:-UsePerfData", COMMON_POOL,
                     // Some systems leave threads behind, for which JMH would wait 30 s.
                     "-Djmh.shutdownTimeout=1", "-Djmh.shutdownTimeout.step=1")).toList();
 

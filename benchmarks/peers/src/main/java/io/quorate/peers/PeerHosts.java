@@ -44,8 +44,7 @@ final class PeerHosts {
             SshHostLauncher.notesOn(SshHosts.givenFacts())
                     .forEach(note -> command.commandLine().getOut().println("note: " + note));
         }
-        final boolean usesUdp = !List.of(PeerKind.ETCD, PeerKind.ZOOKEEPER_DEPLOYED)
-                .containsAll(kinds);
+        final boolean usesUdp = !kinds.stream().allMatch(PeerKind::isDeployedOverTcp);
         return SshHostLauncher.runIfNeeded(hosts, usesUdp ? Traffic.UDP_WITH_CLIENT : Traffic.TCP,
                 Main.class, command.root().commandLine().getParseResult().originalArgs(),
                 command.commandLine().getOut());

@@ -4,6 +4,7 @@ import io.quorate.peers.aeron.AeronClusterPeer;
 import io.quorate.peers.aeron.AeronMultiProcessPeer;
 import io.quorate.peers.etcd.EtcdPeer;
 import io.quorate.peers.jraft.JRaftMultiGroupPeer;
+import io.quorate.peers.jraft.JRaftMultiProcessPeer;
 import io.quorate.peers.jraft.SofaJRaftPeer;
 import io.quorate.peers.microraft.MicroRaftPeer;
 import io.quorate.peers.quorate.QuorateInProcess;
@@ -11,7 +12,9 @@ import io.quorate.peers.quorate.QuorateMultiGroupPeer;
 import io.quorate.peers.quorate.QuorateMultiProcessPeer;
 import io.quorate.peers.quorate.QuorateOverNetwork;
 import io.quorate.peers.quorate.QuorateVariant;
+import io.quorate.peers.ratis.RatisMultiProcessPeer;
 import io.quorate.peers.ratis.RatisPeer;
+import io.quorate.peers.ratis.RatisSettings;
 import io.quorate.peers.zookeeper.ZooKeeperMultiProcessPeer;
 import io.quorate.peers.zookeeper.ZooKeeperPeer;
 import io.quorate.port.Durability;
@@ -46,7 +49,7 @@ public final class PeerKind implements Comparable<PeerKind> {
     /** Apache Ratis and its client. */
     public static final PeerKind RATIS =
             new PeerKind(4, "ratis", Way.NETWORK, PeerKind::noHindrance,
-                    new ElectionTiming(25, 100), RatisPeer::new);
+                    new ElectionTiming(25, 50), RatisSettings.LAYOUTS, RatisPeer::new);
     /** Quorate, submitted to at the leader. */
     public static final PeerKind QUORATE_IN_PROCESS =
             new PeerKind(5, "quorate-in-process", Way.IN_PROCESS, PeerKind::noHindrance,
@@ -74,6 +77,16 @@ public final class PeerKind implements Comparable<PeerKind> {
             new PeerKind(12, "zookeeper-deployed", Way.DEPLOYED,
                     onDisk("it always keeps a log on a disk"), new ElectionTiming(20, 200),
                     List.of(PeerSeries.ONLY_LAYOUT), ZooKeeperMultiProcessPeer::new);
+    /** Apache Ratis, a process for each server, and its client. */
+    public static final PeerKind RATIS_DEPLOYED =
+            new PeerKind(13, "ratis-deployed", Way.DEPLOYED,
+                    onDisk("its nodes keep a log on a disk"), new ElectionTiming(50, 100),
+                    RatisSettings.LAYOUTS, RatisMultiProcessPeer::new);
+    /** SOFAJRaft, a process for each member, and a client over its RPC. */
+    public static final PeerKind SOFAJRAFT_DEPLOYED =
+            new PeerKind(14, "sofajraft-deployed", Way.DEPLOYED,
+                    onDisk("it always keeps a log on a disk"), new ElectionTiming(10, 100),
+                    JRaftMultiProcessPeer::new);
 
     /** Deployed Quorate and its variants, which are measured only if they are named. */
     static final List<PeerKind> QUORATE_VARIANTS =
@@ -92,7 +105,7 @@ public final class PeerKind implements Comparable<PeerKind> {
 
     private static final List<PeerKind> ALL = List.of(QUORATE, AERON_CLUSTER, ZOOKEEPER, ETCD,
             RATIS, QUORATE_IN_PROCESS, SOFAJRAFT, MICRORAFT, QUORATE_DEPLOYED,
-            AERON_CLUSTER_DEPLOYED, ZOOKEEPER_DEPLOYED);
+            AERON_CLUSTER_DEPLOYED, ZOOKEEPER_DEPLOYED, RATIS_DEPLOYED, SOFAJRAFT_DEPLOYED);
 
     /** How commands reach the leader; only what has the same way is alike. */
     public enum Way {
@@ -247,6 +260,11 @@ public final class PeerKind implements Comparable<PeerKind> {
     boolean runsOnOtherMachines() {
         return way == Way.DEPLOYED && builtIn(label).isPresent() && variant().wrapper().isEmpty()
                 && variant() != QuorateVariant.RELEASED;
+    }
+
+    /** Returns whether the system has a process for each node, and uses only TCP. */
+    boolean isDeployedOverTcp() {
+        return List.of(ETCD, ZOOKEEPER_DEPLOYED, RATIS_DEPLOYED, SOFAJRAFT_DEPLOYED).contains(this);
     }
 
     /** Returns whether the system runs several Raft groups. */

@@ -10,6 +10,7 @@ import io.quorate.peers.etcd.EtcdPeer;
 import io.quorate.peers.locks.LocksCommand;
 import io.quorate.port.Durability;
 import io.quorate.results.Links;
+import io.quorate.results.peers.ComparedSystems;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
@@ -58,7 +59,7 @@ import picocli.CommandLine.Option;
                           measured with common timeouts, and with each peer's lowest usable ones
 
             Examples:
-              quorate peers                                       all systems, about 90 minutes
+              quorate peers                                       all systems, about two hours
               quorate peers --only quorate,aeron-cluster          two of them
               quorate peers --only quorate-deployed,aeron-cluster-deployed
                                                                   with a process for each node
@@ -86,8 +87,9 @@ public final class PeersCommand extends Verb {
     @Option(names = "--only", paramLabel = "NAME", split = ",",
             description = "Measures only these peers, separated by commas: quorate,"
             + " aeron-cluster, zookeeper, etcd, ratis, quorate-in-process, sofajraft,"
-            + " microraft, quorate-deployed, aeron-cluster-deployed, zookeeper-deployed."
-            + " The last three and etcd run as separate processes, which --hosts requires."
+            + " microraft, quorate-deployed, aeron-cluster-deployed, zookeeper-deployed,"
+            + " ratis-deployed, sofajraft-deployed."
+            + " The last five and etcd run as separate processes, which --hosts requires."
             + " Variants of Quorate run only if named:"
             + " quorate-deployed-no-offload, quorate-deployed-8-processors,"
             + " quorate-deployed-keys, quorate-deployed-driver-thread,"
@@ -233,7 +235,8 @@ public final class PeersCommand extends Verb {
         }
         try {
             final Stream<PeerKind> ours = only.isEmpty() ? Stream.of(PeerKind.values())
-                    .filter(kind -> !kind.equals(PeerKind.ZOOKEEPER_DEPLOYED) || links == null
+                    .filter(kind -> !kind.isDeployedOverTcp() || kind.equals(PeerKind.ETCD)
+                            || links == null
                             || !links.startsWith(Links.HOSTS.label() + "-"))
                     : only.stream().map(PeerKind::of);
             return Stream.concat(ours, external.stream()).sorted().toList();
@@ -267,9 +270,12 @@ public final class PeersCommand extends Verb {
             throw new BadInputException("--links " + links + " disturbs only UDP, and etcd uses"
                     + " TCP; name the other peers with --only");
         }
-        if (wanted.hasHosts() && wanted != Links.HOSTS
-                && kinds.contains(PeerKind.ZOOKEEPER_DEPLOYED) && !only.isEmpty()) {
-            throw new BadInputException("--links " + links + " disturbs only UDP, and ZooKeeper"
+        final Optional<PeerKind> overTcp = kinds.stream()
+                .filter(kind -> kind.isDeployedOverTcp() && !kind.equals(PeerKind.ETCD))
+                .findFirst();
+        if (wanted.hasHosts() && wanted != Links.HOSTS && overTcp.isPresent() && !only.isEmpty()) {
+            throw new BadInputException("--links " + links + " disturbs only UDP, and "
+                    + ComparedSystems.title(overTcp.get().label())
                     + " uses TCP; leave it out of --only");
         }
         if (!wanted.hasHosts() || kinds.stream().noneMatch(PeersCommand::isDeployed)) {

@@ -46,6 +46,18 @@ class DeployedComparisonTest extends PeersCommandLine {
     }
 
     @Test
+    void theLibrariesSuspectTheirLeaderAfterTheSameTimeout() {
+        assertEquals(0, run("peers failover --links loopback --timeouts --only ratis,sofajraft"
+                + " --set sofajraft:maxElectionDelayMs=200"), err.toString());
+
+        assertTrue(out.toString().lines().toList().containsAll(List.of(
+                "ratis:raft.server.rpc.timeout.min=500ms",
+                "ratis:raft.server.rpc.timeout.max=1000ms", "sofajraft:electionTimeoutMs=500",
+                "sofajraft:electionHeartbeatFactor=10", "sofajraft:maxElectionDelayMs=200")),
+                out.toString());
+    }
+
+    @Test
     void validSettingsArePrintedWithANoteOnTheOptionsOfAMeasurement() {
         assertEquals(0, run("peers failover --links loopback --only quorate --timeouts --trials 5"
                 + " --set quorate:heartbeat=1s --set quorate:election-timeout=3s..4s"),
@@ -59,7 +71,9 @@ class DeployedComparisonTest extends PeersCommandLine {
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {
         "peers --forks 2 failover                 | --forks has no effect before \"failover\"",
-        "peers failover --only ratis              | --only: \"failover\" cannot measure 'ratis'",
+        "peers failover --only microraft | --only: \"failover\" cannot measure 'microraft'",
+        "peers --links hosts-lossy --only ratis-deployed | --links hosts-lossy disturbs only UDP,"
+                + " and Apache Ratis uses TCP",
         "peers failover --faults ,                | --faults has no value between its commas",
         "peers --only ,                           | --only has no value between its commas",
         "peers failover --faults fire             | --faults: there is no fault 'fire'",

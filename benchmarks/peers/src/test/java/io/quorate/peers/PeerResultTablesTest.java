@@ -160,7 +160,7 @@ class PeerResultTablesTest {
     @Test
     void onlyPeersThatAreProcessesAreOnTestHostsAndEachHasAQuorateOnItsLinks() {
         assertEquals(List.of("etcd", "quorate-deployed", "aeron-cluster-deployed",
-                "zookeeper-deployed"),
+                "zookeeper-deployed", "ratis-deployed", "sofajraft-deployed"),
                 Stream.of(PeerKind.values()).filter(kind -> plan().links(kind) == Links.HOSTS)
                         .map(PeerKind::label).toList());
         for (final PeerKind kind : PeerKind.values()) {

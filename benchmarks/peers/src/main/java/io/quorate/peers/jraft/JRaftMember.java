@@ -2,6 +2,7 @@ package io.quorate.peers.jraft;
 
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Iterator;
+import com.alipay.sofa.jraft.JRaftUtils;
 import com.alipay.sofa.jraft.Node;
 import com.alipay.sofa.jraft.RaftGroupService;
 import com.alipay.sofa.jraft.ReplicatorGroup;
@@ -15,6 +16,8 @@ import com.alipay.sofa.jraft.option.ApplyTaskMode;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.rpc.RpcServer;
+import io.quorate.peers.DeployedSystem;
+import io.quorate.peers.LibraryNodeProcess;
 import io.quorate.peers.PeerConfig;
 import io.quorate.peers.PeerNode;
 import java.io.IOException;
@@ -22,10 +25,15 @@ import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** One SOFAJRaft member, across its restarts. */
 final class JRaftMember implements PeerNode {
+    /** The name of the group, where there is only one. */
+    static final String GROUP = "quorate";
+
     private final PeerConfig config;
     private final PeerId self;
     private final Configuration members;
@@ -37,8 +45,8 @@ final class JRaftMember implements PeerNode {
     private Node node;
 
     /** The member of that number, of the only group. */
-    JRaftMember(final PeerConfig config, final int number, final Configuration members) {
-        this(config, "quorate", number, members, null);
+    JRaftMember(final PeerConfig config, final int number, final List<String> endpoints) {
+        this(config, GROUP, number, members(endpoints), null);
     }
 
     /** The same of one of several groups, which share the RPC server of their node. */
@@ -53,6 +61,17 @@ final class JRaftMember implements PeerNode {
                 : config.directory().resolve(group)).toString();
     }
 
+    /** Returns the members at these addresses, each of which is {@code HOST:PORT}. */
+    static Configuration members(final List<String> endpoints) {
+        return JRaftUtils.getConfiguration(String.join(",", endpoints));
+    }
+
+    /** Runs a member as a {@link LibraryNodeProcess}. */
+    public static void main(final String[] arguments) {
+        LibraryNodeProcess.run(arguments,
+                (config, number, endpoints, layout) -> new JRaftMember(config, number, endpoints));
+    }
+
     @Override
     public void start() {
         machine = new Machine();
@@ -63,42 +82,50 @@ final class JRaftMember implements PeerNode {
         }
         service = shared == null ? new RaftGroupService(group, self, options())
                 : new RaftGroupService(group, self, options(), shared, true);
+        if (shared == null) {
+            service.getRpcServer().registerProcessor(
+                    new CommandProcessor(service::getRaftNode));
+        }
         node = service.start(shared == null);
     }
 
     private NodeOptions options() {
+        final Map<String, String> timeouts = DeployedSystem.SOFAJRAFT.timeouts(config);
         final NodeOptions options = new NodeOptions();
         options.setFsm(machine);
         options.setInitialConf(members);
         options.setLogUri(directory + "/log");
         options.setRaftMetaUri(directory + "/meta");
         options.setSnapshotIntervalSecs(0);
-        options.setElectionTimeoutMs(config.electionTimeoutMs());
-        options.setDisableCli(true);
+        options.setElectionTimeoutMs(Integer.parseInt(timeouts.get(JRaftTimeouts.ELECTION)));
+        options.setRpcConnectTimeoutMs(Integer.parseInt(timeouts.get(JRaftTimeouts.CONNECT)));
         options.setSharedElectionTimer(true);
         options.setSharedVoteTimer(true);
         options.setSharedStepDownTimer(true);
         options.setSharedSnapshotTimer(true);
         options.setSharedTimerPool(true);
         // Not blocking, it fails commands when its queue is full, as it is with 16,384 outstanding.
-        options.setApplyTaskMode(
-                shared == null ? ApplyTaskMode.NonBlocking : ApplyTaskMode.Blocking);
-        options.setRaftOptions(raftOptions());
+        final RaftOptions raft = raftOptions(timeouts);
+        options.setApplyTaskMode(shared == null && config.window() < raft.getDisruptorBufferSize()
+                ? ApplyTaskMode.NonBlocking : ApplyTaskMode.Blocking);
+        options.setRaftOptions(raft);
         return options;
     }
 
     @Override
     public String describeSettings() {
-        return node.getOptions() + "\n\n" + node.getRaftOptions();
+        final NodeOptions options = options();
+        return LibraryNodeProcess.describeVersion("jraft") + options + "\n\n"
+                + options.getRaftOptions();
     }
 
-    private RaftOptions raftOptions() {
+    private RaftOptions raftOptions(final Map<String, String> timeouts) {
         final RaftOptions options = new RaftOptions();
         options.setSync(config.isSynced());
         options.setSyncMeta(config.isSynced());
         options.setOpenStatistics(false);
-        options.setElectionHeartbeatFactor(config.electionTimeoutMs() / config.heartbeatMs());
-        options.setMaxElectionDelayMs(config.electionTimeoutMs());
+        options.setElectionHeartbeatFactor(Integer.parseInt(timeouts.get(JRaftTimeouts.FACTOR)));
+        options.setMaxElectionDelayMs(Integer.parseInt(timeouts.get(JRaftTimeouts.DELAY)));
         return options;
     }
 
@@ -110,6 +137,11 @@ final class JRaftMember implements PeerNode {
     @Override
     public boolean isLeader() {
         return node != null && node.isLeader(false);
+    }
+
+    @Override
+    public long term() {
+        return machine.term;
     }
 
     /** Submits a command; its closure receives the outcome. */
@@ -160,6 +192,12 @@ final class JRaftMember implements PeerNode {
     /** Counts commands; an answer is given as soon as its command is applied. */
     private static final class Machine extends StateMachineAdapter {
         private final AtomicLong applied = new AtomicLong();
+        private volatile long term;                      // the last in which this member has led
+
+        @Override
+        public void onLeaderStart(final long newTerm) {
+            term = newTerm;
+        }
 
         @Override
         public void onApply(final Iterator commands) {

@@ -2,14 +2,12 @@ package io.quorate.peers.jraft;
 
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Status;
-import com.alipay.sofa.jraft.conf.Configuration;
-import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.entity.Task;
-import io.quorate.node.FreePorts;
 import io.quorate.peers.AnsweredCommandQueue;
 import io.quorate.peers.LocallyStartedPeer;
 import io.quorate.peers.PeerConfig;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;
 
@@ -22,10 +20,9 @@ public final class SofaJRaftPeer extends LocallyStartedPeer<JRaftMember> {
 
     /** Starts the members, and waits for a leader. */
     public SofaJRaftPeer(final PeerConfig config) {
-        final Configuration all = new Configuration();
-        FreePorts.find(NODES).forEach(port -> all.addPeer(new PeerId("127.0.0.1", port)));
+        final List<String> endpoints = endpoints(config, 1);
         for (int node = 0; node < NODES; node++) {
-            start(new JRaftMember(config, node, all));
+            start(new JRaftMember(config, node, endpoints));
         }
         awaitLeader("SOFAJRaft");
     }

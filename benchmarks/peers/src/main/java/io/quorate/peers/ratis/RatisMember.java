@@ -1,123 +1,58 @@
 package io.quorate.peers.ratis;
 
 import io.quorate.peers.ConditionWaiter;
-import io.quorate.peers.PeerConfig;
+import io.quorate.peers.LibraryNodeProcess;
 import io.quorate.peers.PeerNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.List;
-import java.util.Map;
+import java.nio.file.Files;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.stream.Collectors;
-import org.apache.ratis.conf.RaftProperties;
-import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.protocol.Message;
-import org.apache.ratis.protocol.RaftGroup;
-import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
-import org.apache.ratis.util.SizeInBytes;
-import org.apache.ratis.util.TimeDuration;
 
 /** One Ratis server, across its restarts. */
 final class RatisMember implements PeerNode {
-    private static final SizeInBytes SEGMENT = SizeInBytes.valueOf("64MB");
-    private static final int QUEUE = 40_960;
-    private static final int SYNCS = 4_096;
-
-    private final Map<String, String> settings = new ConcurrentSkipListMap<>();
-    private final PeerConfig config;
-    private final RaftGroup group;
-    private final RaftPeer self;
+    private final RatisSettings settings;
     private final int node;
     private Machine machine;
     private RaftServer server;
+    private DivisionInfo info;
     private Thread end;
 
-    RatisMember(final PeerConfig config, final RaftGroup group, final RaftPeer self,
-            final int node) {
-        this.config = config;
-        this.group = group;
-        this.self = self;
+    RatisMember(final RatisSettings settings, final int node) {
+        this.settings = settings;
         this.node = node;
+    }
+
+    /** Runs a server as a {@link LibraryNodeProcess}. */
+    public static void main(final String[] arguments) {
+        LibraryNodeProcess.run(arguments, (config, node, endpoints, layout) ->
+                new RatisMember(new RatisSettings(config, endpoints, layout), node));
     }
 
     @Override
     public void start() {
         awaitEnd();
-        final boolean isFirst = machine == null;
+        final boolean hasData = Files.exists(settings.config().directory(node));
         machine = new Machine();
         try {
             server = RaftServer.newBuilder()
-                    .setServerId(self.getId())
-                    .setGroup(group)
+                    .setServerId(settings.peer(node).getId())
+                    .setGroup(settings.group())
                     .setStateMachine(machine)
-                    .setProperties(properties())
-                    .setOption(isFirst ? StartupOption.FORMAT : StartupOption.RECOVER)
+                    .setProperties(settings.properties(node))
+                    .setOption(hasData ? StartupOption.RECOVER : StartupOption.FORMAT)
                     .build();
             server.start();
+            info = server.getDivision(RatisSettings.GROUP).getInfo();
         } catch (final IOException e) {
-            throw new UncheckedIOException("a Ratis server did not start", e);
+            throw new UncheckedIOException("a Ratis server did not start: " + e, e);
         }
-    }
-
-    private RaftProperties properties() {
-        final RaftProperties properties = new RaftProperties() {
-            @Override
-            public void set(final String name, final String value) {
-                settings.put(name, value);               // Ratis does not list them
-                super.set(name, value);
-            }
-        };
-        RaftServerConfigKeys.setStorageDir(properties,
-                List.of(config.directory(node).toFile()));
-        GrpcConfigKeys.Server.setPort(properties,
-                Integer.parseInt(self.getAddress().replaceFirst(".*:", "")));
-        GrpcConfigKeys.setFlowControlWindow(properties, SizeInBytes.valueOf("16MB"));
-        timeouts(properties);
-        log(properties);
-        return properties;
-    }
-
-    @Override
-    public String describeSettings() {
-        return "# other keys have their defaults\n" + settings.entrySet().stream()
-                .map(Object::toString).collect(Collectors.joining("\n"));
-    }
-
-    /** Sets the election timeouts. Ratis takes half of the shortest one as its heartbeat. */
-    private void timeouts(final RaftProperties properties) {
-        final int minMs = config.keepsLog() ? 2 * config.heartbeatMs()
-                : config.electionTimeoutMs() / 2;
-        RaftServerConfigKeys.Rpc.setTimeoutMin(properties, ms(minMs));
-        RaftServerConfigKeys.Rpc.setTimeoutMax(properties, ms(config.electionTimeoutMs()));
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(properties, ms(100));
-        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(properties, ms(500));
-    }
-
-    private static TimeDuration ms(final int milliseconds) {
-        return TimeDuration.valueOf(milliseconds, TimeUnit.MILLISECONDS);
-    }
-
-    private void log(final RaftProperties properties) {
-        switch (config.durability()) {
-            case MEMORY -> RaftServerConfigKeys.Log.setUseMemory(properties, true);
-            case PAGE_CACHE -> RaftServerConfigKeys.Log.setUnsafeFlushEnabled(properties, true);
-            case FSYNC -> RaftServerConfigKeys.Log.setForceSyncNum(properties, SYNCS);
-        }
-        RaftServerConfigKeys.Log.setLogMetadataEnabled(properties, false);
-        RaftServerConfigKeys.Log.setSegmentSizeMax(properties, SEGMENT);
-        RaftServerConfigKeys.Log.setPreallocatedSize(properties, SEGMENT);
-        RaftServerConfigKeys.Log.setQueueElementLimit(properties, QUEUE);
-        RaftServerConfigKeys.Write.setElementLimit(properties, QUEUE);
-        RaftServerConfigKeys.Log.Appender.setWaitTimeMin(properties, ms(0));
     }
 
     @Override
@@ -127,15 +62,12 @@ final class RatisMember implements PeerNode {
 
     @Override
     public boolean isLeader() {
-        try {
-            if (server == null) {
-                return false;
-            }
-            final DivisionInfo info = server.getDivision(group.getGroupId()).getInfo();
-            return info.isLeader() && info.isLeaderReady();
-        } catch (final IOException e) {
-            return false;               // it does not know its group yet
-        }
+        return server != null && info.isLeader() && info.isLeaderReady();
+    }
+
+    @Override
+    public long term() {
+        return info.getCurrentTerm();
     }
 
     @Override

@@ -59,6 +59,8 @@ public record ComparedSystems(RecordedRun run, List<Map<String, String>> failed,
             case "aeron-cluster-deployed" -> "Aeron Cluster";
             case "zookeeper-deployed" -> "ZooKeeper";
             case FLOOR -> "Redis";
+            case "ratis-deployed" -> "Apache Ratis";
+            case "sofajraft-deployed" -> "SOFAJRaft";
             default -> peer;
         };
     }
