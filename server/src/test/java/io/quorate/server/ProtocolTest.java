@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * 3 redirects, and member 4 has stopped. {@code ForeignPeersTest} has the rules that take seconds.
  */
 @Timeout(240)
+@SuppressWarnings("ByteBufferBackingArray")      // each buffer here is a whole array
 class ProtocolTest {
     private static final long CLUSTER = 6;
     private static final int MAX_COMMAND = 64 << 10;

@@ -19,6 +19,7 @@ import java.util.zip.CRC32C;
 /**
  * A connection that follows docs/reference/protocol.md byte by byte, and uses no code of Quorate.
  */
+@SuppressWarnings("ByteBufferBackingArray")      // each buffer here is a whole array
 final class RawClient implements AutoCloseable {
     static final int OPEN = 1;
     static final int COMMAND = 2;

@@ -52,8 +52,9 @@ class StandInTest implements Loan.Member {
     }
 
     @Test
+    @SuppressWarnings("ThreadPriorityCheck")     // the other two threads need a core
     void threeThreadsNeverHoldTheMemberAtOnceAndSeeEachOthersWrites() throws InterruptedException {
-        final AtomicLong calls = new AtomicLong();
+        long calls = 0;
         final Thread asking = new Thread(() -> {
             for (int round = 0; !Thread.interrupted(); round++) {
                 loan.duringCall(() -> runWhileLent(0));
@@ -67,9 +68,9 @@ class StandInTest implements Loan.Member {
         loan.onCycle();                                  // one endless turn, so it is always late
         asking.start();
 
-        while (calls.get() < 300_000 || takenTimes.get() < 30_000) {
+        while (calls < 300_000 || takenTimes.get() < 30_000) {
             count();
-            calls.incrementAndGet();
+            calls++;
             loan.begin(Loan.Call.COMMAND);
             for (int spins = random.nextInt(40); spins > 0; spins--) {
                 Thread.onSpinWait();
@@ -80,7 +81,7 @@ class StandInTest implements Loan.Member {
         asking.join();
 
         for (final long counted : plain) {
-            assertEquals(calls.get() + takenTimes.get(), counted);
+            assertEquals(calls + takenTimes.get(), counted);
         }
     }
 
