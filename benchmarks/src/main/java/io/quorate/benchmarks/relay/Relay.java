@@ -61,12 +61,6 @@ public final class Relay implements AutoCloseable {
     private volatile boolean isClosed;
     private volatile Exception failure;
 
-    /** Starts a relay between these ports of 127.0.0.1 that adds no network. */
-    public Relay(final List<Integer> ports, final NodeConfig.Wire wire) throws IOException {
-        this(ports.stream().map(port -> new InetSocketAddress(HOME, port)).toList(), wire,
-                Network.NONE, 0);
-    }
-
     /**
      * Starts a relay between members on loopback or on test hosts, for UDP and for the TCP
      * connections that their settings call for.

@@ -38,8 +38,9 @@ class RelayNetworkTest {
     private final InetSocketAddress toSecond = new InetSocketAddress("127.8.1.2", ports.get(1));
 
     private Relay relay(final String link, final String tcpLinks) throws IOException {
-        return new Relay(
-                ports.stream().map(port -> new InetSocketAddress("127.0.0.1", port)).toList(),
+        return new Relay(ports.stream()
+                .map(port -> new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
+                .toList(),
                 new NodeConfig.Wire("aeron-udp", Map.of(), 1, 1, tcpLinks, false),
                 NetworkFiles.find("n:a+b:0/0/0:0/0/0:a~b~" + link), 7);
     }

@@ -9,6 +9,7 @@ import io.quorate.liveness.TcpLiveness;
 import io.quorate.node.FreePorts;
 import io.quorate.node.NodeConfig;
 import io.quorate.port.TransportFactory.Peer;
+import io.quorate.results.network.Network;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -41,7 +42,10 @@ class RelayTest {
 
     @BeforeEach
     void open() throws IOException {
-        relay = new Relay(ports, new NodeConfig.Wire("aeron-udp", Map.of(), 1, 1, "tcp", false));
+        relay = new Relay(ports.stream()
+                .map(port -> new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
+                .toList(), new NodeConfig.Wire("aeron-udp", Map.of(), 1, 1, "tcp", false),
+                Network.NONE, 0);
     }
 
     @AfterEach
