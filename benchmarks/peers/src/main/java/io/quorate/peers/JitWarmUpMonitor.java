@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
  */
 final class JitWarmUpMonitor {
     private static final long SECOND_NS = TimeUnit.SECONDS.toNanos(1);
-    private static final long MAX_NS = 60 * SECOND_NS;
+    private static final long MAX_NS = 120 * SECOND_NS;
     private static final long REST_MS = 50;
     private static final int REST_SECONDS = 3;
 
@@ -23,7 +23,7 @@ final class JitWarmUpMonitor {
     private long secondMs;                   // what had been compiled by then
     private int rested;                      // such seconds in a row
 
-    /** Begins now, and lasts a minute at most. */
+    /** Begins now, and lasts two minutes at most. */
     JitWarmUpMonitor(final Peer peer) {
         this(System::nanoTime,
                 () -> TimeUnit.NANOSECONDS.toMillis(ResourceUsage.compilerNsOf(peer)));

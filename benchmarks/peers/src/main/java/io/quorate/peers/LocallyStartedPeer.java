@@ -45,7 +45,7 @@ public abstract class LocallyStartedPeer<N extends PeerNode> implements Peer {
     }
 
     /** Asks all nodes, and returns the one that leads in the newest term; -1 if none does. */
-    final int newestLeader() {
+    protected final int newestLeader() {
         int newest = -1;
         for (int node = 0; node < nodes.size(); node++) {
             if (nodes.get(node).isLeader()

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -59,7 +60,9 @@ record PeerComparisonPlan(List<PeerKind> kinds, Durability durability, Links lin
 
     private List<BenchmarkCase> loads(final Class<?> benchmark, final int payload,
             final String key, final int value) {
-        return able().stream().flatMap(kind -> kind.layouts().stream().map(layout -> PeerRun
+        final Function<PeerKind, List<String>> layouts =
+                kind -> key.equals("window") ? kind.layouts(value) : kind.layouts();
+        return able().stream().flatMap(kind -> layouts.apply(kind).stream().map(layout -> PeerRun
                 .caseOf(new JmhStage(kind + (kind.hasLayouts() ? " (" + layout + ")" : "") + ", "
                         + payload + " B, " + key + " " + value, benchmark.getName(),
                         params(kind, Map.of("layout", layout, "payload", payload, key, value)),

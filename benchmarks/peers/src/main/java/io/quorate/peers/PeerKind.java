@@ -236,6 +236,11 @@ public final class PeerKind implements Comparable<PeerKind> {
         return layouts;
     }
 
+    /** Returns the layouts that can be the fastest with so many commands outstanding. */
+    List<String> layouts(final int window) {
+        return layouts.equals(RatisSettings.LAYOUTS) ? RatisSettings.layouts(window) : layouts;
+    }
+
     /** Returns how the client's JVM differs; the default for all but Quorate's variants. */
     QuorateVariant variant() {
         return Stream.of(QuorateVariant.values()).filter(variant -> variant.label().equals(label))

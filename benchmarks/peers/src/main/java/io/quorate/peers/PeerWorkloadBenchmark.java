@@ -62,6 +62,7 @@ public class PeerWorkloadBenchmark extends PeerBenchmarkBase {
     private RunningMembers members;
     private ResourceUsage before;
     private long term;
+    private double generatorShare;                       // at the highest sustained rate
     private long operations;                             // of the closed loop
 
     @Setup(Level.Trial)
@@ -117,9 +118,13 @@ public class PeerWorkloadBenchmark extends PeerBenchmarkBase {
                         iteration.getTime().convertTo(TimeUnit.NANOSECONDS) / PEAK_FACTOR)));
             }
         }
+        load.offer(PeerSeries.LOWEST_RATE, 4 * SLICE_NS);    // the last rate may have been too much
         final long forNs = iteration.getTime().convertTo(TimeUnit.NANOSECONDS);
         CostProfiler.show(PeerSeries.SUSTAINED, SustainedRate.below(
                 operations * 1e9 / atPeak.clockNs(), rate -> sustains(rate, forNs)), "ops/s");
+        if (generatorShare > 0) {
+            CostProfiler.show(WorkloadTables.GENERATOR, generatorShare, "share");
+        }
         members.requireAllRan();
         ConditionWaiter.await("all followers to catch up with the load", cluster::isCaughtUp);
         if (processes.term() != term) {
@@ -128,16 +133,15 @@ public class PeerWorkloadBenchmark extends PeerBenchmarkBase {
         }
     }
 
-    /** If it does, also shows the share of a processor that the load and its clients took. */
+    /** If it does, also notes the share of a processor that the load and its clients took. */
     private boolean sustains(final int rate, final long forNs) {
-        final var unused = load.sustains(rate, SLICE_NS);    // lets the load before it fade
+        load.offer(rate, 2 * SLICE_NS);                  // lets a stall of the try before pass
         final long startNs = System.nanoTime();
         final long cpuNs = ResourceUsage.ownCpuNs();
         final boolean isSustained = load.sustains(rate, Math.max(forNs, load.forTailNs(rate)));
         if (isSustained) {
-            CostProfiler.show(WorkloadTables.GENERATOR,
-                    (double) (ResourceUsage.ownCpuNs() - cpuNs) / (System.nanoTime() - startNs),
-                    "share");
+            generatorShare =
+                    (double) (ResourceUsage.ownCpuNs() - cpuNs) / (System.nanoTime() - startNs);
         }
         return isSustained;
     }

@@ -150,7 +150,7 @@ public final class PeersCommand extends Verb {
 
     @Option(names = "--seconds", paramLabel = "S", defaultValue = "2",
             description = "How long a fork measures its load. It first warms up for three quarters"
-            + " of that time, and then for up to a minute until the JIT compilers are idle."
+            + " of that time, and then for up to two minutes until the JIT compilers are idle."
             + " Default: ${DEFAULT-VALUE}.")
     private double seconds;
 

@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
         Each fork measures the throughput with 1,024 operations outstanding, and the latency at each
         offered rate. It then lowers the rate in steps of 15 %% from that throughput, until reads
         and updates both keep a p99 of at most 10 ms. Latency is measured from the moment an
-        operation was due. Each workload takes about 30 minutes.
+        operation was due. Each workload takes about 40 minutes.
         """,
         footer = """
 
@@ -50,7 +50,7 @@ final class YcsbCommand extends DeployedComparison<YcsbCommand.Store> {
     private static final int CLIENTS_MAX = 256;
     private static final int RECORDS_MAX = 100_000;
     private static final double WARM_UP_SECONDS = 35;
-    private static final int PEAKS_IN_A_FORK = 4;        // in time, with the search for a rate
+    private static final int PEAKS_IN_A_FORK = 6;        // in time, with the search for a rate
 
     @Option(names = "--workloads", paramLabel = "NAME", split = ",", defaultValue = "A,B,C",
             description = "The workloads, separated by commas. Default: ${DEFAULT-VALUE}.")
@@ -86,7 +86,7 @@ final class YcsbCommand extends DeployedComparison<YcsbCommand.Store> {
                 .filter(each -> !each.reads().isEmpty())
                 .map(each -> new Store(each.label(), each.kind(), each.reads())),
                 Stream.of(new Store(RedisPeer.KIND.label(), RedisPeer.KIND,
-                        "from one server, which replicates nothing"))).toList();
+                        "from a single server, which has a log only if it syncs"))).toList();
     }
 
     @Override

@@ -16,7 +16,7 @@ class JitWarmUpMonitorTest {
         "    0,    0,    3000",
         " 4000,  800,    7000",
         " 4000,   40,    3000",
-        "90000,  800,   60000",
+        "150000, 800,   120000",
     })
     void itLastsUntilThreeSecondsHadLittleToCompile(final long busyUntilMs,
             final long busyMsASecond, final long overAtMs) {

@@ -145,6 +145,13 @@ class WorkloadLoadTest {
     }
 
     @Test
+    void aStallDuringTheFirstThreeTriesDoesNotLowerTheSustainedRate() {
+        final int[] tries = {0};
+
+        assertEquals(7225, SustainedRate.below(10_000, rate -> ++tries[0] > 3 && rate <= 8_000));
+    }
+
+    @Test
     void aRateThatCannotEvenBeIssuedIsMissed() {
         assertFalse(filled(new Store(), Workload.C)
                 .offer(1_000_000_000, TimeUnit.MILLISECONDS.toNanos(20)).isKeptUp());

@@ -53,6 +53,7 @@ final class AeronMember implements PeerNode {
     private static final ErrorHandler LEFT_TO_THE_CLIENT = error -> {};
 
     private final PeerConfig config;
+    private final AeronThreadingLayout layout;
     private final int node;
     private final MediaDriver driver;
     private final boolean sharesDriver;
@@ -82,6 +83,7 @@ final class AeronMember implements PeerNode {
         this.state = state;
         this.cycle = cycle;
         this.config = config;
+        this.layout = layout;
         this.node = node;
         driverDirectory = driver.aeronDirectoryName();
         counters = driver.context().countersManager();
@@ -161,7 +163,7 @@ final class AeronMember implements PeerNode {
                 .replicationChannel(replicationChannel())
                 .recordingEventsEnabled(false)
                 .threadingMode(ArchiveThreadingMode.SHARED)
-                .idleStrategySupplier(YieldingIdleStrategy::new)
+                .idleStrategySupplier(layout::newIdleStrategy)
                 .segmentFileLength(SEGMENT_BYTES)
                 .fileIoMaxLength(FILE_IO_BYTES)
                 .lowStorageSpaceThreshold(SEGMENT_BYTES)
@@ -198,7 +200,7 @@ final class AeronMember implements PeerNode {
                 .serviceStreamId(stream(104)).consensusModuleStreamId(stream(105))
                 .snapshotStreamId(stream(107))
                 .fileSyncLevel(syncLevel())
-                .idleStrategySupplier(YieldingIdleStrategy::new)
+                .idleStrategySupplier(layout::newIdleStrategy)
                 .errorHandler(LEFT_TO_THE_CLIENT);
     }
 
@@ -215,7 +217,8 @@ final class AeronMember implements PeerNode {
                 .serviceStreamId(stream(104)).consensusModuleStreamId(stream(105))
                 .snapshotStreamId(stream(107))
                 .logFragmentLimit(FRAGMENTS)
-                .idleStrategySupplier(() -> idle)
+                .idleStrategySupplier(() -> layout == AeronThreadingLayout.BACKOFF
+                        ? layout.newIdleStrategy() : idle)
                 .errorHandler(LEFT_TO_THE_CLIENT);
     }
 

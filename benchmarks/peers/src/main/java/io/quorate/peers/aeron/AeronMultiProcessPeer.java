@@ -23,7 +23,7 @@ public final class AeronMultiProcessPeer
     /** The names of its layouts. */
     public static final List<String> LAYOUTS = AeronThreadingLayout.labels(
             AeronThreadingLayout.BATCHES, AeronThreadingLayout.ONE_THREAD,
-            AeronThreadingLayout.THREADS, AeronThreadingLayout.BATCHES_64M);
+            AeronThreadingLayout.THREADS, AeronThreadingLayout.BACKOFF);
 
     private final LogPurger purger;
     private final ClusterClient client;

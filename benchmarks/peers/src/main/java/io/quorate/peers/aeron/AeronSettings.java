@@ -14,7 +14,6 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.agrona.concurrent.YieldingIdleStrategy;
 
 /** The cluster's timeouts, and the settings that the media drivers of members and clients have. */
 public final class AeronSettings {
@@ -47,7 +46,7 @@ public final class AeronSettings {
      */
     static String termLength(final PeerConfig config, final AeronThreadingLayout layout) {
         return "term-length=" + (config.links() == Links.LOOPBACK_64K ? "1m"
-                : layout == AeronThreadingLayout.BATCHES_64M ? "64m" : "16m");
+                : layout == AeronThreadingLayout.BACKOFF ? "64m" : "16m");
     }
 
     /** Names a new directory for a driver on a host, by the same rule as for Quorate's drivers. */
@@ -61,18 +60,19 @@ public final class AeronSettings {
      */
     static MediaDriver.Context ofMembers(final PeerConfig config,
             final AeronThreadingLayout layout, final Path directory) {
-        return context(config, directory).threadingMode(
+        return context(config, layout, directory).threadingMode(
                 layout.isOneThread() ? ThreadingMode.INVOKER : ThreadingMode.SHARED);
     }
 
     /** The settings of a media driver with its own thread, with fast timers for failover runs. */
-    static MediaDriver.Context context(final PeerConfig config, final Path directory) {
+    static MediaDriver.Context context(final PeerConfig config, final AeronThreadingLayout layout,
+            final Path directory) {
         final int socketBytes = DriverSettings.grantedBuffer();
         return new MediaDriver.Context()
                 .aeronDirectoryName(directory.toString())
                 .dirDeleteOnStart(true).dirDeleteOnShutdown(true)
                 .threadingMode(ThreadingMode.SHARED)
-                .sharedIdleStrategy(YieldingIdleStrategy.INSTANCE)
+                .sharedIdleStrategy(layout.newIdleStrategy())
                 .termBufferSparseFile(true)
                 .performStorageChecks(false)
                 .timerIntervalNs(config.keepsLog() ? TIMER_NS : DEFAULT_TIMER_INTERVAL_NS)

@@ -4,6 +4,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 import org.agrona.concurrent.AgentInvoker;
+import org.agrona.concurrent.BackoffIdleStrategy;
+import org.agrona.concurrent.IdleStrategy;
+import org.agrona.concurrent.YieldingIdleStrategy;
 
 /** How the agents of Aeron Cluster share threads and media drivers. */
 enum AeronThreadingLayout {
@@ -20,8 +23,8 @@ enum AeronThreadingLayout {
      * the client's thread runs none.
      */
     BATCHES("one-thread-batches", true, false, 1),
-    /** The same with Aeron's default term length of 64 MiB, where the others have 16 MiB. */
-    BATCHES_64M("one-thread-batches-64m", true, false, 1);
+    /** Each agent has a thread, with Aeron's default idle strategy and terms of 64 MiB. */
+    BACKOFF("threads-backoff", false, false, Integer.MAX_VALUE);
 
     private static final int DRIVER_RUNS_MAX = 64;
 
@@ -57,6 +60,11 @@ enum AeronThreadingLayout {
     /** Whether one thread runs a driver with all archives and consensus modules on it. */
     boolean isOneThread() {
         return isOneThread;
+    }
+
+    /** Returns what an agent's own thread does without work. */
+    IdleStrategy newIdleStrategy() {
+        return this == BACKOFF ? new BackoffIdleStrategy() : YieldingIdleStrategy.INSTANCE;
     }
 
     /** Whether the client has a media driver of its own that runs on the client's thread. */

@@ -43,7 +43,7 @@ final class ClusterClient implements AutoCloseable {
         final boolean isInline = layout.isClientInline();
         driver = !isInline && membersDriver != null ? null
                 : MediaDriver.launch(AeronSettings
-                        .context(config, AeronSettings.newDriverDirectory(Host.LOOPBACK))
+                        .context(config, layout, AeronSettings.newDriverDirectory(Host.LOOPBACK))
                         .threadingMode(isInline ? ThreadingMode.INVOKER : ThreadingMode.SHARED));
         driverInvoker = isInline ? driver.sharedAgentInvoker() : null;
         final Aeron.Context aeron = new Aeron.Context().aeronDirectoryName(

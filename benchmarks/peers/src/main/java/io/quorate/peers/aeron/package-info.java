@@ -12,7 +12,8 @@
  * a driver runs up to 64 times in a cycle while it moves full datagrams.
  * {@code one-thread-batches}: the same, but the driver runs again after any work, and the client
  * shares it or, deployed, has one on a thread. {@code threads}: a thread for each agent.
- * {@code one-thread-batches-64m}, only deployed: with the default term length of 64 MiB.
+ * {@code threads-backoff}, only deployed: the same with Aeron's defaults, so agents back off
+ * instead of yielding, and terms have 64 MiB.
  *
  * <p>Failovers run with {@code threads} in one process and {@code one-thread-batches} deployed.
  * {@link AeronSettings} derives the timeouts. The lowest are a heartbeat of 10 ms and a heartbeat

@@ -60,7 +60,7 @@ final class EtcdProcess extends ChildProcess implements PeerNodeProcess {
                 "--initial-cluster=" + IntStream.range(0, Peer.NODES)
                         .mapToObj(each -> "n" + each + "=http://" + endpoints.get(each * PORTS + 1))
                         .collect(Collectors.joining(",")),
-                "--initial-cluster-state=new", "--snapshot-count=100000000",
+                "--initial-cluster-state=new",
                 "--quota-backend-bytes=" + (8L << 30), "--logger=zap", "--log-level=fatal"));
         DeployedSystem.ETCD.timeouts(config)
                 .forEach((key, value) -> words.add("--" + key + "=" + value));

@@ -18,7 +18,7 @@ import org.agrona.DirectBuffer;
 
 /**
  * Several groups of SOFAJRaft on the same nodes, as its own store RheaKV runs them: the groups of a
- * node share its RPC server, its connections and its timers. Each has a log of its own in RocksDB.
+ * node share its RPC server and its connections. Each has a log of its own in RocksDB.
  */
 public final class JRaftMultiGroupPeer extends MultiGroupPeer {
     static {

@@ -5,6 +5,7 @@ import io.quorate.peers.AnsweredCommandQueue;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.IntSupplier;
 import java.util.function.LongConsumer;
 import java.util.stream.Stream;
 import org.agrona.CloseHelper;
@@ -16,15 +17,18 @@ import org.apache.ratis.util.TimeDuration;
 
 /**
  * Sends commands through Ratis's own clients in turn, as asynchronous calls. They follow the leader
- * and repeat a call until it is answered. If they fall silent, new clients start at the next
- * server, and the unanswered commands are given up.
+ * and repeat a call until it is answered. If they fall silent and another server leads, new clients
+ * start there, and the unanswered commands are given up.
  */
 final class RatisClient implements AutoCloseable {
     private static final TimeDuration RETRY = TimeDuration.valueOf(10, TimeUnit.MILLISECONDS);
+    /** After so many silences, even a client that knows the leader counts as stuck. */
+    private static final int SILENCES_MAX = 4;
 
     private final AnsweredCommandQueue inbox = new AnsweredCommandQueue();
     private final AnswerReorderBuffer order = new AnswerReorderBuffer();
     private final RatisSettings settings;
+    private final IntSupplier leader;
     private final long silenceNs;
     private List<RaftClient> clients;
     private int unanswered;
@@ -34,10 +38,12 @@ final class RatisClient implements AutoCloseable {
     private volatile long lastGivenUp = -1;
     private volatile Throwable failure;
 
-    RatisClient(final RatisSettings settings, final int leader) {
+    /** {@code leader} returns the node that leads in the newest term, or -1. */
+    RatisClient(final RatisSettings settings, final int first, final IntSupplier leader) {
         this.settings = settings;
+        this.leader = leader;
         silenceNs = settings.silenceNs();
-        connect(leader);
+        connect(first);
     }
 
     private void connect(final int first) {
@@ -83,13 +89,18 @@ final class RatisClient implements AutoCloseable {
                 order.onAnswer(number, onAnswer);
             }
         });
-        if (hasHeard && unanswered > 0 && System.nanoTime() - heardNs > silenceNs) {
-            replaceClients();
+        final long silentNs = System.nanoTime() - heardNs;
+        if (hasHeard && unanswered > 0 && silentNs > silenceNs) {
+            final int newest = leader.getAsInt();
+            if (newest >= 0 && (silentNs / SILENCES_MAX > silenceNs
+                    || !settings.peer(newest).getId().equals(clients.get(0).getLeaderId()))) {
+                replaceClients(newest);
+            }
         }
     }
 
     /** Closes the old clients on another thread, because that waits 3 s for a silent server. */
-    private void replaceClients() {
+    private void replaceClients(final int newLeader) {
         lastGivenUp = lastSent;
         unanswered = 0;
         order.onLoss();
@@ -97,7 +108,7 @@ final class RatisClient implements AutoCloseable {
         final Thread closer = new Thread(() -> CloseHelper.quietCloseAll(old), "ratis-client-end");
         closer.setDaemon(true);
         closer.start();
-        connect(settings.after(old.get(0).getLeaderId()));
+        connect(newLeader);
     }
 
     @Override

@@ -20,7 +20,7 @@ public final class RatisMultiProcessPeer extends MultiProcessPeer<LibraryNodePro
             start(new LibraryNodeProcess(DeployedSystem.RATIS, config, node, settings.endpoints(),
                     layout, RatisMember.class));
         }
-        client = new RatisClient(settings, awaitLeader("Ratis's processes"));
+        client = new RatisClient(settings, awaitLeader("Ratis's processes"), this::newestLeader);
     }
 
     @Override

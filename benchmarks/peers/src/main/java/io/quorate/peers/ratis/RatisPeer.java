@@ -17,7 +17,7 @@ public final class RatisPeer extends LocallyStartedPeer<RatisMember> {
         for (int node = 0; node < NODES; node++) {
             start(new RatisMember(settings, node));
         }
-        client = new RatisClient(settings, awaitLeader("Ratis"));
+        client = new RatisClient(settings, awaitLeader("Ratis"), this::newestLeader);
     }
 
     @Override

@@ -17,7 +17,6 @@ import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServerConfigKeys.LeaderElection;
 import org.apache.ratis.server.RaftServerConfigKeys.Log;
 import org.apache.ratis.server.RaftServerConfigKeys.Rpc;
@@ -55,6 +54,11 @@ public record RatisSettings(PeerConfig config, List<String> endpoints, String la
         return timeouts;
     }
 
+    /** Leaves out the layout that has no chance, because each of its forks takes minutes. */
+    public static List<String> layouts(final int window) {
+        return window == 1 ? LAYOUTS.subList(0, 1) : window > CLIENTS ? List.of(BATCHING) : LAYOUTS;
+    }
+
     /** Returns how many clients share the commands. */
     int clients() {
         return layout.equals(BATCHING) ? CLIENTS : 1;
@@ -75,11 +79,6 @@ public record RatisSettings(PeerConfig config, List<String> endpoints, String la
 
     RaftPeer peer(final int node) {
         return RaftPeer.newBuilder().setId("n" + node).setAddress(endpoints.get(node)).build();
-    }
-
-    /** Returns the node that comes after the one with that id, in a circle. */
-    int after(final RaftPeerId id) {
-        return (Integer.parseInt(id.toString().substring(1)) + 1) % endpoints.size();
     }
 
     RaftGroup group() {

@@ -25,17 +25,21 @@
  * FileStore example, and the log's queue is as long. Metadata entries are off, because they would
  * add an entry for each commit. Segments of 64 MiB are allocated at once, {@code force.sync.num}
  * is 4,096 and gRPC's window is 16 MiB, so that none of them cuts a batch short. Page-cache is
- * {@code unsafe-flush}: Ratis still syncs in the background, but no answer waits for that. The
- * client sends no dummy request, because a new client would wait 10 s for a silent server's answer.
+ * {@code unsafe-flush}: Ratis still syncs in the background, but an answer waits for that only when
+ * a segment is closed. The client sends no dummy request, because a new client would wait 10 s for
+ * a silent server's answer.
  *
  * <p><b>Timeouts.</b> Ratis draws its timeout between the common one and twice that. Its heartbeat
  * cannot be set, and is half of the shortest timeout. A follower checks for silence only after it
- * has slept a whole timeout, so it may notice one timeout late. A leader that has lost its majority
+ * has slept for the timeout that it has drawn, so it may notice after almost four common timeouts.
+ * The first election after a start comes after 500 to 1,000 ms. A leader that has lost its majority
  * holds back from elections for four timeouts instead of 10 s, so that a trial does not depend on
  * the one before. The lowest timeout is 100 ms, or 50 ms in one JVM.
  *
- * <p>Failovers use one client, with the default of 100 outstanding calls. We replace it if no
- * answer comes for one timeout. A short timeout for each call would not do, because Ratis's client
- * then leaves a leader that is merely busy, and waits 3 s to close its connection to a silent one.
+ * <p>Failovers use one client, with the default of 100 outstanding calls. If no answer comes for
+ * one timeout, we replace it as soon as another server leads. The suite tells the new client which
+ * one that is, which favours Ratis: an application would have to ask. A short timeout for each call
+ * would not do, because Ratis's client then leaves a leader that is merely busy, and waits 3 s to
+ * close its connection to a silent one.
  */
 package io.quorate.peers.ratis;

@@ -24,9 +24,9 @@ public record ZooKeeperSettings(PeerConfig config, List<String> endpoints, boole
 
     /**
      * A leader pings every half tick, and followers give it up after {@code syncLimit} ticks. At
-     * ten heartbeats the limits are those of {@code zoo_sample.cfg}. Sessions get the longest
-     * timeout that ZooKeeper grants by default, and a client leaves a silent server after two
-     * thirds of that.
+     * ten heartbeats the limits are those of {@code zoo_sample.cfg}. A client leaves a silent server
+     * after two thirds of its session's timeout, so that is the common timeout. A session lasts
+     * 750 ms at least, because a client has only a third of that to connect.
      */
     public static Map<String, String> advisedTimeouts(final int heartbeatMs, final int timeoutMs) {
         final int tickMs = 2 * heartbeatMs;
@@ -35,7 +35,7 @@ public record ZooKeeperSettings(PeerConfig config, List<String> endpoints, boole
         timeouts.put("tickTime", Integer.toString(tickMs));
         timeouts.put("syncLimit", Integer.toString(syncLimit));
         timeouts.put("initLimit", Integer.toString(2 * syncLimit));
-        timeouts.put("maxSessionTimeout", Integer.toString(20 * tickMs));
+        timeouts.put("maxSessionTimeout", Integer.toString(Math.max(750, timeoutMs * 3 / 2)));
         // A server that hears nobody asks again after twice as long: by default up to a minute.
         timeouts.put("fastleader.maxNotificationInterval", "1000");
         return timeouts;
@@ -61,6 +61,7 @@ public record ZooKeeperSettings(PeerConfig config, List<String> endpoints, boole
                 "digest.enabled", "false",
                 "skipACL", "yes",
                 "snapCount", "10000000",
+                "snapSizeLimitInKb", "-1",
                 "globalOutstandingLimit", "100000",
                 "maxClientCnxns", "0",
                 "admin.enableServer", "false"));

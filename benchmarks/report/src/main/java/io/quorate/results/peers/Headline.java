@@ -104,7 +104,9 @@ public record Headline(String title, String run, String durability, double unit,
                 figures.apply(systems, ComparedSystems.OURS).map(this::shown).orElse("none"),
                 ComparedSystems.title(best.getKey()), shown(best.getValue()), verdict(systems),
                 systems.peers().stream().filter(OTHERS::contains)
-                        .filter(peer -> !peer.equals(best.getKey())).map(ComparedSystems::title)
+                        .filter(peer -> !peer.equals(best.getKey()))
+                        .map(peer -> ComparedSystems.title(peer)
+                                + (figures.apply(systems, peer).isEmpty() ? " (no figure)" : ""))
                         .collect(Collectors.joining(", ")));
     }
 

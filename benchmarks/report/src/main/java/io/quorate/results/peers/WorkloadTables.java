@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Shows a run of {@code quorate peers ycsb}: the rate that each system sustains, its throughput,
@@ -104,7 +105,7 @@ public record WorkloadTables(ComparedSystems systems) {
                 final Optional<Figure> rate = sustained(peer, workload);
                 table.row(workload.title(), ComparedSystems.title(peer),
                         rate.map(figure -> FigureFormat.of(figure.interval()))
-                                .orElse(gap(peer, workload, notSustained(peer, workload))),
+                                .orElse(gap(peer, workload, "-")),
                         ComparedSystems.relative(rate, sustained(ComparedSystems.OURS, workload)),
                         systems.scores(GENERATOR, cell(peer, workload)).average().stream()
                                 .mapToObj(share -> Long.toString(Math.round(100 * share)))
@@ -114,7 +115,7 @@ public record WorkloadTables(ComparedSystems systems) {
         return table;
     }
 
-    /** Returns the rate that a system sustains; empty if one of its forks has sustained none. */
+    /** Returns the rate that a system sustains; empty if it has failed. */
     Optional<Figure> sustained(final String peer, final Workload workload) {
         return closedLoop(peer, workload).flatMap(closed -> systems.run().series().stream()
                 .filter(series -> series.params().equals(closed.params())
@@ -122,11 +123,13 @@ public record WorkloadTables(ComparedSystems systems) {
                 .findFirst()).flatMap(rates -> Figure.of(rates, 0.5));
     }
 
-    private String notSustained(final String peer, final Workload workload) {
+    /** Says in how many forks a system has sustained no rate, if in any. */
+    private Stream<String> notSustained(final String peer, final Workload workload) {
         final double[] forks = systems.scores(PeerSeries.SUSTAINED, cell(peer, workload)).toArray();
-        return forks.length == 0 ? "-" : "none in "
-                + Arrays.stream(forks).filter(rate -> rate == 0).count() + " of " + forks.length
-                + " forks";
+        final long none = Arrays.stream(forks).filter(rate -> rate == 0).count();
+        return none == 0 ? Stream.empty() : Stream.of(ComparedSystems.title(peer) + ", workload "
+                + workload + ": " + none + " of " + forks.length + " forks sustained no rate, and"
+                + " are counted as " + PeerSeries.LOWEST_RATE + " a second.");
     }
 
     /** Returns each system's operations a second in a closed loop, and what its reads promise. */
@@ -151,9 +154,11 @@ public record WorkloadTables(ComparedSystems systems) {
                 + systems.setting(READS + peer) + ".").collect(Collectors.joining(" "));
     }
 
-    /** Names the systems whose throughput was measured while they still warmed up. */
+    /** Names the systems that sustained no rate, or were measured while they still warmed up. */
     public List<String> notes() {
-        return systems.compilerNotes().stream().map(note -> note + " of throughput.").toList();
+        return Stream.concat(workloads().stream().flatMap(workload -> systems.peers().stream()
+                .flatMap(peer -> notSustained(peer, workload))),
+                systems.compilerNotes().stream().map(note -> note + " of throughput.")).toList();
     }
 
     /** Returns a system's operations a second in a closed loop. */

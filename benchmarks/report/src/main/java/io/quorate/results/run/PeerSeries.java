@@ -30,6 +30,9 @@ public final class PeerSeries {
     /** JMH's secondary metric with the highest rate that a fork has sustained; 0 for none. */
     public static final String SUSTAINED = "sustained";
 
+    /** The search for that rate ends here, so a fork without one counts as having this. */
+    public static final int LOWEST_RATE = 500;
+
     /** JMH's secondary metric with the share of one processor that JIT compilers took. */
     public static final String COMPILERS = "noise.compilers";
 
@@ -102,14 +105,15 @@ public final class PeerSeries {
                 && each.params().entrySet().containsAll(load));
     }
 
-    /** Returns the rates that the forks of a closed loop have sustained; empty unless all have. */
+    /** Returns the rates that the forks of a closed loop have sustained; empty in older runs. */
     static Optional<Series> sustained(final Series closedLoop,
             final List<JmhJson.Secondary> secondaries) {
         final List<double[]> forks = secondaries.stream()
                 .filter(each -> each.name().equals(SUSTAINED)
                         && each.params().equals(closedLoop.params()))
-                .map(each -> new double[] {each.score()}).toList();
-        return forks.isEmpty() || forks.stream().anyMatch(fork -> fork[0] == 0) ? Optional.empty()
+                .map(each -> new double[] {each.score() == 0 ? LOWEST_RATE : each.score()})
+                .toList();
+        return forks.isEmpty() ? Optional.empty()
                 : Optional.of(new Series(closedLoop.benchmark(), closedLoop.params(),
                         BenchmarkMetric.sustainedRate(), new SingleValueObservations(forks)));
     }

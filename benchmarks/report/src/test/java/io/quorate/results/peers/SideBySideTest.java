@@ -148,20 +148,20 @@ class SideBySideTest {
         assertEquals(isFair, finish(List.of()).isFair());
     }
 
-    @ParameterizedTest
-    @CsvSource({"500, 500 (500 to 500), 0.250 (0.250 to 0.250), 30",
-        "0, none in 1 of 2 forks, -, -"})
-    void aSustainedRateIsShownOnlyIfEachForkHasOne(final int second, final String rate,
-            final String relative, final String generator) throws IOException {
+    @Test
+    void aForkThatSustainsNoRateCountsAsTheLowestRateAndIsNamed() throws IOException {
         begin(WorkloadTables.RUN, Map.of("peers", "quorate-deployed,etcd", "workloads", "C"));
         sustained(0, "quorate-deployed", 2_000);
         sustained(1, "etcd", 500);
-        sustained(2, "etcd", second);
+        sustained(2, "etcd", 0);
         sustained(3, "quorate-deployed", 2_000);
         reads(100);
+        final WorkloadTables tables = new WorkloadTables(finish(List.of()));
 
-        assertEquals(List.of("C, 100 % reads", "etcd", rate, relative, generator),
-                cells(new WorkloadTables(finish(List.of())).sustained(), 1));
+        assertEquals(List.of("C, 100 % reads", "etcd", "500 (500 to 500)",
+                "0.250 (0.250 to 0.250)", "30"), cells(tables.sustained(), 1));
+        assertEquals(List.of("etcd, workload C: 1 of 2 forks sustained no rate, and are counted as"
+                + " 500 a second."), tables.notes());
     }
 
     private void sustained(final int fork, final String peer, final int rate) throws IOException {
