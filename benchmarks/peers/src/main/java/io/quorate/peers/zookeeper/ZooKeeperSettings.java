@@ -24,9 +24,9 @@ public record ZooKeeperSettings(PeerConfig config, List<String> endpoints, boole
 
     /**
      * A leader pings every half tick, and followers give it up after {@code syncLimit} ticks. At
-     * ten heartbeats the limits are those of {@code zoo_sample.cfg}. A client leaves a silent server
-     * after two thirds of its session's timeout, so that is the common timeout. A session lasts
-     * 750 ms at least, because a client has only a third of that to connect.
+     * ten heartbeats the limits are those of {@code zoo_sample.cfg}. A client leaves a silent
+     * server after two thirds of its session's timeout, so that is the common timeout. A session
+     * lasts 750 ms at least, because a client has only a third of that to connect.
      */
     public static Map<String, String> advisedTimeouts(final int heartbeatMs, final int timeoutMs) {
         final int tickMs = 2 * heartbeatMs;
