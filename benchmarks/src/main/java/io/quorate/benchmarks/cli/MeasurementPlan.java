@@ -13,7 +13,8 @@ import java.util.SplittableRandom;
  *
  * <p>Forks are dealt out in rounds: a fork of each case of each side, then the next of each. JMH by
  * itself runs all forks of one benchmark first, and a drift of the machine would look like a
- * difference between benchmarks. Every second round runs backwards.
+ * difference between benchmarks. Every second round runs backwards. A case of fewer forks joins
+ * the last rounds.
  *
  * @param commandLine the words that were typed, by which an interrupted run is found again
  * @param sides       each is recorded in a folder of its own
@@ -50,7 +51,7 @@ public record MeasurementPlan(List<String> commandLine, List<Side> sides, long s
      * One fork.
      *
      * @param side   the index of its side
-     * @param round  from 0
+     * @param round  among those that its case takes part in, from 0
      * @param number from 1, in the order of the whole plan; the fork's seed is derived from it
      */
     record Turn(int side, BenchmarkCase of, int round, int number) {
@@ -97,8 +98,10 @@ public record MeasurementPlan(List<String> commandLine, List<Side> sides, long s
                 final int place = round % 2 == 0 ? step : places - 1 - step;
                 for (final int side : inTurn) {
                     final List<BenchmarkCase> cases = sides.get(side).cases();
-                    if (place < cases.size() && round < cases.get(place).forks()) {
-                        turns.add(new Turn(side, cases.get(place), round, turns.size() + 1));
+                    final int own =
+                            place < cases.size() ? round - rounds + cases.get(place).forks() : -1;
+                    if (own >= 0) {
+                        turns.add(new Turn(side, cases.get(place), own, turns.size() + 1));
                     }
                 }
             }

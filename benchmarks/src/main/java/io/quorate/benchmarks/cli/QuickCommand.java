@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -37,6 +36,8 @@ import picocli.CommandLine.Option;
 final class QuickCommand extends Verb {
     private static final List<Integer> INTERVALS_MS = List.of(2, 10, 50);
     private static final int HEARTBEAT_WITH_CHECKS_MS = 10;
+    /** With one, a drift of the machine would look like the cost of an interval. */
+    private static final int ROUNDS_OF_COMMITS = 3;
 
     @Option(names = "--smoke",
             description = "Only checks that everything works, in a minute. The figures are not"
@@ -50,7 +51,7 @@ final class QuickCommand extends Verb {
     @Override
     public Integer call() {
         final List<BenchmarkCase> cases = new PlanResolver(new HostsOptions(), typed())
-                .accept(cases(isSmoke ? 1 : 2, isSmoke ? 1 : 6), GivenParameters.NONE);
+                .accept(cases(), GivenParameters.NONE);
         try (SharedJvm jvm = new SharedJvm(warmUp());
                 PlanRunner runner = PlanRunner.open(MeasurementPlan.of(
                         isSmoke ? List.of("quick", "--smoke") : List.of("quick"),
@@ -64,7 +65,7 @@ final class QuickCommand extends Verb {
 
     /** Commits with and without checks, in turns, so that the compiled code suits both. */
     private List<BenchmarkCase> warmUp() {
-        final List<BenchmarkCase> commits = cases(LoadParams.WARMUP_SECONDS / 4, 1).stream()
+        final List<BenchmarkCase> commits = cases(1, LoadParams.WARMUP_SECONDS / 4, 1)
                 .filter(each -> !each.isOfTrials()).toList();
         final BenchmarkCase plain = commits.get(0);
         final BenchmarkCase checked = commits.get(commits.size() / 2);
@@ -105,16 +106,22 @@ final class QuickCommand extends Verb {
     }
 
     /** Commits come first, because elections would change how their code is compiled. */
-    private List<BenchmarkCase> cases(final int warmupSeconds, final int iterations) {
+    private List<BenchmarkCase> cases() {
+        return Stream.concat(
+                cases(isSmoke ? 1 : ROUNDS_OF_COMMITS, 1, isSmoke ? 1 : 2)
+                        .filter(each -> !each.isOfTrials()),
+                cases(1, 0, 1).filter(BenchmarkCase::isOfTrials)).toList();
+    }
+
+    private Stream<BenchmarkCase> cases(final int rounds, final int warmups, final int iterations) {
         final List<Integer> intervals = isSmoke ? List.of(HEARTBEAT_WITH_CHECKS_MS) : INTERVALS_MS;
         final List<IntervalPlan.Cell> cells = Stream.concat(
                 intervals.stream().map(ms -> new IntervalPlan.Cell(ms, 0)),
                 intervals.stream().map(ms -> new IntervalPlan.Cell(HEARTBEAT_WITH_CHECKS_MS, ms)))
                 .toList();
-        return JmhStage.cases(new IntervalPlan(cells, 1, isSmoke ? 5 : 8, warmupSeconds, iterations,
+        return JmhStage.cases(new IntervalPlan(cells, rounds, isSmoke ? 5 : 8, warmups, iterations,
                 0.5, Map.of("storage", List.of("mapped"), "calmMs",
                         List.of(isSmoke ? "0" : "1000")),
-                0).stages()).stream().sorted(Comparator.comparing(BenchmarkCase::isOfTrials))
-                .toList();
+                0).stages()).stream();
     }
 }

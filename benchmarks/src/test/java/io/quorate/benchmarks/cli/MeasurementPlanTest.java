@@ -25,8 +25,8 @@ class MeasurementPlanTest {
     }
 
     @Test
-    void aBenchmarkOfFewerForksLeavesTheLaterRoundsToTheOthers() {
-        assertEquals(List.of(false, true, true, false, true, true, true),
+    void aBenchmarkOfFewerForksLeavesTheFirstRoundsToTheOthers() {
+        assertEquals(List.of(true, true, true, true, false, false, true),
                 turns("FloorBenchmark|FailoverTime -p window=1").stream()
                         .map(turn -> turn.of().isOfTrials()).toList());
     }
