@@ -61,8 +61,7 @@ final class ExperimentCommand extends Verb {
     private static final int SCALE_MAX = 10;
     private static final int INTERVAL_MS_MAX = 1000;
     private static final int WARM_UP_SECONDS = 20;       // of processes
-    /** A member that is paused twice in ten seconds lets the others go first in an election. */
-    private static final String CALM_MS = "4000";
+    private static final int CALM_MS_MIN = 4000;
     private static final String OF_THE_GRID =
             "heartbeat|election-timeout|detector|check\\..*|" + Spellings.SETTINGS;
 
@@ -209,7 +208,8 @@ final class ExperimentCommand extends Verb {
         final int pauses = requireNonNullElse(trials, 5);
         check(heartbeats, checks, pauses, typed);
         typed.putIfAbsent("fault", List.of(Fault.PAUSE.label()));
-        typed.putIfAbsent("calmMs", List.of(CALM_MS));
+        typed.putIfAbsent("calmMs", List.of(Integer.toString(Math.max(CALM_MS_MIN,
+                IntervalPlan.calmMsFor(heartbeats.get(heartbeats.size() - 1), allowanceMs)))));
         final int middle = heartbeats.get((heartbeats.size() - 1) / 2);
         return new IntervalPlan(Stream.concat(
                 heartbeats.stream().map(ms -> new IntervalPlan.Cell(ms, 0)),

@@ -14,15 +14,17 @@ import java.util.stream.Stream;
  * failovers under load, and commits. Processes have their elections timed within their failovers.
  *
  * @param trials      crashes in each fork
- * @param iterations  of commits in each fork, after {@code warmupSeconds}
+ * @param iterations  of commits in each fork, after {@code warmups}
  * @param seconds     of each of these
  * @param params      further ones, for each benchmark that has them
  * @param allowanceMs what the network adds to the timeouts of elections and checks
  */
-record IntervalPlan(List<Cell> cells, int forks, int trials, int warmupSeconds, int iterations,
+record IntervalPlan(List<Cell> cells, int forks, int trials, int warmups, int iterations,
         double seconds, Map<String, List<String>> params, int allowanceMs) {
     private static final int ALLOWANCES_IN_A_TRIAL = 5;
     private static final int HEARTBEATS_IN_A_TIMEOUT = 5;
+    private static final int TIMEOUTS_OF_QUIET = 10;
+    private static final int CALM_MS_MAX = 60_000;
     private static final int COMMIT_TIMEOUT_MS = 1000;   // no pause shall depose the leader
     private static final double RESTART_SECONDS = 0.2;
     private static final double RESTING_SECONDS = 2;     // of processes, before a trial
@@ -51,6 +53,15 @@ record IntervalPlan(List<Cell> cells, int forks, int trials, int warmupSeconds, 
                 commits("DeployedCommitsBenchmark", cell))).toList();
     }
 
+    /**
+     * Returns how long trials must wait so that no member is paused twice within
+     * {@code health.quiet}, for which it would let the others go first in an election.
+     */
+    static int calmMsFor(final int heartbeatMs, final int allowanceMs) {
+        final int longestTimeoutMs = 2 * (HEARTBEATS_IN_A_TIMEOUT * heartbeatMs + allowanceMs);
+        return Math.min(CALM_MS_MAX, TIMEOUTS_OF_QUIET * longestTimeoutMs / 2);
+    }
+
     private double calmMs() {
         return Quantity.of(params.getOrDefault("calmMs", List.of("0")).get(0))
                 .map(calm -> calm.amount().doubleValue()).orElse(0.0);
@@ -74,7 +85,7 @@ record IntervalPlan(List<Cell> cells, int forks, int trials, int warmupSeconds, 
                 + Math.max(COMMIT_TIMEOUT_MS, HEARTBEATS_IN_A_TIMEOUT * cell.heartbeatMs));
         all.putIfAbsent("window", List.of("64"));
         return new JmhStage("commits, " + cell, benchmark, all, forks,
-                warmupSeconds, iterations, seconds, 1);
+                warmups, iterations, seconds, 1);
     }
 
     private Map<String, List<String>> params(final Cell cell, final int timeoutMs) {

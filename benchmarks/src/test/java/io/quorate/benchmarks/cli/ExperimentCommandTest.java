@@ -69,6 +69,14 @@ class ExperimentCommandTest {
         assertEquals(List.of("pause", ""), plan.parameter("fault").subList(0, 2));
     }
 
+    @ParameterizedTest
+    @CsvSource({"--heartbeats 50, 4000", "--heartbeats 100 --round-trip 70, 6400"})
+    void twoTrialsOutlastTheTimeInWhichASecondPauseMakesAMemberUnhealthy(final String words,
+            final String calmMs) {
+        assertEquals(calmMs,
+                planned("--processes -p links=loopback " + words).parameter("calmMs").get(0));
+    }
+
     private static Planned planned(final String words) {
         final ExperimentCommand command = new ExperimentCommand();
         new CommandLine(command).parseArgs(words.split(" ", -1));
