@@ -1,5 +1,8 @@
 package io.quorate.peers;
 
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.BlockingQueue;
+import java.util.List;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;
@@ -15,13 +18,16 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import org.agrona.CloseHelper;
 
 /**
- * A connection to Redis with any number of requests under way. One thread sends, and a thread of
- * the client reads the answers, which come in the order of the requests.
+ * A connection to Redis with any number of requests under way. One of its threads writes all that
+ * wait with one system call, as Redis's own clients do. Another reads the answers, which come in
+ * the order of the requests.
  */
 final class RedisClient implements KeyValueClient {
     private static final byte[] LINE_END = {'\r', '\n'};
 
     private final Queue<CompletableFuture<byte[]>> waiting = new ConcurrentLinkedQueue<>();
+    private final BlockingQueue<byte[][]> unsent = new LinkedBlockingQueue<>();
+    private final Thread writer = new Thread(this::writeRequests, "redis-writer");
     private final Socket socket;
     private final OutputStream out;
 
@@ -33,9 +39,11 @@ final class RedisClient implements KeyValueClient {
         } catch (final IOException e) {
             throw new UncheckedIOException("cannot connect to Redis at " + address, e);
         }
-        final Thread reader = new Thread(this::readAnswers, "redis-client");
-        reader.setDaemon(true);
-        reader.start();
+        final Thread reader = new Thread(this::readAnswers, "redis-reader");
+        for (final Thread thread : List.of(writer, reader)) {
+            thread.setDaemon(true);
+            thread.start();
+        }
     }
 
     @Override
@@ -55,17 +63,28 @@ final class RedisClient implements KeyValueClient {
     private CompletableFuture<byte[]> send(final byte[]... arguments) {
         final CompletableFuture<byte[]> answer = new CompletableFuture<>();
         waiting.add(answer);
-        try {
-            line(utf8("*" + arguments.length));
-            for (final byte[] argument : arguments) {
-                line(utf8("$" + argument.length));
-                line(argument);
-            }
-            out.flush();
-        } catch (final IOException e) {
-            answer.completeExceptionally(e);
-        }
+        unsent.add(arguments);
         return answer;
+    }
+
+    private void writeRequests() {
+        try {
+            while (true) {
+                final byte[][] arguments = unsent.take();
+                line(utf8("*" + arguments.length));
+                for (final byte[] argument : arguments) {
+                    line(utf8("$" + argument.length));
+                    line(argument);
+                }
+                if (unsent.isEmpty()) {
+                    out.flush();
+                }
+            }
+        } catch (final IOException e) {
+            waiting.forEach(answer -> answer.completeExceptionally(e));
+        } catch (final InterruptedException closed) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private void line(final byte[] bytes) throws IOException {
@@ -107,6 +126,7 @@ final class RedisClient implements KeyValueClient {
 
     @Override
     public void close() {
+        writer.interrupt();
         CloseHelper.quietClose(socket);
     }
 }

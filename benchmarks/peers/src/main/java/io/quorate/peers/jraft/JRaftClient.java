@@ -39,6 +39,7 @@ final class JRaftClient implements AutoCloseable {
     private final ByteBuffer batch;
     private final int requestMs;
     private final int refreshMs;
+    private final boolean expectsLoss;
     private volatile boolean isLeaderInDoubt;
     private volatile boolean hasLostCommands;
 
@@ -47,6 +48,7 @@ final class JRaftClient implements AutoCloseable {
         final Map<String, String> timeouts = DeployedSystem.SOFAJRAFT.timeouts(config);
         requestMs = Integer.parseInt(timeouts.get(JRaftTimeouts.REQUEST));
         refreshMs = Integer.parseInt(timeouts.get(JRaftTimeouts.REFRESH));
+        expectsLoss = config.keepsLog();
         batch = ByteBuffer.allocate(BATCH_BYTES + Integer.BYTES + config.payload());
         final CliOptions options = new CliOptions();
         options.setRpcConnectTimeoutMs(refreshMs);
@@ -109,6 +111,9 @@ final class JRaftClient implements AutoCloseable {
     void poll(final LongConsumer onAnswer) {
         if (!numbers.isEmpty()) {
             flush();
+        }
+        if (hasLostCommands && !expectsLoss) {
+            throw new IllegalStateException("a request to SOFAJRaft failed although no node did");
         }
         if (hasLostCommands) {
             order.onLoss();
