@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.results.run.RunJournal;
 import io.quorate.results.Links;
 import io.quorate.results.compare.NetworkSetup;
 import io.quorate.results.compare.RunNotes;
@@ -66,7 +67,7 @@ final class PageFigures {
     private String figures(final String mark) {
         paragraphs.clear();
         if (mark.equals("summary")) {
-            add(Headline.table(runs.all(), this::link).markdown());
+            summary();
         } else if (mark.equals("machines")) {
             machines();
         } else if (mark.endsWith(" picture")) {
@@ -75,6 +76,13 @@ final class PageFigures {
             tables(named(mark));
         }
         return paragraphs.stream().map(each -> each + "\n\n").collect(Collectors.joining());
+    }
+
+    private void summary() {
+        add(Headline.table(runs.all(), this::link).markdown());
+        runs.all().stream().map(ComparedSystems::new).forEach(systems -> new WorkloadTables(systems)
+                .notSustained().map(note -> (systems.setting("durability").equals("fsync") ? "With"
+                        : "Without") + " `fsync`: " + note).forEach(this::add));
     }
 
     private RecordedRun named(final String name) {
@@ -149,6 +157,8 @@ final class PageFigures {
     private void notes(final ComparedSystems systems, final Stream<String> notes) {
         add(Stream.concat(Stream.of(ComparedSystems.describe(systems.setting("durability"))), notes)
                 .collect(Collectors.joining(" ")));
+        RunJournal.read(systems.run().path()).failures()
+                .forEach(failure -> add("Note: " + failure.note() + "."));
     }
 
     private void machines() {

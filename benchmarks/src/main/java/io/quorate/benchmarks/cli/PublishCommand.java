@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.results.peers.ComparedSystems;
 import io.quorate.results.AtomicFileWriter;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RedactedRunCopy;
@@ -66,6 +67,11 @@ final class PublishCommand extends Verb {
         shown.all().forEach(run -> names.remove(run.path().getFileName().toString()));
         names.forEach(name -> out().println("No page shows " + name + " until you name it in "
                 + PublishedRuns.FILE + ". Its tables are in its own README.md."));
+        shown.all().stream().map(ComparedSystems::new)
+                .filter(systems -> !systems.peers().isEmpty() && !systems.isFair())
+                .forEach(systems -> out().println("WARNING: the README leaves out "
+                        + systems.run().path().getFileName() + ", because it shows only runs on"
+                        + " hosts, with sound links and the same timeouts for all systems."));
         if (shown.commits().size() > 1) {
             out().println("WARNING: the pages mix runs of the commits "
                     + String.join(", ", shown.commits()) + ".");

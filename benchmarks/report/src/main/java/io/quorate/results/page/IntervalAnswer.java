@@ -187,11 +187,17 @@ public final class IntervalAnswer {
                 .sorted(Comparator.comparing(cell -> !cell.setting.equals(CHECKS)))
                 .flatMap(cell -> series(cell, failovers, "failover").stream()).findFirst()
                 .map(series -> Spellings.ofMember(series.params())).orElseGet(TreeMap::new);
+        final String commits = cells.stream()
+                .flatMap(cell -> series(cell, "DeployedCommits", "throughput").stream()).findFirst()
+                .map(series -> "Commits have " + series.params().get("window")
+                        + " outstanding, and an election timeout of at least 1 s. ").orElse("");
         return (varies(CHECKS) ? "The checks run with a heartbeat of " + params.get(HEARTBEAT)
-                + ". " : "") + "The fault is \"" + params.get("fault") + "\". "
+                + ". " : "") + "The fault is \"" + params.get("fault") + "\", with one write at a"
+                + " time. " + commits
                 + Network.of(params).filter(network -> !network.isNone()).map(network ->
-                        "A relay adds the network " + network.describe() + ", for which both"
-                        + " timeouts grow by two round trips. ").orElse("")
+                        "A relay adds the network " + network.describe() + ", for which the"
+                        + " election timeout and that of each check grow by two round trips. ")
+                        .orElse("")
                 + "The 95 % intervals are across forks.";
     }
 

@@ -33,7 +33,10 @@ public record CommitTables(ComparedSystems systems) {
         final PeerSeries all = new PeerSeries(systems.run().series());
         for (final String peer : systems.peers()) {
             final Optional<Figure> figure = all.figure(peer, payload, window, main);
-            final List<String> row = new ArrayList<>(List.of(ComparedSystems.title(peer)));
+            final List<String> row = new ArrayList<>(List.of(ComparedSystems.title(peer)
+                    + figure.map(each -> PeerSeries.layout(each.series()))
+                            .filter(layout -> !layout.equals(PeerSeries.ONLY_LAYOUT))
+                            .map(layout -> ", `" + layout + "`").orElse("")));
             row.add(shown(figure, window == 1 ? NANOS_PER_MICRO : 1));
             row.add(ComparedSystems.relative(figure,
                     all.figure(ComparedSystems.OURS, payload, window, main)));

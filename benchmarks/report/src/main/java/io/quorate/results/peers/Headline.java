@@ -31,8 +31,8 @@ public record Headline(String title, String run, String durability, double unit,
     private static final String PAGE_CACHE = "page-cache";
     private static final List<Headline> ALL = List.of(
             commits("median latency of one commit at a time in µs, with `fsync`", 1, Statistic.P50),
-            commits("commits a second of one client with 1,024 outstanding, with `fsync`", 1024,
-                    Statistic.THROUGHPUT),
+            commits("commits a second of one client process with 1,024 outstanding, with `fsync`",
+                    1024, Statistic.THROUGHPUT),
             sustained(FSYNC, "with"), sustained(PAGE_CACHE, "without"),
             failover("pause", "of a paused leader"), failover("kill9", "after `kill -9`"));
     /** The replicated systems that run as Quorate does: as processes, with a network client. */
@@ -55,8 +55,9 @@ public record Headline(String title, String run, String durability, double unit,
     }
 
     private static Headline failover(final String fault, final String words) {
-        return new Headline("failover " + words + " in ms", FailoverTable.RUN, PAGE_CACHE, 1e6,
-                false, (systems, peer) -> new FailoverTable(systems).median(peer, fault));
+        return new Headline("median failover " + words + " in ms, without `fsync`",
+                FailoverTable.RUN, PAGE_CACHE, 1e6, false,
+                (systems, peer) -> new FailoverTable(systems).median(peer, fault));
     }
 
     /**
@@ -99,7 +100,7 @@ public record Headline(String title, String run, String durability, double unit,
     private List<String> row(final ComparedSystems systems, final String link) {
         final Map.Entry<String, Figure> best = best(systems).orElseThrow();
         final String timing = !run.equals(FailoverTable.RUN) ? ""
-                : ", with a timeout of " + systems.setting("electionTimeoutMs") + " ms";
+                : ", at a timeout of " + systems.setting("electionTimeoutMs") + " ms";
         return List.of("[" + title + timing + "](" + link + ")",
                 figures.apply(systems, ComparedSystems.OURS).map(this::shown).orElse("none"),
                 ComparedSystems.title(best.getKey()), shown(best.getValue()), verdict(systems),

@@ -123,7 +123,12 @@ public record WorkloadTables(ComparedSystems systems) {
                 .findFirst()).flatMap(rates -> Figure.of(rates, 0.5));
     }
 
-    /** Says in how many forks a system has sustained no rate, if in any. */
+    /** Says in how many forks each system has sustained no rate, if in any. */
+    public Stream<String> notSustained() {
+        return workloads().stream().flatMap(workload -> systems.peers().stream()
+                .flatMap(peer -> notSustained(peer, workload)));
+    }
+
     private Stream<String> notSustained(final String peer, final Workload workload) {
         final double[] forks = systems.scores(PeerSeries.SUSTAINED, cell(peer, workload)).toArray();
         final long none = Arrays.stream(forks).filter(rate -> rate == 0).count();
@@ -156,8 +161,7 @@ public record WorkloadTables(ComparedSystems systems) {
 
     /** Names the systems that sustained no rate, or were measured while they still warmed up. */
     public List<String> notes() {
-        return Stream.concat(workloads().stream().flatMap(workload -> systems.peers().stream()
-                .flatMap(peer -> notSustained(peer, workload))),
+        return Stream.concat(notSustained(),
                 systems.compilerNotes().stream().map(note -> note + " of throughput.")).toList();
     }
 
