@@ -1,6 +1,5 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.results.run.RunJournal;
 import io.quorate.results.Links;
 import io.quorate.results.compare.NetworkSetup;
 import io.quorate.results.compare.RunNotes;
@@ -13,6 +12,7 @@ import io.quorate.results.peers.Headline;
 import io.quorate.results.peers.WorkloadTables;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RunInfo;
+import io.quorate.results.run.RunJournal;
 import io.quorate.server.BadInputException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.results.peers.ComparedSystems;
 import io.quorate.results.AtomicFileWriter;
+import io.quorate.results.peers.ComparedSystems;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RedactedRunCopy;
 import io.quorate.server.BadInputException;
