@@ -49,7 +49,7 @@
   <properties>
     <!-- "none" in modules that .ci/api holds only from b527f619 on. -->
     <api.first-releases.phase>verify</api.first-releases.phase>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
@@ -62,16 +62,14 @@
     <!--
       The JVM module flags, here and nowhere else. From here they reach the tests (surefire), the
       manifests of benchmarks.jar and of the server, its archive, the forks, the check at start-up
-      (io.quorate.JvmFlags), and the script ./quorate. JDK 17 does not know the last one: the first one lets it look away.
+      (io.quorate.JvmFlags), and the script ./quorate.
     -->
     <jvm.flags>
-      -XX:+IgnoreUnrecognizedVMOptions
       --add-opens=java.base/jdk.internal.misc=ALL-UNNAMED
       --add-opens=java.base/java.util.zip=ALL-UNNAMED
       --add-opens=java.base/sun.nio.ch=ALL-UNNAMED
       --add-opens=java.base/java.lang.reflect=ALL-UNNAMED
       --add-opens=java.base/jdk.internal.ref=ALL-UNNAMED
-      --add-opens=java.base/jdk.internal.module=ALL-UNNAMED
       --enable-native-access=ALL-UNNAMED
       --sun-misc-unsafe-memory-access=allow
     </jvm.flags>
@@ -86,7 +84,7 @@
     <test.jit>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jit>
     <!-- For the tests of allocation, which need that compiler. Empty means the JVM's defaults. -->
     <test.jit.transports>${test.jit}</test.jit.transports>
-    <test.launcher>POSIX_SPAWN</test.launcher>
+    <test.flags/>
     <quorate.long>false</quorate.long>
     <error-prone.excluded>generated-sources|src/test</error-prone.excluded>
 
@@ -95,60 +93,63 @@
     <format.mode>check</format.mode>
 
     <!-- What Quorate is made of. -->
-    <aeron.version>1.51.0</aeron.version>
-    <agrona.version>2.4.1</agrona.version>
+    <aeron.version>1.54.4</aeron.version>
+    <agrona.version>2.7.2</agrona.version>
     <async-profiler.version>4.6</async-profiler.version>
     <chronicle-queue.version>2026.4</chronicle-queue.version>
     <commons-statistics.version>1.2</commons-statistics.version>
     <echarts.version>5.5.0</echarts.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>3.3.1</jackson.version>
     <jmh.version>1.37</jmh.version>
-    <micrometer.version>1.16.9</micrometer.version>
-    <ow2-asm.version>9.9.1</ow2-asm.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <ow2-asm.version>9.11.1</ow2-asm.version>
     <picocli.version>4.7.7</picocli.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
 
     <!-- What it is compared with: benchmarks/peers alone. -->
-    <dropwizard-metrics.version>4.1.12.1</dropwizard-metrics.version>
-    <grpc.version>1.85.1</grpc.version>
+    <aeron-cluster.version>1.51.0</aeron-cluster.version>
+    <aeron-cluster-agrona.version>2.4.1</aeron-cluster-agrona.version>
+    <dropwizard-metrics.version>4.2.40</dropwizard-metrics.version>
+    <grpc.version>1.86.0</grpc.version>
     <jraft.version>1.4.1</jraft.version>
-    <microraft.version>0.7</microraft.version>
-    <ratis.version>3.3.0</ratis.version>
-    <snappy.version>1.1.10.5</snappy.version>
+    <microraft.version>0.9</microraft.version>
+    <ratis.version>3.3.1</ratis.version>
+    <ratis-metrics.version>3.3.0</ratis-metrics.version>
+    <snappy.version>1.1.10.13</snappy.version>
     <curator.version>5.9.0</curator.version>
-    <zookeeper.version>3.9.5</zookeeper.version>
+    <zookeeper.version>3.10.0</zookeeper.version>
 
     <!-- What its tests are made of. -->
-    <archunit.version>1.5.0</archunit.version>
-    <junit.version>5.14.4</junit.version>
-    <kubernetes-model.version>7.8.0</kubernetes-model.version>
+    <archunit.version>1.5.1</archunit.version>
+    <junit.version>6.1.3</junit.version>
+    <kubernetes-model.version>8.0.0</kubernetes-model.version>
 
     <!-- What builds it. -->
-    <assembly-plugin.version>3.7.1</assembly-plugin.version>
-    <build-helper.version>3.6.2</build-helper.version>
-    <checkstyle.version>10.26.1</checkstyle.version>
+    <assembly-plugin.version>3.8.0</assembly-plugin.version>
+    <build-helper.version>3.9.1</build-helper.version>
+    <checkstyle.version>14.6.0</checkstyle.version>
     <checkstyle-plugin.version>3.6.0</checkstyle-plugin.version>
     <clean-plugin.version>3.5.0</clean-plugin.version>
     <compiler-plugin.version>3.16.0</compiler-plugin.version>
     <dependency-plugin.version>3.11.0</dependency-plugin.version>
-    <deploy-plugin.version>3.1.4</deploy-plugin.version>
-    <eclipse-jdt.version>3.43.0</eclipse-jdt.version>
-    <enforcer-plugin.version>3.6.2</enforcer-plugin.version>
-    <error-prone.version>2.42.0</error-prone.version>
-    <exec-plugin.version>3.6.4</exec-plugin.version>
-    <flatten-plugin.version>1.8.0</flatten-plugin.version>
+    <deploy-plugin.version>3.2.0</deploy-plugin.version>
+    <eclipse-jdt.version>3.48.0</eclipse-jdt.version>
+    <enforcer-plugin.version>3.8.0</enforcer-plugin.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <exec-plugin.version>3.8.1</exec-plugin.version>
+    <flatten-plugin.version>1.10.2</flatten-plugin.version>
     <forbiddenapis.version>3.11</forbiddenapis.version>
     <gpg-plugin.version>3.2.8</gpg-plugin.version>
-    <install-plugin.version>3.1.4</install-plugin.version>
-    <japicmp.version>0.27.0</japicmp.version>
+    <install-plugin.version>3.2.0</install-plugin.version>
+    <japicmp.version>1.1.0</japicmp.version>
     <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
-    <jar-plugin.version>3.5.0</jar-plugin.version>
+    <jar-plugin.version>3.5.1</jar-plugin.version>
     <resources-plugin.version>3.5.0</resources-plugin.version>
     <shade-plugin.version>3.6.2</shade-plugin.version>
-    <site-plugin.version>3.21.0</site-plugin.version>
-    <source-plugin.version>3.3.1</source-plugin.version>
-    <surefire.version>3.5.6</surefire.version>
+    <site-plugin.version>3.22.0</site-plugin.version>
+    <source-plugin.version>3.5.0</source-plugin.version>
+    <surefire.version>3.7.0</surefire.version>
   </properties>
 
   <dependencyManagement>
@@ -334,17 +335,17 @@
         <version>${hdrhistogram.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
+        <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-core</artifactId>
         <version>${jackson.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.core</groupId>
+        <groupId>tools.jackson.core</groupId>
         <artifactId>jackson-databind</artifactId>
         <version>${jackson.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.dataformat</groupId>
+        <groupId>tools.jackson.dataformat</groupId>
         <artifactId>jackson-dataformat-toml</artifactId>
         <version>${jackson.version}</version>
       </dependency>
@@ -389,7 +390,7 @@
         <version>${slf4j.version}</version>
       </dependency>
       <dependency>
-        <groupId>com.fasterxml.jackson.dataformat</groupId>
+        <groupId>tools.jackson.dataformat</groupId>
         <artifactId>jackson-dataformat-yaml</artifactId>
         <version>${jackson.version}</version>
       </dependency>
@@ -470,19 +471,29 @@
               <arg>-XDstringConcat=inline</arg>
             </compilerArgs>
           </configuration>
+          <executions>
+            <!-- A contract suite hands itself to its helpers before its adapter is there to be asked. -->
+            <execution>
+              <id>default-testCompile</id>
+              <configuration>
+                <compilerArgs combine.children="append">
+                  <arg>-Xlint:-this-escape</arg>
+                </compilerArgs>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>${jvm.flags} ${test.jit}</argLine>
+            <argLine>${jvm.flags} ${test.jit} ${test.flags}</argLine>
             <!-- Many tests wait for timeouts and disks: a second JVM works meanwhile. -->
             <forkCount>${test.jvms}</forkCount>
             <groups>${test.tags}</groups>
             <systemPropertyVariables>
               <quorate.long>${quorate.long}</quorate.long>
               <quorate.tags>${test.tags}</quorate.tags>
-              <jdk.lang.Process.launchMechanism>${test.launcher}</jdk.lang.Process.launchMechanism>
             </systemPropertyVariables>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
@@ -632,10 +643,10 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.6.3,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
                 <bannedDependencies>
                   <message>Telemetry and native code that Quorate does without.</message>
@@ -748,30 +759,12 @@
       </build>
     </profile>
 
-    <!--
-      A test of the quick tier may not start a process. Given a way to launch one that it does not
-      know, the JDK throws an Error that begins with this text. Only on Linux, because libraries
-      start processes to learn about other systems. The next two profiles undo it.
-    -->
-    <profile>
-      <id>no-processes</id>
-      <activation>
-        <os>
-          <name>Linux</name>
-        </os>
-      </activation>
-      <properties>
-        <test.launcher>Give this test @Tag("ci"), because the quick tier starts no process. "None"</test.launcher>
-      </properties>
-    </profile>
-
     <!-- Only the tests tagged "ci", which .ci/run adds to the quick tier. -->
     <profile>
       <id>ci</id>
       <properties>
         <test.tags>ci &amp; !long</test.tags>
         <test.jit.transports/>
-        <test.launcher>POSIX_SPAWN</test.launcher>
       </properties>
     </profile>
 
@@ -781,13 +774,12 @@
       <properties>
         <test.tags>any() | none()</test.tags>
         <test.jit/>
-        <test.launcher>POSIX_SPAWN</test.launcher>
         <quorate.long>true</quorate.long>
         <error-prone.excluded>generated-sources</error-prone.excluded>
       </properties>
     </profile>
 
-    <!-- For the JDKs of .ci/jdk: Wine cannot poll Maven's pipes, and qemu cannot run jspawnhelper. -->
+    <!-- For the JDKs of .ci/jdk: Wine cannot poll Maven's pipes. -->
     <profile>
       <id>other-jvm</id>
       <activation>
@@ -795,9 +787,6 @@
           <name>jvm</name>
         </property>
       </activation>
-      <properties>
-        <test.launcher>FORK</test.launcher>
-      </properties>
       <build>
         <plugins>
           <plugin>
@@ -840,41 +829,10 @@
       </build>
     </profile>
 
-    <!-- A contract suite hands itself to its helpers before its adapter is there to be asked. -->
-    <profile>
-      <id>contract-suites</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <build>
-        <pluginManagement>
-          <plugins>
-            <plugin>
-              <artifactId>maven-compiler-plugin</artifactId>
-              <executions>
-                <execution>
-                  <id>default-testCompile</id>
-                  <configuration>
-                    <compilerArgs combine.children="append">
-                      <arg>-Xlint:-this-escape</arg>
-                    </compilerArgs>
-                  </configuration>
-                </execution>
-              </executions>
-            </plugin>
-          </plugins>
-        </pluginManagement>
-      </build>
-    </profile>
-
-    <!--
-      "mvn -Dlint clean compile" adds Error Prone, which with -Plong checks the tests too. Its
-      newest releases do not run on 17, and this one not on 25, so only 17 runs it.
-    -->
+    <!-- "mvn -Dlint clean compile" adds Error Prone, which with -Plong checks the tests too. -->
     <profile>
       <id>error-prone</id>
       <activation>
-        <jdk>17</jdk>
         <property>
           <name>lint</name>
         </property>

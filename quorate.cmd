@@ -1,6 +1,6 @@
 @echo off
 rem Builds what is missing or older than its sources, then runs Quorate, as ./quorate does in sh.
-rem "quorate help" lists the verbs. It needs a JDK of 17 or newer and, to build, Maven.
+rem "quorate help" lists the verbs. It needs a JDK of 25 or newer and, to build, Maven.
 rem QUORATE_CLASS_PATH adds your own jars, with failure detectors or JMH benchmarks.
 setlocal
 for %%d in ("%~dp0.") do set "q_home=%%~fd"
@@ -11,8 +11,8 @@ rem The user's options are for Quorate's JVM. Only Maven may need some of them, 
 setlocal
 set "MAVEN_OPTS=%JAVA_TOOL_OPTIONS% %JDK_JAVA_OPTIONS% %MAVEN_OPTS%"
 for %%v in (JDK_JAVA_OPTIONS JAVA_TOOL_OPTIONS _JAVA_OPTIONS q_main) do set "%%v="
-rem Versions before 17 refuse this option.
-"%q_java%" --enable-native-access=ALL-UNNAMED -version >nul 2>&1
+rem Versions before 25 refuse this option.
+"%q_java%" -XX:-UseCompactObjectHeaders -version >nul 2>&1
 if errorlevel 1 goto no_java
 set "q_build=%q_home%\.mvn\Build.java"
 for /f "tokens=1,2" %%a in ('call "%q_java%" "%q_build%" "%q_home%" "%~1" "%~2"') do (
@@ -32,5 +32,5 @@ set QUORATE_TYPED=%*
 exit /b %errorlevel%
 
 :no_java
-echo quorate: "%q_java%" is not Java 17 or newer; install such a JDK, or set JAVA_HOME. 1>&2
+echo quorate: "%q_java%" is not Java 25 or newer; install such a JDK, or set JAVA_HOME. 1>&2
 exit /b 2

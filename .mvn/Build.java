@@ -172,7 +172,7 @@ public final class Build {
                     + " or two) ...");
             return maven;
         } catch (final IOException e) {
-            fail("no mvn found; install Maven 3.6.3 or newer to build.");
+            fail("no mvn found; install Maven 3.10 or newer to build.");
             throw e;
         }
     }

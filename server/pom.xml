@@ -47,7 +47,7 @@
       <artifactId>picocli</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.core</groupId>
+      <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-core</artifactId>
     </dependency>
     <dependency>
@@ -56,7 +56,7 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
-      <groupId>com.fasterxml.jackson.dataformat</groupId>
+      <groupId>tools.jackson.dataformat</groupId>
       <artifactId>jackson-dataformat-yaml</artifactId>
       <scope>test</scope>
     </dependency>
@@ -78,6 +78,7 @@
   </dependencies>
 
   <build>
+    <finalName>quorate-server</finalName>
     <resources>
       <resource>
         <directory>src/main/resources</directory>
@@ -134,7 +135,6 @@
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <!-- ./quorate compares its age with that of the sources. -->
-          <finalName>quorate-server</finalName>
           <forceCreation>true</forceCreation>
           <archive>
             <manifest>

@@ -81,7 +81,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${jvm.flags} ${test.jit.transports}</argLine>
+          <argLine>${jvm.flags} ${test.jit.transports} ${test.flags}</argLine>
         </configuration>
         <executions>
           <execution>

@@ -74,7 +74,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${jvm.flags} ${test.jit.transports}</argLine>
+          <argLine>${jvm.flags} ${test.jit.transports} ${test.flags}</argLine>
         </configuration>
       </plugin>
       <plugin>

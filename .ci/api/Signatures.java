@@ -1,7 +1,7 @@
-import static jdk.internal.org.objectweb.asm.Opcodes.ACC_PRIVATE;
-import static jdk.internal.org.objectweb.asm.Opcodes.ACC_PROTECTED;
-import static jdk.internal.org.objectweb.asm.Opcodes.ACC_PUBLIC;
-import static jdk.internal.org.objectweb.asm.Opcodes.ASM8;
+import static org.objectweb.asm.Opcodes.ACC_PRIVATE;
+import static org.objectweb.asm.Opcodes.ACC_PROTECTED;
+import static org.objectweb.asm.Opcodes.ACC_PUBLIC;
+import static org.objectweb.asm.Opcodes.ASM9;
 
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,12 +19,12 @@ import java.util.TreeSet;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import java.util.zip.ZipOutputStream;
-import jdk.internal.org.objectweb.asm.AnnotationVisitor;
-import jdk.internal.org.objectweb.asm.ClassReader;
-import jdk.internal.org.objectweb.asm.ClassVisitor;
-import jdk.internal.org.objectweb.asm.ClassWriter;
-import jdk.internal.org.objectweb.asm.FieldVisitor;
-import jdk.internal.org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.AnnotationVisitor;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassVisitor;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.FieldVisitor;
+import org.objectweb.asm.MethodVisitor;
 
 /**
  * Copies a jar without what its users can't see: keeps public and protected types and their public
@@ -82,12 +82,7 @@ final class Signatures {
     /** Returns what is marked as internal: "" for the type itself, and the keys of its members. */
     private static Set<String> internalParts(byte[] type) {
         final Set<String> parts = new HashSet<>();
-        new ClassReader(type).accept(new ClassVisitor(ASM8) {
-            @Override
-            public void visitPermittedSubclassExperimental(String subclass) {
-                // asked for nothing here
-            }
-
+        new ClassReader(type).accept(new ClassVisitor(ASM9) {
             @Override
             public AnnotationVisitor visitAnnotation(String annotation, boolean atRuntime) {
                 return note("", annotation);
@@ -96,7 +91,7 @@ final class Signatures {
             @Override
             public FieldVisitor visitField(int access, String name, String type, String generic,
                     Object value) {
-                return new FieldVisitor(ASM8) {
+                return new FieldVisitor(ASM9) {
                     @Override
                     public AnnotationVisitor visitAnnotation(String annotation, boolean atRuntime) {
                         return note(name, annotation);
@@ -107,7 +102,7 @@ final class Signatures {
             @Override
             public MethodVisitor visitMethod(int access, String name, String type, String generic,
                     String[] thrown) {
-                return new MethodVisitor(ASM8) {
+                return new MethodVisitor(ASM9) {
                     @Override
                     public AnnotationVisitor visitAnnotation(String annotation, boolean atRuntime) {
                         return note(name + type, annotation);
@@ -129,12 +124,7 @@ final class Signatures {
     private static boolean isVisible(String name, Map<String, byte[]> classes) {
         final int[] access = {new ClassReader(classes.get(name)).getAccess()};
         final String[] outer = {null};
-        new ClassReader(classes.get(name)).accept(new ClassVisitor(ASM8) {
-            @Override
-            public void visitPermittedSubclassExperimental(String subclass) {
-                // asked for nothing here
-            }
-
+        new ClassReader(classes.get(name)).accept(new ClassVisitor(ASM9) {
             @Override
             public void visitInnerClass(String inner, String around, String simple, int flags) {
                 if (inner.equals(name)) {
@@ -155,7 +145,7 @@ final class Signatures {
         private boolean isSuperclass;
 
         Copy(Set<String> kept, Map<String, byte[]> classes) {
-            super(ASM8, new ClassWriter(0));
+            super(ASM9, new ClassWriter(0));
             this.kept = kept;
             this.classes = classes;
         }
@@ -236,8 +226,8 @@ final class Signatures {
         }
 
         @Override
-        public void visitPermittedSubclassExperimental(String subclass) {
-            // the JDK's ASM can't write it
+        public void visitPermittedSubclass(String subclass) {
+            // the signatures of earlier releases have none
         }
 
         @Override

@@ -72,7 +72,7 @@ final class Format {
             properties.load(reader);
         }
         final Map<String, String> options = new HashMap<>();
-        JavaCore.setComplianceOptions(JavaCore.VERSION_17, options);
+        JavaCore.setComplianceOptions(JavaCore.VERSION_25, options);
         properties.forEach((key, value) -> options.put(
                 "org.eclipse.jdt.core.formatter." + key, value.toString()));
         return options;

@@ -28,7 +28,7 @@
     <dependency>
       <groupId>io.aeron</groupId>
       <artifactId>aeron-cluster</artifactId>
-      <version>${aeron.version}</version>
+      <version>${aeron-cluster.version}</version>
     </dependency>
     <dependency>
       <groupId>org.apache.zookeeper</groupId>
@@ -111,7 +111,7 @@
     <dependency>
       <groupId>org.apache.ratis</groupId>
       <artifactId>ratis-metrics-default</artifactId>
-      <version>${ratis.version}</version>
+      <version>${ratis-metrics.version}</version>
       <scope>runtime</scope>
     </dependency>
     <dependency>
@@ -139,6 +139,7 @@
   </dependencies>
 
   <build>
+    <finalName>quorate-peers</finalName>
     <resources>
       <!-- The record of a run names the versions that it was made of. -->
       <resource>
@@ -147,11 +148,9 @@
       </resource>
     </resources>
     <plugins>
-      <!-- As in the forks (PeerForkStarter): else two cores make a thread for each command of Ratis. -->
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${jvm.flags} ${test.jit} -Djava.util.concurrent.ForkJoinPool.common.parallelism=2</argLine>
           <systemPropertyVariables>
             <!-- The tests of other modules may run JMH meanwhile. -->
             <jmh.ignoreLock>true</jmh.ignoreLock>
@@ -191,12 +190,41 @@
               <outputDirectory>${project.build.directory}/lib</outputDirectory>
             </configuration>
           </execution>
+          <!-- Aeron Cluster is measured on the libraries of its own release, not on Quorate's. -->
+          <execution>
+            <id>aeron-cluster</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem>
+                  <groupId>io.aeron</groupId>
+                  <artifactId>aeron-client</artifactId>
+                  <version>${aeron-cluster.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>io.aeron</groupId>
+                  <artifactId>aeron-driver</artifactId>
+                  <version>${aeron-cluster.version}</version>
+                </artifactItem>
+                <artifactItem>
+                  <groupId>org.agrona</groupId>
+                  <artifactId>agrona</artifactId>
+                  <version>${aeron-cluster-agrona.version}</version>
+                </artifactItem>
+              </artifactItems>
+              <stripVersion>true</stripVersion>
+              <overWriteReleases>true</overWriteReleases>
+              <outputDirectory>${project.build.directory}/aeron-cluster</outputDirectory>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <finalName>quorate-peers</finalName>
           <archive>
             <manifest>
               <mainClass>io.quorate.peers.Main</mainClass>

@@ -23,6 +23,7 @@
   </dependencies>
 
   <build>
+    <finalName>quorate-studies</finalName>
     <plugins>
       <!-- target/quorate-studies.jar stands on target/lib. -->
       <plugin>
@@ -43,7 +44,6 @@
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <finalName>quorate-studies</finalName>
           <archive>
             <manifest>
               <mainClass>io.quorate.studies.Main</mainClass>

@@ -17,11 +17,8 @@
 # An image without a shell cannot run bin/quorate. Set LANG=C.UTF-8 there, and use this entry point:
 #
 #   java @/opt/quorate/lib/jvm.flags -jar /opt/quorate/lib/quorate-server.jar
-#
-# The jar also starts without that file of flags. But before JDK 22, the other members then notice
-# a little later that this one was killed.
 
-FROM maven:3.9-eclipse-temurin-25 AS build
+FROM maven:3.10-eclipse-temurin-25 AS build
 WORKDIR /build
 COPY . .
 # Sources have to be built. The release archive is built already.

@@ -1,7 +1,7 @@
 @echo off
 rem Runs a member of a cluster, or talks to one; "quorate help" lists the verbs.
 rem
-rem It needs a Java runtime of version 17 or newer: JAVA_HOME's, or the first "java" of the PATH.
+rem It needs a Java runtime of version 25 or newer: JAVA_HOME's, or the first "java" of the PATH.
 rem More options for the JVM, such as -Xmx2g, are read from JDK_JAVA_OPTIONS.
 rem QUORATE_CLASS_PATH adds your own jars, such as one with a failure detector.
 setlocal
@@ -11,8 +11,8 @@ if defined JAVA_HOME set "q_java=%JAVA_HOME%\bin\java.exe"
 rem Without the user's options: what is wrong with them, the JVM itself says below.
 setlocal
 for %%v in (JDK_JAVA_OPTIONS JAVA_TOOL_OPTIONS _JAVA_OPTIONS) do set "%%v="
-rem Versions before 17 refuse this option.
-"%q_java%" --enable-native-access=ALL-UNNAMED -version >nul 2>&1
+rem Versions before 25 refuse this option.
+"%q_java%" -XX:-UseCompactObjectHeaders -version >nul 2>&1
 if errorlevel 1 goto no_java
 endlocal
 
@@ -24,5 +24,5 @@ set QUORATE_TYPED=%*
 exit /b %errorlevel%
 
 :no_java
-echo quorate: "%q_java%" is not Java 17 or newer; install such a runtime, or set JAVA_HOME. 1>&2
+echo quorate: "%q_java%" is not Java 25 or newer; install such a runtime, or set JAVA_HOME. 1>&2
 exit /b 2

@@ -298,7 +298,7 @@ class QuorateScriptTest {
         Files.delete(bin.resolve("java"));
 
         assertEquals(new Outcome(2,
-                "quorate: no java found; install JDK 17 or newer, or set JAVA_HOME.\n"), quorate());
+                "quorate: no java found; install JDK 25 or newer, or set JAVA_HOME.\n"), quorate());
     }
 
     @Test
@@ -306,7 +306,7 @@ class QuorateScriptTest {
         java("11.0.2");
 
         assertEquals(new Outcome(2, "quorate: " + bin.resolve("java")
-                + " is Java 11; Quorate needs 17 or newer.\n"), quorate());
+                + " is Java 11; Quorate needs 25 or newer.\n"), quorate());
     }
 
     @Test
@@ -316,7 +316,7 @@ class QuorateScriptTest {
 
         Files.delete(home.resolve("benchmarks/target/benchmarks.jar"));
         assertEquals(new Outcome(2,
-                "quorate: no mvn found; install Maven 3.6.3 or newer to build.\n"), quorate());
+                "quorate: no mvn found; install Maven 3.10 or newer to build.\n"), quorate());
     }
 
     private Outcome quorate(String... arguments) throws Exception {

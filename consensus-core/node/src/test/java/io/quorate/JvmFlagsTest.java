@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 class JvmFlagsTest {
     private static final String[] EVERY_PACKAGE_WE_NEED = {
         "jdk.internal.misc", "java.util.zip",
-        "sun.nio.ch", "java.lang.reflect", "jdk.internal.ref", "jdk.internal.module"
+        "sun.nio.ch", "java.lang.reflect", "jdk.internal.ref"
     };
 
     @Test
@@ -109,7 +109,6 @@ class JvmFlagsTest {
 
         assertEquals(Set.of("--add-opens=java.base/jdk.internal.misc=org.agrona",
                 "--add-opens=java.base/sun.nio.ch=org.agrona",
-                "--add-opens=java.base/jdk.internal.module=quorate.core",
                 "--add-opens=java.base/java.util.zip=quorate.core"), Set.copyOf(told));
         flags.addAll(told);
         assertEquals("", run(flags, modular));

@@ -28,7 +28,7 @@ public final class CompilerThreads {
 
     /**
      * Lowers the priority of this JVM's compiler threads, and of threads that they start, below all
-     * others. Needs 64-bit Linux and all {@link JvmFlags}, and JDK 17, or 21 or newer. Under a
+     * others. Needs 64-bit Linux and all {@link JvmFlags}. Under a
      * seccomp filter it does nothing, unless the system property
      * {@code quorate.allowed-system-calls} names {@code setpriority}.
      *
@@ -41,7 +41,7 @@ public final class CompilerThreads {
             for (final Path thread : threads) {
                 yielding += yields(thread, linux) ? 1 : 0;
             }
-        } catch (final IOException | DirectoryIteratorException | ReflectiveOperationException
+        } catch (final IOException | DirectoryIteratorException
                 | UnsupportedOperationException e) {
             // they keep their priority
         }

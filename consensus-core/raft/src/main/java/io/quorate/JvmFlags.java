@@ -24,18 +24,16 @@ import org.agrona.DirectBuffer;
  * <p>{@code --enable-native-access=ALL-UNNAMED} lets the other members notice sooner that this
  * process was killed, because its TCP connections then close before its memory is freed. That also
  * needs Linux 5.9, the package {@code sun.nio.ch}, and permission for the system call
- * {@code close_range}. JDK 17 needs the package {@code jdk.internal.module} too, and on JDK 18 to
- * 20 it is not available.
+ * {@code close_range}.
  *
  * <p>{@code -XX:+UseTransparentHugePages} helps with that too, because Linux frees huge pages
  * sooner.
  *
- * <p>{@code --sun-misc-unsafe-memory-access=allow} stops newer JDKs from warning about libraries
- * that use {@code sun.misc.Unsafe}. {@code -XX:+IgnoreUnrecognizedVMOptions} lets a JDK start that
- * does not know one of these flags.
+ * <p>{@code --sun-misc-unsafe-memory-access=allow} stops the JVM from warning about libraries that
+ * use {@code sun.misc.Unsafe}.
  *
- * <p>With {@code java -jar}, the manifest's line {@code Add-Opens} can open the packages. From JDK
- * 22 on, its line {@code Enable-Native-Access} replaces that flag. Put these lines into
+ * <p>With {@code java -jar}, the manifest's line {@code Add-Opens} can open the packages, and its
+ * line {@code Enable-Native-Access} replaces that flag. Put these lines into
  * {@code manifestEntries} of the Maven jar plugin, which Spring Boot keeps when it repackages the
  * jar. With the shade plugin use its {@code ManifestResourceTransformer}, and with Gradle use
  * {@code manifest.attributes}.
@@ -46,7 +44,6 @@ import org.agrona.DirectBuffer;
  *   --add-opens=java.base/jdk.internal.misc=org.agrona
  *   --add-opens=java.base/java.util.zip=consensus.core
  *   --add-opens=java.base/sun.nio.ch=org.agrona,consensus.core,transport.aeron
- *   --add-opens=java.base/jdk.internal.module=consensus.core
  *   --enable-native-access=consensus.core
  *   --add-modules=org.slf4j,jdk.unsupported
  *   --add-opens=java.base/sun.nio.ch=chronicle.core

@@ -17,10 +17,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledForJreRange;
-import org.junit.jupiter.api.condition.EnabledForJreRange;
 import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.condition.OS;
 
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
@@ -28,7 +25,6 @@ class CompilerThreadsTest {
     private static final int NICE_FIELD = 16;            // after the name, in stat
 
     @Test
-    @DisabledForJreRange(min = JRE.JAVA_18, max = JRE.JAVA_20)
     void theyYieldAndOtherThreadsDoNot() throws IOException {
         assumeTrue(SeccompCallCheck.allows("setpriority"), "a seccomp filter is set");
         assertTrue(CompilerThreads.yieldToOthers() > 0);
@@ -43,12 +39,6 @@ class CompilerThreadsTest {
             assertFalse(compilers.isEmpty());
             assertTrue(compilers.stream().allMatch(thread -> nice(thread) > 0));
         }
-    }
-
-    @Test
-    @EnabledForJreRange(min = JRE.JAVA_18, max = JRE.JAVA_20)
-    void aJvmWithoutNativeCallsLeavesThemAsTheyAre() {
-        assertEquals(0, CompilerThreads.yieldToOthers());
     }
 
     @Test

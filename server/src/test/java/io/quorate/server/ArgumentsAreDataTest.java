@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.NodeConfig;
@@ -40,6 +38,8 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** Random keys and values pass through every verb unchanged. Here a char stands for one byte. */
 @Timeout(600)
@@ -220,8 +220,8 @@ class ArgumentsAreDataTest {
     }
 
     private static String decode(final JsonNode text, final JsonNode base64) {
-        return new String(base64.isMissingNode() ? text.textValue().getBytes(UTF_8)
-                : Base64.getDecoder().decode(base64.textValue()), ISO_8859_1);
+        return new String(base64.isMissingNode() ? text.stringValue().getBytes(UTF_8)
+                : Base64.getDecoder().decode(base64.stringValue()), ISO_8859_1);
     }
 
     private static JsonNode json(final String line) throws IOException {

@@ -3,7 +3,6 @@ package io.quorate.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.Quorate;
 import io.quorate.kv.KeyValueStore;
 import io.quorate.node.ClusterConfig;
@@ -24,6 +23,7 @@ import org.agrona.concurrent.CachedNanoClock;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** The words of back-ups, and what they print, with one member in this JVM. */
 @Timeout(180)
@@ -62,12 +62,12 @@ class BackupCommandTest {
                 "backup save " + out + " --json").json();
 
         assertTrue(saved.get("ok").asBoolean(), saved.toString());
-        assertEquals(Quorate.version(), saved.at("/shards/0/version").asText());
+        assertEquals(Quorate.version(), saved.at("/shards/0/version").asString());
         assertEquals(saved, Run.of("backup", "check", out, "--json").json());
         assertTrue(Run.of("backup", "check", out).out().startsWith("whole: backup taken at 2"));
         assertEquals(home.resolve("copy").toString(),
                 Run.of("backup", "restore", out, copy.toString(), "--json").json()
-                        .at("/members/0/directory").asText());
+                        .at("/members/0/directory").asString());
         assertEquals("value", client(copy, "get key").out().strip());
         assertEquals(ExitCode.BAD_INPUT, Run.of("backup", "restore", out, copy.toString()).code());
     }
@@ -95,7 +95,7 @@ class BackupCommandTest {
         final Run run = Run.of("backup", "check", member("any").toString(), "--json");
 
         assertEquals(ExitCode.FAILED, run.code());
-        assertEquals("failed", run.json().get("error").asText());
+        assertEquals("failed", run.json().get("error").asString());
         assertTrue(run.err().contains("any.properties is not a backup"), run.err());
     }
 

@@ -172,7 +172,7 @@ class ClientCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
+    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
         "get                        | Missing required parameter: 'KEY'",
         "get key --level newest     | --level newest is not a read level; use linearizable, lease",
         "put key                    | Missing required parameter: 'VALUE'",

@@ -131,7 +131,7 @@ final class KeyedProcesses implements AutoCloseable {
         Eventually.until("a green cluster", () -> {
             status.set(Run.client(client("accepted", "root", "keys"), "status --json"));
             return status.get().code() == ExitCode.OK && status.get().json().findValues("cluster")
-                    .stream().allMatch(health -> health.asText().equalsIgnoreCase("green"));
+                    .stream().allMatch(health -> health.asString().equalsIgnoreCase("green"));
         });
         return status.get();
     }

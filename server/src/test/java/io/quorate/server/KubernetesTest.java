@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
@@ -44,6 +43,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.ObjectMapper;
 
 /** What lies in {@code deploy/}, held against itself and against what it is to run. */
 @Timeout(60)
@@ -85,7 +86,9 @@ class KubernetesTest {
     void aMisspeltFieldIsFound(final String right, final String wrong) {
         assertTrue(text.contains(right));
 
-        assertThrows(IOException.class, () -> new Manifest(text.replace(right, wrong)));
+        final Class<? extends Exception> refusal = right.matches("kind: .*|policy/v1")
+                ? IllegalArgumentException.class : JacksonException.class;
+        assertThrows(refusal, () -> new Manifest(text.replace(right, wrong)));
     }
 
     @Test

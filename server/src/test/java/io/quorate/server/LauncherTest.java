@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Tag("ci")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
 class LauncherTest {
-    private static final String USED = "-XX:SharedArchiveFile=";
+    private static final String USED = "-XX:AOTCache=";
     private static final String MARK = "-Dquorate.archive.refused=";
 
     @TempDir
@@ -42,7 +42,7 @@ class LauncherTest {
         assertTrue(Files.writeString(home.resolve("bin/java"), """
                 #!/bin/sh
                 case "$*" in
-                    -version) echo 'version "17"' ;;
+                    -version) echo 'version "25"' ;;
                     *-Xshare:dump*) all=$*; to=${all##*=}; cp "${to%/*}/list" "$to" ;;
                     *DumpLoadedClassList*) all=$*; cp "$JAVA_HOME/loaded" "${all##* }/classes" ;;
                     *) printf '%s\\n' "$@" ;;

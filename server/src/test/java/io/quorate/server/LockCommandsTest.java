@@ -73,7 +73,7 @@ class LockCommandsTest {
             final Run run = Run.client(file, "lock taken --wait 0s --json -- touch " + ran);
 
             assertEquals(9, run.code(), run.toString());
-            assertEquals("not-locked", run.json().get("error").asText());
+            assertEquals("not-locked", run.json().get("error").asString());
             assertFalse(Files.exists(ran));
         }
     }
@@ -128,7 +128,7 @@ class LockCommandsTest {
                 () -> run("lock", "exec sleep 300"), task -> new Thread(task).start());
         Eventually.until("the grant", () -> Run.client(file, "holders").out().contains("holds"));
         final String session =
-                Run.client(file, "holders --json").json().at("/claims/0/session").asText();
+                Run.client(file, "holders --json").json().at("/claims/0/session").asString();
         assertTrue(Run.client(file, "sessions").out().contains(session));
 
         assertEquals(0, Run.client(file, "sessions --timeout 1m --end " + session).code());

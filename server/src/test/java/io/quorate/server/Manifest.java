@@ -1,20 +1,22 @@
 package io.quorate.server;
 
-import com.fasterxml.jackson.core.JsonParser;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.databind.introspect.Annotated;
-import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.databind.cfg.MapperConfig;
+import tools.jackson.databind.introspect.Annotated;
+import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** A manifest of Kubernetes, read more strictly than its own server does. */
 final class Manifest {
@@ -25,7 +27,9 @@ final class Manifest {
             "policy/v1 PodDisruptionBudget", PodDisruptionBudget.class);
     private static final YAMLMapper MAPPER = YAMLMapper.builder()
             .annotationIntrospector(new Strict())
-            .enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION)
+            .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
+            .enable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+            .disable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)    // further documents
             .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
             .build();
 
@@ -36,7 +40,7 @@ final class Manifest {
         private static final long serialVersionUID = 1;
 
         @Override
-        public Boolean hasAnySetter(final Annotated member) {
+        public Boolean hasAnySetter(final MapperConfig<?> config, final Annotated member) {
             return false;
         }
     }
@@ -44,15 +48,15 @@ final class Manifest {
     /**
      * The objects that a text describes.
      *
-     * @throws IOException naming a field that there is not, or is of another type or there twice
+     * @throws JacksonException naming a field that there is not, or is of another type or there twice
      */
-    Manifest(final String text) throws IOException {
+    Manifest(final String text) {
         for (final JsonNode document : MAPPER.readerFor(JsonNode.class)
                 .<JsonNode>readValues(text).readAll()) {
-            final String kind = document.path("apiVersion").asText() + " "
-                    + document.path("kind").asText();
+            final String kind = document.path("apiVersion").asString() + " "
+                    + document.path("kind").asString();
             if (!KINDS.containsKey(kind)) {
-                throw new IOException("a document is of the kind " + kind + ", not one of "
+                throw new IllegalArgumentException("a document is of the kind " + kind + ", not one of "
                         + KINDS.keySet());
             }
             objects.add(MAPPER.treeToValue(document, KINDS.get(kind)));

@@ -1,10 +1,10 @@
 package io.quorate.server;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.dataformat.yaml.YAMLMapper;
 
 /** The files in {@code deploy/monitoring}. */
 final class Monitoring {
@@ -16,7 +16,7 @@ final class Monitoring {
     /** The queries of the dashboard, without Grafana's variables. */
     static List<String> panels() throws IOException {
         return new ObjectMapper().readTree(DIRECTORY.resolve("dashboard.json").toFile())
-                .findValuesAsText("expr").stream()
+                .findValuesAsString("expr").stream()
                 .map(query -> query.replace("$job", "quorate").replace("$__rate_interval", "1m"))
                 .toList();
     }
@@ -24,6 +24,6 @@ final class Monitoring {
     /** The conditions of the alerts. */
     static List<String> alerts() throws IOException {
         return new YAMLMapper().readTree(DIRECTORY.resolve("alerts.yml").toFile())
-                .findValuesAsText("expr");
+                .findValuesAsString("expr");
     }
 }

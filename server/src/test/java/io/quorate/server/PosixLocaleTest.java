@@ -38,7 +38,7 @@ class PosixLocaleTest {
         Files.copy(Path.of("src/dist/bin/quorate"), bin.resolve("quorate"));
         assertTrue(Files.writeString(bin.resolve("java"), """
                 #!/bin/sh
-                if [ "$1" = -version ]; then echo 'version "17"'; else locale charmap; fi
+                if [ "$1" = -version ]; then echo 'version "25"'; else locale charmap; fi
                 """).toFile().setExecutable(true));
         final ProcessBuilder launcher = new ProcessBuilder("sh", bin + "/quorate", "client");
         launcher.environment().put("JAVA_HOME", home.toString());

@@ -2,8 +2,6 @@ package io.quorate.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorate.JvmFlags;
 import io.quorate.node.FreePorts;
 import java.io.IOException;
@@ -14,6 +12,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 /** One run of the command line in this JVM, with its two streams kept apart. */
 record Run(int code, String out, String err) {
@@ -61,7 +62,7 @@ record Run(int code, String out, String err) {
         assertEquals(1, out.lines().count(), toString());
         try {
             return new ObjectMapper().readTree(out);
-        } catch (final IOException e) {
+        } catch (final JacksonException e) {
             throw new AssertionError(toString(), e);
         }
     }

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.Quorate;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
@@ -21,6 +20,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 /** What a script gets from {@code quorate client}: JSON, exit codes, and no words among values. */
 @Timeout(180)
@@ -64,13 +64,13 @@ class ScriptedClientTest {
         assertAnswer(4, "{'ok':false,'error':'no-such-key','message':'there is no such key',"
                 + "'key':'city'}", client("get city --json"));
         assertAnswer(0, "{'ok':true,'key':'city'}", client("put city \"Köln\"\t --json"));
-        assertEquals("\"Köln\"\t", client("get city --json").json().get("value").asText());
+        assertEquals("\"Köln\"\t", client("get city --json").json().get("value").asString());
         client("put city Rome");
         assertAnswer(7, "{'ok':false,'error':'mismatch','message':'the value is Rome',"
                 + "'key':'city','value':'Rome'}", client("cas city Oslo Bern --json"));
         assertAnswer(0, "{'ok':true,'key':'city'}", client("delete city --json"));
         assertEquals("bad-input",
-                client("get city --level any --json").json().get("error").asText());
+                client("get city --level any --json").json().get("error").asString());
     }
 
     @Test
@@ -79,7 +79,7 @@ class ScriptedClientTest {
                 cluster.known().members())) {
             writer.submit(KeyValue.put("raw".getBytes(UTF_8), new byte[] {-1, 0})).join();
         }
-        assertEquals("/wA=", client("get raw --json").json().get("valueBase64").asText());
+        assertEquals("/wA=", client("get raw --json").json().get("valueBase64").asString());
     }
 
     @Test
@@ -103,7 +103,7 @@ class ScriptedClientTest {
                 + " keys bytes health cluster upgrade loading format newestFormat lastTerm",
                 String.join(" ", fields(member.at("/shards/0"))));
         assertEquals(cluster.node(1).leaderId(), status.at("/shards/0/leader").asInt());
-        assertEquals(Quorate.version(), member.get("version").asText());
+        assertEquals(Quorate.version(), member.get("version").asString());
         assertEquals("quorate " + Quorate.version() + "\n", Run.of("--version").out());
     }
 

@@ -72,7 +72,7 @@ class SecurityRefusalsTest {
                 .replace("HOME", home.toString()));
 
         assertEquals(10, run.code(), run.toString());
-        assertEquals("missing-right", run.json().get("error").asText());
+        assertEquals("missing-right", run.json().get("error").asString());
         Eventually.until("the count", () -> cluster.sum(DENIED) > before);
     }
 
@@ -116,7 +116,7 @@ class SecurityRefusalsTest {
         Eventually.until("the count", () -> cluster.sum("security_refused_lists_total") == 1);
         final Run refused = Run.client(cluster.file("read"), "status --json --timeout 1m");
         assertEquals(11, refused.code(), refused.toString());
-        assertEquals("list-refused", refused.json().get("error").asText());
+        assertEquals("list-refused", refused.json().get("error").asString());
 
         cluster.listAllBut(1, "nobody");
         Eventually.until("the list", () -> cluster.sum("security_list_outdated") == 0);

@@ -91,7 +91,7 @@ class SecurityUnderLoadTest {
         load.end();
         final Run status = cluster.awaitGreen();
         assertEquals("security = required on members [1, 2, 3]\n", status.err());
-        status.json().findValues("key").forEach(key -> assertTrue(next.contains(key.asText())));
+        status.json().findValues("key").forEach(key -> assertTrue(next.contains(key.asString())));
     }
 
     @Test

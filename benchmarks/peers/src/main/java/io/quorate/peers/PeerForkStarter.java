@@ -20,6 +20,7 @@ import io.quorate.results.run.InterruptedRun;
 import io.quorate.results.run.RunFolder;
 import io.quorate.results.run.RunPlan;
 import io.quorate.server.BadInputException;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -44,16 +46,10 @@ import org.openjdk.jmh.runner.format.OutputFormat;
 record PeerForkStarter(Map<String, String> settings, List<String> ownFlags,
         UserSuppliedPeers external) implements ForkStarter {
     static final String VERSIONS = "/io/quorate/peers/versions.properties";
-    /**
-     * With fewer threads in the common pool, up to JDK 24 each asynchronous task gets a new thread:
-     * on two cores, two for each command of Ratis.
-     */
-    static final String COMMON_POOL = "-Djava.util.concurrent.ForkJoinPool.common.parallelism=2";
-
     private static final String RELEASE = "release";
     private static final List<String> FLAGS = Stream.concat(JmhLauncher.flags().stream(),
             Stream.of(
-                    "-Xms3g", "-Xmx3g", "-XX:+UseParallelGC", "-XX:-UsePerfData", COMMON_POOL,
+                    "-Xms3g", "-Xmx3g", "-XX:+UseParallelGC", "-XX:-UsePerfData",
                     // Some systems leave threads behind, for which JMH would wait 30 s.
                     "-Djmh.shutdownTimeout=1", "-Djmh.shutdownTimeout.step=1")).toList();
 
@@ -83,8 +79,7 @@ record PeerForkStarter(Map<String, String> settings, List<String> ownFlags,
     @Override
     public List<Path> codeOf(final BenchmarkCase of) {
         final String peer = of.params().get("peer");
-        return PeerKind.builtIn(peer).map(kind -> kind.variant().code())
-                .orElseGet(() -> external.codeOf(peer));
+        return PeerKind.builtIn(peer).map(PeerKind::jars).orElseGet(() -> external.codeOf(peer));
     }
 
     /** Forks are known by their numbers, so none may have been added, as by installing etcd. */
@@ -120,13 +115,13 @@ record PeerForkStarter(Map<String, String> settings, List<String> ownFlags,
 
     private List<String> command(final BenchmarkCase of, final List<String> flags,
             final Path result) {
-        final QuorateVariant variant = PeerKind.builtIn(of.params().get("peer"))
-                .map(PeerKind::variant).orElse(QuorateVariant.DEFAULT);
+        final Optional<PeerKind> kind = PeerKind.builtIn(of.params().get("peer"));
+        final QuorateVariant variant = kind.map(PeerKind::variant).orElse(QuorateVariant.DEFAULT);
         final List<String> command = new ArrayList<>(variant.wrapper());
         command.addAll(
                 List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-Djmh.ignoreLock=true",     // the command holds it for the whole run
-                        "-cp", variant.classPath(external.classPath()),
+                        "-cp", classPath(kind.map(PeerKind::jars).orElse(List.of())),
                         org.openjdk.jmh.Main.class.getName(),
                         "-to", "60m",                // each wait has a deadline of its own
                         "-prof", LatencyProfiler.class.getName(),
@@ -136,5 +131,10 @@ record PeerForkStarter(Map<String, String> settings, List<String> ownFlags,
                         .flatMap(List::stream)
                         .toList(), result));
         return command;
+    }
+
+    private String classPath(final List<Path> jars) {
+        return Stream.concat(jars.stream().map(folder -> folder + File.separator + "*"),
+                Stream.of(external.classPath())).collect(Collectors.joining(File.pathSeparator));
     }
 }

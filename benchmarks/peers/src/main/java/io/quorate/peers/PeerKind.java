@@ -19,6 +19,7 @@ import io.quorate.peers.zookeeper.ZooKeeperMultiProcessPeer;
 import io.quorate.peers.zookeeper.ZooKeeperPeer;
 import io.quorate.port.Durability;
 import io.quorate.results.run.PeerSeries;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -245,6 +246,12 @@ public final class PeerKind implements Comparable<PeerKind> {
     QuorateVariant variant() {
         return Stream.of(QuorateVariant.values()).filter(variant -> variant.label().equals(label))
                 .findFirst().orElse(QuorateVariant.DEFAULT);
+    }
+
+    /** The folders of jars that precede the suite's on the class path of the system's processes. */
+    List<Path> jars() {
+        return equals(AERON_CLUSTER) || equals(AERON_CLUSTER_DEPLOYED)
+                ? List.of(AeronClusterPeer.jars()) : variant().code();
     }
 
     /** Says who runs the system's Aeron media drivers under load, for the record of a run. */

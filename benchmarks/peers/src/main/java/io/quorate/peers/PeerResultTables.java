@@ -1,8 +1,6 @@
 package io.quorate.peers;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
-import com.fasterxml.jackson.databind.MapperFeature;
-import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import io.quorate.benchmarks.cli.BenchmarkCase;
 import io.quorate.peers.PeerComparisonPlan.ElectionTimingPreset;
 import io.quorate.results.AtomicFileWriter;
@@ -32,6 +30,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.MapperFeature;
+import tools.jackson.dataformat.toml.TomlMapper;
 
 /**
  * Formats the results of all forks as tables. Of a system with several layouts, the main table

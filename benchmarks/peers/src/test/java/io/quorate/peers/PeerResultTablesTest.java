@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.util.RawValue;
 import io.quorate.benchmarks.cli.BenchmarkCase;
 import io.quorate.peers.PeerResultTables.PeerGoal;
 import io.quorate.port.Durability;
@@ -14,8 +12,6 @@ import io.quorate.results.Links;
 import io.quorate.results.run.JmhJson;
 import io.quorate.results.run.PeerSeries;
 import io.quorate.results.run.Series;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -30,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.util.RawValue;
 
 class PeerResultTablesTest {
     private static final PeerKind AERON = PeerKind.AERON_CLUSTER;
@@ -204,12 +202,8 @@ class PeerResultTablesTest {
     private void add(final String benchmark, final Map<String, String> params, final String mode,
             final Map<String, Object> metric) {
         final Path file = directory.resolve("jmh.json");
-        try {
-            new ObjectMapper().writeValue(file.toFile(), List.of(Map.of("benchmark", benchmark,
-                    "params", params, "mode", mode, "primaryMetric", metric)));
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        new ObjectMapper().writeValue(file.toFile(), List.of(Map.of("benchmark", benchmark,
+                "params", params, "mode", mode, "primaryMetric", metric)));
         series.addAll(JmhJson.read(file));
     }
 

@@ -1,15 +1,6 @@
 package io.quorate.results;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.core.StreamReadFeature;
-import com.fasterxml.jackson.core.type.TypeReference;
-import com.fasterxml.jackson.databind.DeserializationFeature;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.PropertyNamingStrategies;
-import com.fasterxml.jackson.databind.SerializationFeature;
-import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.File;
 import java.io.FileNotFoundException;
 import java.io.FileOutputStream;
@@ -18,21 +9,31 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.PropertyNamingStrategies;
+import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Reads and writes the JSON files of a run; a file that cannot be read is named in one sentence.
  */
 public final class Json {
     private static final File FULL_DEVICE = new File("/dev/full");
-    private static final ObjectMapper MAPPER = JsonMapper.builder()
+    /** With the defaults under which earlier releases wrote and read their runs. */
+    private static final ObjectMapper MAPPER = JsonMapper.builderWithJackson2Defaults()
             .propertyNamingStrategy(PropertyNamingStrategies.SNAKE_CASE)
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES) // of a later version
             .enable(SerializationFeature.INDENT_OUTPUT)
-            .defaultPropertyInclusion(
-                    JsonInclude.Value.construct(JsonInclude.Include.NON_NULL,
-                            JsonInclude.Include.ALWAYS))
+            .changeDefaultPropertyInclusion(
+                    usual -> usual.withValueInclusion(JsonInclude.Include.NON_NULL)
+                            .withContentInclusion(JsonInclude.Include.ALWAYS))
             .build();
 
     private Json() {
@@ -50,7 +51,7 @@ public final class Json {
                 throw new ResultsException(file + " is empty; " + REMEDY);
             }
             return value;
-        } catch (final JsonProcessingException e) {
+        } catch (final JacksonException e) {
             throw new ResultsException(
                     file + " is not valid JSON (" + where(e) + e.getOriginalMessage() + "); "
                             + REMEDY,
@@ -61,21 +62,13 @@ public final class Json {
     }
 
     public static void write(final Path file, final Object value) {
-        try {
-            AtomicFileWriter.replace(file, MAPPER.writeValueAsString(value) + "\n");
-        } catch (final JsonProcessingException e) {
-            throw new IllegalStateException("records, maps and numbers are always JSON", e);
-        }
+        AtomicFileWriter.replace(file, MAPPER.writeValueAsString(value) + "\n");
     }
 
     /** Formats a value as JSON on one line. */
     public static String text(final Object value) {
-        try {
-            return MAPPER.writer().without(SerializationFeature.INDENT_OUTPUT)
-                    .writeValueAsString(value);
-        } catch (final JsonProcessingException e) {
-            throw new IllegalStateException("maps, lists and numbers are always JSON", e);
-        }
+        return MAPPER.writer().without(SerializationFeature.INDENT_OUTPUT)
+                .writeValueAsString(value);
     }
 
     /** What to do about a file that a run wrote and that is not as the run wrote it. */
@@ -96,7 +89,7 @@ public final class Json {
         return e.getMessage() == null ? kind : kind + " " + e.getMessage();
     }
 
-    private static String where(final JsonProcessingException e) {
+    private static String where(final JacksonException e) {
         return e.getLocation() == null ? "" : "line " + e.getLocation().getLineNr() + ": ";
     }
 

@@ -1,7 +1,5 @@
 package io.quorate.benchmarks.cli;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.SerializationFeature;
 import io.quorate.benchmarks.doctor.HostReport;
 import io.quorate.results.TextTable;
 import io.quorate.server.BadInputException;
@@ -13,6 +11,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import tools.jackson.databind.ObjectMapper;
 
 /** {@code quorate doctor}: examines this host. */
 @Command(name = "doctor",
@@ -53,7 +52,7 @@ final class DoctorCommand extends Verb {
             }
         });
         if (isJson) {
-            out().println(new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT)
+            out().println(new ObjectMapper().writerWithDefaultPrettyPrinter()
                     .writeValueAsString(report));
         } else {
             tell(report);

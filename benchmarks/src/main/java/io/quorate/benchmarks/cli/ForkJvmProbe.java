@@ -25,7 +25,6 @@ public final class ForkJvmProbe {
     private static final String OWN_JAVA =
             Path.of(System.getProperty("java.home"), "bin", "java").toString();
     private static final long SECONDS_MAX = 60;
-    private static final String LENIENT = "-XX:+IgnoreUnrecognizedVMOptions";
 
     private final String java;
     private final List<String> typed;                // flags that the user gave to the forks
@@ -57,14 +56,12 @@ public final class ForkJvmProbe {
     }
 
     /**
-     * Refuses flags that the JVM does not know. Forks would silently ignore a mistyped flag,
-     * because Quorate's own flags tell the JVM to ignore unknown ones.
+     * Refuses flags that the JVM does not know, before any fork fails because of them.
      *
      * @throws BadInputException with what the JVM says
      */
     void check() {
-        final List<String> flags = typed.stream().filter(ForkJvmProbe::isSetting)
-                .filter(flag -> !flag.equals(LENIENT)).toList();
+        final List<String> flags = typed.stream().filter(ForkJvmProbe::isSetting).toList();
         if (!flags.isEmpty() || !java.startsWith(System.getProperty("java.home"))) {
             start(flags, List.of("-version"));
         }

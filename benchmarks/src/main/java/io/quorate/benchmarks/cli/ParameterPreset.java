@@ -1,8 +1,5 @@
 package io.quorate.benchmarks.cli;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.benchmarks.input.TomlFiles;
 import io.quorate.benchmarks.input.TypoSuggestion;
@@ -20,6 +17,9 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.toml.TomlMapper;
 
 /**
  * A named set of values for JMH parameters. It comes from this jar, from a TOML file or from a
@@ -179,7 +179,7 @@ public record ParameterPreset(String name, SortedMap<String, List<String>> param
     private static JsonNode tree(final String text, final String where) {
         try {
             return TOML.readTree(text);
-        } catch (final JsonProcessingException e) {
+        } catch (final JacksonException e) {
             throw new BadInputException(where + " is not valid TOML: line "
                     + (e.getLocation() == null ? "?" : e.getLocation().getLineNr())
                     + ": " + e.getOriginalMessage(), e);
@@ -190,9 +190,9 @@ public record ParameterPreset(String name, SortedMap<String, List<String>> param
             final String where) {
         final List<String> values = new ArrayList<>();
         if (value.isArray()) {
-            value.forEach(each -> values.add(each.asText()));
+            value.forEach(each -> values.add(each.asString("")));
         } else if (value.isValueNode()) {
-            values.add(value.asText());
+            values.add(value.asString(""));
         }
         if (values.isEmpty() || values.contains("")) {
             throw new BadInputException(where + ": " + key

@@ -1,8 +1,5 @@
 package io.quorate.benchmarks.cli;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import io.quorate.benchmarks.input.JmhParamsConverter;
 import io.quorate.results.run.Series;
 import java.io.IOException;
@@ -15,6 +12,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.toml.TomlMapper;
 
 /** Reads the authors' goals from {@code goals.toml}, which describes its own format. */
 final class PerformanceGoals {
@@ -80,7 +80,7 @@ final class PerformanceGoals {
             final JsonNode file = new TomlMapper().readTree(toml);
             return file.path("goal").valueStream().map(goal -> rule(goal, file.path("figure")))
                     .toList();
-        } catch (final JsonProcessingException e) {
+        } catch (final JacksonException e) {
             throw new IllegalArgumentException(FILE + " is not valid TOML: "
                     + e.getOriginalMessage(), e);
         }
@@ -95,17 +95,17 @@ final class PerformanceGoals {
                     + " either at_least or at_most, and its only other keys are 'of' and 'to': "
                     + goal);
         }
-        return new Rule(goal.get("name").asText(), figure(goal.path("of"), figures),
+        return new Rule(goal.get("name").asString(""), figure(goal.path("of"), figures),
                 goal.path("to").valueStream().map(to -> figure(to, figures)).toList(), isAtLeast,
                 bound.asDouble());
     }
 
     /** Resolves a figure: the keys of the named one, if any, and then its own. */
     private static Figure figure(final JsonNode own, final JsonNode figures) {
-        final JsonNode named = figures.path(own.path("figure").asText());
+        final JsonNode named = figures.path(own.path("figure").asString(""));
         final Map<String, String> params = new HashMap<>();
         Stream.of(named, own).flatMap(JsonNode::propertyStream)
-                .forEach(key -> params.put(key.getKey(), key.getValue().asText()));
+                .forEach(key -> params.put(key.getKey(), key.getValue().asString("")));
         final boolean isUnknown = params.remove("figure") != null && named.isMissingNode();
         final String title = params.remove("benchmark");
         if (isUnknown || title == null) {

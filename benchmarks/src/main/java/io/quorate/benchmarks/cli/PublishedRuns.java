@@ -22,7 +22,7 @@ record PublishedRuns(Map<String, RecordedRun> byName) {
         final TomlTable file =
                 TomlTable.parse("a list of runs", FILE, TomlFiles.read(home.resolve(FILE)));
         final Map<String, RecordedRun> runs = new LinkedHashMap<>();
-        file.node().fieldNames().forEachRemaining(name -> {
+        file.node().propertyNames().forEach(name -> {
             final Path folder =
                     home.resolve(PublishCommand.RECORDED).resolve(file.text(name).orElseThrow());
             if (!Files.isDirectory(folder)) {

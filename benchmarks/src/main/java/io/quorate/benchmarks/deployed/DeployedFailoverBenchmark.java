@@ -36,8 +36,7 @@ import org.openjdk.jmh.infra.IterationParams;
  * until a client over the network has the answer to a command that it sent after that. The member
  * then starts again, or is resumed.
  *
- * <p>After {@code kill -9}, expect some milliseconds with any heap; on JDK 18 to 20 the time in
- * which the kernel frees the {@code touchedMib} of heap comes on top. After a pause, expect the
+ * <p>After {@code kill -9}, expect some milliseconds with any heap. After a pause, expect the
  * time that the failure detector needs.
  */
 @BenchmarkQuestion("How long are writes impossible when the leader's process is killed or paused?")

@@ -1,9 +1,5 @@
 package io.quorate.benchmarks.history;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.quorate.benchmarks.history.HistoryLine.Outcome;
 import io.quorate.benchmarks.input.ParameterLabels;
 import io.quorate.check.KeyValueCall.Kind;
@@ -17,6 +13,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
+import tools.jackson.databind.node.JsonNodeFactory;
 
 /**
  * Reads and writes a history: a JSON object on each line, in the order of the calls.
@@ -84,7 +84,7 @@ public final class HistoryFile {
             this.where = where;
             try {
                 object = Objects.requireNonNull(MAPPER.readTree(text));
-            } catch (final JsonProcessingException e) {
+            } catch (final JacksonException e) {
                 throw wrong("is not a JSON object: " + e.getOriginalMessage(), e);
             }
         }
@@ -98,7 +98,7 @@ public final class HistoryFile {
                 throw wrong("has outcome ok but no return time", null);
             }
             return new HistoryLine(new Operation<>((int) number("client"),
-                    object.path("key").asText(),
+                    object.path("key").asString(""),
                     call(kind, outcome), number("call"),
                     isOpen ? Operation.NEVER : number("return")),
                     outcome);
@@ -118,7 +118,7 @@ public final class HistoryFile {
         }
 
         private <E extends Enum<E>> E word(final String field, final E[] words) {
-            final String text = object.path(field).asText();
+            final String text = object.path(field).asString("");
             final List<String> known = Stream.of(words).map(ParameterLabels::of).toList();
             if (!known.contains(text)) {
                 throw wrong("has " + field + " '" + text + "', which is not one of " + known, null);

@@ -1,8 +1,5 @@
 package io.quorate.benchmarks.input;
 
-import com.fasterxml.jackson.core.JsonProcessingException;
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import io.quorate.node.Units;
 import io.quorate.server.BadInputException;
 import java.util.LinkedHashSet;
@@ -14,6 +11,9 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.dataformat.toml.TomlMapper;
 
 /**
  * Reads a table of a TOML file strictly: errors name file, line and key, and an unknown key is an
@@ -50,7 +50,7 @@ public final class TomlTable {
     public static TomlTable parse(final String kind, final String file, final String text) {
         try {
             return new TomlTable(kind, file, new TomlLineNumbers(text), "", TOML.readTree(text));
-        } catch (final JsonProcessingException e) {
+        } catch (final JacksonException e) {
             throw new BadInputException(file + ", line " + (e.getLocation() == null
                     ? "?" : e.getLocation().getLineNr()) + ": invalid TOML: "
                     + e.getOriginalMessage(), e);
@@ -92,14 +92,14 @@ public final class TomlTable {
     }
 
     public Optional<String> text(final String key) {
-        return valid(key, JsonNode::isTextual, "must be a quoted string").map(JsonNode::asText);
+        return valid(key, JsonNode::isString, "must be a quoted string").map(JsonNode::asString);
     }
 
     /** Reads a key whose value is one string or a list of strings. */
     public List<String> texts(final String key) {
         final JsonNode value = value(key);
         return (value.isArray() ? value.valueStream() : value.asOptional().stream())
-                .map(JsonNode::asText).toList();
+                .map(JsonNode::asString).toList();
     }
 
     public Optional<Integer> number(final String key, final int min, final int max) {
@@ -133,7 +133,7 @@ public final class TomlTable {
         try {
             return text(key).map(parser);
         } catch (final IllegalArgumentException e) {
-            throw wrong(key, e.getMessage() + " (it is \"" + value(key).asText() + "\")");
+            throw wrong(key, e.getMessage() + " (it is \"" + value(key).asString("") + "\")");
         }
     }
 
@@ -154,7 +154,7 @@ public final class TomlTable {
             value.properties().forEach(entry ->
                     flatten(key + '.' + entry.getKey(), entry.getValue(), values));
         } else if (value.isValueNode()) {
-            values.put(key, value.asText());
+            values.put(key, value.asString(""));
         } else {
             throw wrong(key, "must be a single value");
         }
@@ -162,7 +162,7 @@ public final class TomlTable {
 
     /** Throws if the table has a key that was never read, and so is unknown. */
     public void requireNoMore() {
-        node.fieldNames().forEachRemaining(key -> {
+        node.propertyNames().forEach(key -> {
             if (!known.contains(key)) {
                 throw wrong(key, "is not a key of " + (path.isEmpty() ? kind : "[" + path
                         .replaceAll("\\[\\d+\\]", "") + "]") + "; did you mean "

@@ -1,6 +1,5 @@
 package io.quorate.benchmarks.process;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.quorate.results.Json;
 import io.quorate.results.host.Environment;
 import io.quorate.server.BadInputException;
@@ -19,6 +18,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.LongStream;
+import tools.jackson.core.type.TypeReference;
 
 /**
  * The user's own hosts, one for each member, for the time of a command. The command logs in to

@@ -44,11 +44,11 @@ final class SshLogin {
                     sed -n 's/.*version "\\([0-9][^"]*\\)".*/\\1/p' | head -n 1)
                 major=${version%%[!0-9]*}
                 found="$found, $1 is version ${version:-unknown}"
-                [ "${major:-0}" -ge 17 ]
+                [ "${major:-0}" -ge 25 ]
             }
             find_java() {
                 for java; do is_recent "$java" && return; done
-                fail "has no Java 17 or newer${found:-, and no other Java}; install one, or" \\
+                fail "has no Java 25 or newer${found:-, and no other Java}; install one, or" \\
                     "name its bin/java with --hosts-java"
             }
             [ "$(uname -s)" = Linux ] || fail "runs $(uname -s), but members need Linux"
@@ -70,7 +70,7 @@ final class SshLogin {
             fi
             found=
             if [ -n "$java" ]; then
-                is_recent "$java" || fail "has no Java 17 or newer at $java$found; correct" \\
+                is_recent "$java" || fail "has no Java 25 or newer at $java$found; correct" \\
                     "--hosts-java"
             else
                 find_java "${JAVA_HOME:-/none}/bin/java" "$(command -v java)" \\

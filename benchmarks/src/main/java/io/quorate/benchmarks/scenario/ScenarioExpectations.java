@@ -2,7 +2,6 @@ package io.quorate.benchmarks.scenario;
 
 import static io.quorate.benchmarks.scenario.ClientImpact.text;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.benchmarks.input.TomlTable;
 import io.quorate.node.ClusterHealth;
 import io.quorate.node.config.MemberDirectory;
@@ -13,6 +12,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * The checks that the table {@code [expect]} of a scenario asks for, one for each key. They come on

@@ -69,7 +69,7 @@ class ParameterPresetTest {
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
+    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
         "raft-fats         | did you mean raft-fast?",
         "hartbeatMs=10     | there is no key hartbeatMs; did you mean heartbeatMs?",
         "heartbeatMs=      | 'heartbeatMs=' in heartbeatMs= is not key=value",

@@ -30,16 +30,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledForJreRange;
 import org.junit.jupiter.api.condition.EnabledOnOs;
-import org.junit.jupiter.api.condition.JRE;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each server runs in its own process, so that no other test opens or closes files in it. */
 @Tag("ci")
 @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
-@DisabledForJreRange(min = JRE.JAVA_18, max = JRE.JAVA_20)
 class InboundLinkThreadTest {
     private static final int REFUSED = 3;
 
@@ -80,7 +77,7 @@ class InboundLinkThreadTest {
             final Path directory = Path.of(args[0]);
             try (FileChannel before = create(directory.resolve("before"))) {
                 final long pipes = count(COMMON, "pipe:");
-                final long sockets = count(COMMON, "socket:");   // JDK 17 opens one for any file
+                final long sockets = count(COMMON, "socket:");
                 final InboundLinkThread server = InboundLinkThread.start(SELF, Keyring.OFF,
                         listener, new AtomicInteger());
                 if (server == null) {

@@ -1,12 +1,19 @@
 package io.quorate.linux;
 
+import static java.lang.foreign.ValueLayout.ADDRESS;
+import static java.lang.foreign.ValueLayout.JAVA_INT;
+import static java.lang.foreign.ValueLayout.JAVA_LONG;
+
+import io.quorate.OperatingSystem;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
 import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Method;
 import java.nio.channels.Channel;
 
 /**
- * Calls functions of Linux's C library, with their arguments and results. {@link
- * NativeLinker} tells what it needs of the JVM.
+ * Calls functions of Linux's C library, with their arguments and results. It needs 64-bit Linux and
+ * {@code --enable-native-access}.
  *
  * <p>A pointer or an {@code int} is passed as a {@code long}, which is the same on 64-bit hosts.
  * System calls that the JVM itself never makes are left out where a {@link SeccompCallCheck} might
@@ -34,20 +41,22 @@ public final class LinuxCalls {
     /**
      * Finds the functions.
      *
-     * @throws ReflectiveOperationException  if the JVM differs from those that are known
      * @throws UnsupportedOperationException if host or JVM lack what is needed, or forbid it
      */
-    public LinuxCalls() throws ReflectiveOperationException {
-        final NativeLinker finder = NativeLinker.ofThisJvm();
-        accept = finder.find("accept");
-        close = finder.find("close");
-        poll = finder.find("poll");
-        read = finder.find("read");
-        recv = finder.find("recv");
-        send = finder.find("send");
-        setpriority = finder.find("setpriority");
-        setsockopt = finder.find("setsockopt");
-        syscall = finder.find("syscall");
+    public LinuxCalls() {
+        require(OperatingSystem.LINUX.isCurrent() && ADDRESS.byteSize() == Long.BYTES,
+                "it needs 64-bit Linux");
+        require(LinuxCalls.class.getModule().isNativeAccessEnabled(),
+                "it needs --enable-native-access");
+        accept = find("accept");
+        close = find("close");
+        poll = find("poll");
+        read = find("read");
+        recv = find("recv");
+        send = find("send");
+        setpriority = find("setpriority");
+        setsockopt = find("setsockopt");
+        syscall = find("syscall");
     }
 
     /**
@@ -125,6 +134,23 @@ public final class LinuxCalls {
      */
     public int unshareBelow(final int first) {
         return mayCloseRange ? call(syscall, CLOSE_RANGE, first, -1, CLOSE_RANGE_UNSHARE) : -1;
+    }
+
+    /** All functions get five numbers, because C ignores arguments beyond a function's own. */
+    @SuppressWarnings("restricted")                      // the constructor has checked the access
+    private static MethodHandle find(final String name) {
+        final Linker linker = Linker.nativeLinker();
+        return linker.downcallHandle(
+                linker.defaultLookup().find(name).orElseThrow(
+                        () -> new UnsupportedOperationException("the C library has no " + name)),
+                FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG,
+                        JAVA_LONG));
+    }
+
+    private static void require(final boolean holds, final String otherwise) {
+        if (!holds) {
+            throw new UnsupportedOperationException(otherwise);
+        }
     }
 
     private static int call(final MethodHandle function, final long a, final long b, final long c,

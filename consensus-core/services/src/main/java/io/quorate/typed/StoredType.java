@@ -64,7 +64,7 @@ record StoredType(Type declared, Kind kind, Class<?> raw, List<StoredType> argum
             Map.entry(String.class, text -> text),
             Map.entry(UUID.class, UUID::fromString),
             Map.entry(BigInteger.class, BigInteger::new),
-            Map.entry(BigDecimal.class, StoredType::parseDecimal),
+            Map.entry(BigDecimal.class, BigDecimal::new),
             Map.entry(Instant.class, Instant::parse),
             Map.entry(Duration.class, Duration::parse),
             Map.entry(Period.class, Period::parse),
@@ -132,17 +132,6 @@ record StoredType(Type declared, Kind kind, Class<?> raw, List<StoredType> argum
             return Kind.MAP;
         }
         return raw == Optional.class ? Kind.OPTIONAL : Kind.UNSUPPORTED;
-    }
-
-    /** Parses a decimal alike on all JDKs: 17 refuses the largest exponents that it prints. */
-    private static BigDecimal parseDecimal(final String text) {
-        final int at = text.indexOf('E');
-        if (at < 0) {
-            return new BigDecimal(text);
-        }
-        final BigDecimal digits = new BigDecimal(text.substring(0, at));
-        return new BigDecimal(digits.unscaledValue(),
-                Math.toIntExact(digits.scale() - Long.parseLong(text.substring(at + 1))));
     }
 
     /** The type of the elements, or of a map's keys. */

@@ -103,7 +103,7 @@ public final class SessionBuilder {
     /**
      * Sets whether the listener gets a file descriptor table of its own, as with
      * {@code detector.link-unshare}. Members then notice a kill of this process sooner. True by
-     * default. Needs all {@link io.quorate.JvmFlags}, and does nothing on JDK 18 to 20.
+     * default. Needs all {@link io.quorate.JvmFlags}.
      */
     public SessionBuilder unshared(final boolean isOn) {
         isUnshared = isOn;

@@ -2,17 +2,16 @@ package io.quorate.server.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.fasterxml.jackson.core.JsonFactory;
-import com.fasterxml.jackson.core.JsonGenerator;
-import java.io.IOException;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.json.JsonFactory;
 
 /**
  * A JSON object, with its fields in the order in which they were set. A value is null, text, a
@@ -53,10 +52,9 @@ public final class Json {
     @Override
     public String toString() {
         final StringWriter text = new StringWriter();
-        try (JsonGenerator out = new JsonFactory().createGenerator(text)) {
+        try (JsonGenerator out =
+                new JsonFactory().createGenerator(ObjectWriteContext.empty(), text)) {
             write(fields, out);
-        } catch (final IOException e) {
-            throw new UncheckedIOException(e);
         }
         return escapeControls(text.toString());
     }
@@ -74,26 +72,26 @@ public final class Json {
         return escaped.toString();
     }
 
-    private static void write(final Object value, final JsonGenerator out) throws IOException {
-        if (value instanceof Json object) {
-            write(object.fields, out);
-        } else if (value instanceof Map<?, ?> map) {
-            out.writeStartObject();
-            for (final Map.Entry<?, ?> field : map.entrySet()) {
-                out.writeFieldName(field.getKey().toString());
-                write(field.getValue(), out);
+    private static void write(final Object value, final JsonGenerator out) {
+        switch (value) {
+            case null -> out.writeNull();
+            case String text -> out.writeString(text);
+            case Number number -> out.writeNumber(number.toString());
+            case Boolean truth -> out.writeBoolean(truth);
+            case Enum<?> constant ->
+                out.writeString(constant.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+            case Json object -> write(object.fields, out);
+            case Map<?, ?> map -> {
+                out.writeStartObject();
+                map.forEach((name, field) -> write(field, out.writeName(name.toString())));
+                out.writeEndObject();
             }
-            out.writeEndObject();
-        } else if (value instanceof Collection<?> list) {
-            out.writeStartArray();
-            for (final Object element : list) {
-                write(element, out);
+            case Collection<?> list -> {
+                out.writeStartArray();
+                list.forEach(element -> write(element, out));
+                out.writeEndArray();
             }
-            out.writeEndArray();
-        } else if (value instanceof Enum<?> constant) {
-            out.writeString(constant.name().toLowerCase(Locale.ROOT).replace('_', '-'));
-        } else {
-            out.writeObject(value);
+            default -> throw new IllegalArgumentException("JSON has no " + value.getClass());
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.server.cli;
 
+import java.io.Console;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.PrintWriter;
@@ -57,13 +58,12 @@ public final class StandardOutput extends PrintWriter {
     }
 
     /** Asks a shell, because the JDK's console also depends on standard input. */
-    @SuppressWarnings("SystemConsoleNull")      // Console.isTerminal() needs JDK 22
     private static boolean isTerminal() {
         try {
             return new ProcessBuilder("/bin/sh", "-c", "test -t 1").redirectOutput(Redirect.INHERIT)
                     .start().onExit().join().exitValue() == 0;
         } catch (final IOException noShell) {
-            return System.console() != null;
+            return System.console() instanceof Console console && console.isTerminal();
         }
     }
 }

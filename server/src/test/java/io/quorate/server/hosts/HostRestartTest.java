@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.server.Main;
 import java.nio.file.Path;
-import java.util.Objects;
-import jdk.net.ExtendedSocketOptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +27,6 @@ class HostRestartTest {
         }
 
         public static void main(final String[] arguments) {
-            Objects.requireNonNull(ExtendedSocketOptions.TCP_KEEPIDLE);  // JDK 17 reads os.name
             System.setProperty("os.name", "Mac OS X");
             Main.main(arguments);
         }

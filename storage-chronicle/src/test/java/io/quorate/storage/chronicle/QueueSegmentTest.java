@@ -292,7 +292,7 @@ class QueueSegmentTest {
     }
 
     private static long allocatedBytes() {
-        return THREADS.getThreadAllocatedBytes(Thread.currentThread().getId());
+        return THREADS.getThreadAllocatedBytes(Thread.currentThread().threadId());
     }
 
     private Path file(final int number) {

@@ -6,6 +6,8 @@ import io.quorate.peers.DeployedSystem;
 import io.quorate.peers.LocallyStartedPeer;
 import io.quorate.peers.NodeStatus;
 import io.quorate.peers.PeerConfig;
+import java.net.URI;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongConsumer;
 import org.agrona.CloseHelper;
@@ -41,6 +43,15 @@ public final class AeronClusterPeer extends LocallyStartedPeer<AeronMember> {
         awaitLeader("Aeron Cluster");
         client = new ClusterClient(config, layout, endpoints, driver.aeronDirectoryName());
         purger = config.keepsLog() ? null : new LogPurger(config);
+    }
+
+    /**
+     * The folder with the media driver and the client of Aeron Cluster's own release, which may be
+     * older than the Aeron that Quorate uses. The build puts it beside these classes.
+     */
+    public static Path jars() {
+        return Path.of(URI.create(AeronClusterPeer.class.getProtectionDomain().getCodeSource()
+                .getLocation().toString())).resolveSibling("aeron-cluster");
     }
 
     @Override

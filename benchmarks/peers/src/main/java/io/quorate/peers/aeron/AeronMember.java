@@ -248,7 +248,7 @@ final class AeronMember implements PeerNode {
 
     @Override
     public String describeSettings() {
-        return "version = " + AeronVersion.VERSION + "\n\n" + module.context() + "\n\n"
+        return "version = " + new AeronVersion() + "\n\n" + module.context() + "\n\n"
                 + container.context() + "\n\n" + archive.context() + "\n\n" + driver.context();
     }
 

@@ -1,7 +1,6 @@
 package io.quorate.peers.quorate;
 
 import io.quorate.benchmarks.cli.ParameterPreset;
-import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -79,12 +78,6 @@ public enum QuorateVariant {
 
     private static String xfsDirectory() {
         return Path.of(System.getProperty("java.io.tmpdir"), "quorate-xfs").toString();
-    }
-
-    /** The class path of members and client, given that of the suite. */
-    public String classPath(final String suite) {
-        return this != RELEASED ? suite
-                : releasedJars() + File.separator + "*" + File.pathSeparator + suite;
     }
 
     /** The folders of jars that it runs in addition to the suite. */

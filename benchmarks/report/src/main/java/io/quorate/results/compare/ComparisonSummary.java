@@ -1,6 +1,5 @@
 package io.quorate.results.compare;
 
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorate.results.compare.ComparisonRow.ComparisonVerdict;
 import io.quorate.results.run.Series;
 import io.quorate.results.stats.FigureFormat;
@@ -12,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import tools.jackson.databind.ObjectMapper;
 
 /** The answer of a comparison: a sentence for each headline, or all of it as data. */
 public final class ComparisonSummary {

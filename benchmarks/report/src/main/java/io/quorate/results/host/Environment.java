@@ -1,6 +1,5 @@
 package io.quorate.results.host;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.quorate.results.AtomicFileWriter;
 import io.quorate.results.Json;
 import java.lang.management.GarbageCollectorMXBean;
@@ -17,6 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.management.JMException;
 import javax.management.ObjectName;
+import tools.jackson.core.type.TypeReference;
 
 /**
  * The machine, kernel and JVM that a run was measured on, in sections of named facts, captured by

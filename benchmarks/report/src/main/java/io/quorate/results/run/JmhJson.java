@@ -1,6 +1,5 @@
 package io.quorate.results.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.results.Json;
 import io.quorate.results.ResultsException;
 import io.quorate.results.stats.HistogramObservations;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Reads what JMH 1.37 writes with {@code -rf json}, as far as a comparison needs it: name, mode,
@@ -45,7 +45,7 @@ public final class JmhJson {
         return RecordedRun.readJmhFiles(run, Json::tree).stream().flatMap(JsonNode::valueStream)
                 .flatMap(result -> result.path("secondaryMetrics").propertyStream()
                         .map(metric -> new Secondary(params(result), metric.getKey(),
-                                metric.getValue().path("score").asDouble())))
+                                metric.getValue().path("score").asDouble(Double.NaN))))
                 .toList();
     }
 
@@ -98,7 +98,7 @@ public final class JmhJson {
     private static SortedMap<String, String> params(final JsonNode result) {
         final SortedMap<String, String> params = new TreeMap<>();
         result.path("params").properties().forEach(
-                param -> params.put(param.getKey(), param.getValue().asText()));
+                param -> params.put(param.getKey(), param.getValue().asString("")));
         return Spellings.unpacked(params);
     }
 
@@ -184,10 +184,10 @@ public final class JmhJson {
     }
 
     private String text(final JsonNode node, final String field) {
-        if (!node.path(field).isTextual()) {
+        if (!node.path(field).isString()) {
             throw foreign("a result has no " + field);
         }
-        return node.path(field).asText();
+        return node.path(field).asString("");
     }
 
     private ResultsException foreign(final String why) {

@@ -1,9 +1,5 @@
 package io.quorate.results.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.quorate.results.Json;
 import java.nio.file.Path;
 import java.util.DoubleSummaryStatistics;
@@ -15,6 +11,10 @@ import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 import org.apache.commons.statistics.distribution.TDistribution;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ArrayNode;
+import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * All results of a run as if JMH had run them at once: {@code jmh.json}, in JMH's own schema, for
@@ -118,7 +118,7 @@ final class MergedJmhJson {
             }
         }));
         metric.path(HISTOGRAM).forEach(fork -> fork.forEach(iteration -> iteration.forEach(pair ->
-            values.merge(pair.path(0).asDouble(), pair.path(1).asLong(), Long::sum))));
+            values.merge(pair.path(0).asDouble(Double.NaN), pair.path(1).asLong(), Long::sum))));
         return values;
     }
 
@@ -205,7 +205,7 @@ final class MergedJmhJson {
          * Finds how JMH aggregated metric {@code name}, by testing which way reproduces its scores.
          */
         static JmhAggregation of(final String name, final List<JsonNode> results) {
-            return Stream.concat(Stream.of(usual(name, results.get(0).path("scoreUnit").asText())),
+            return Stream.concat(Stream.of(usual(name, results.get(0).path("scoreUnit").asString(""))),
                     Stream.of(values()))
                     .filter(each -> results.stream().allMatch(each::explains))
                     .findFirst().orElse(MEAN);
@@ -220,7 +220,7 @@ final class MergedJmhJson {
         }
 
         private boolean explains(final JsonNode result) {
-            final double written = result.path("score").asDouble();
+            final double written = result.path("score").asDouble(Double.NaN);
             return result.has("rawData")
                     && Math.abs(scoreOf(result) - written) <= ROUNDING * Math.abs(written);
         }
@@ -229,7 +229,8 @@ final class MergedJmhJson {
         double scoreOf(final JsonNode result) {
             final DoubleSummaryStatistics iterations = new DoubleSummaryStatistics();
             result.path("rawData")
-                    .forEach(fork -> fork.forEach(value -> iterations.accept(value.asDouble())));
+                    .forEach(fork -> fork.forEach(
+                            value -> iterations.accept(value.asDouble(Double.NaN))));
             return score.applyAsDouble(iterations);
         }
     }

@@ -1,6 +1,5 @@
 package io.quorate.results.run;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.quorate.results.Json;
 import io.quorate.results.ResultsException;
 import io.quorate.results.host.Environment;
@@ -17,6 +16,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import tools.jackson.databind.JsonNode;
 
 /**
  * A finished run, read from its folder; a folder that is not whole is refused with one sentence.
@@ -68,10 +68,10 @@ public record RecordedRun(Path path, RunInfo info, Environment environment, List
                 Instant.ofEpochSecond(file.toFile().lastModified() / 1000).toString();
         final RunInfo info = new RunInfo(RunInfo.SCHEMA, file.getFileName().toString(), written,
                 written, Environment.UNKNOWN, List.of("report", file.toString()), new TreeMap<>(),
-                0, Git.NONE, first.path("jvmArgs").valueStream().map(JsonNode::asText).toList(),
+                0, Git.NONE, first.path("jvmArgs").valueStream().map(JsonNode::asString).toList(),
                 Map.of());
         return new RecordedRun(file, info, new Environment(Map.of("jvm",
-                Map.of("version", first.path("jdkVersion").asText(Environment.UNKNOWN)))), series);
+                Map.of("version", first.path("jdkVersion").asString(Environment.UNKNOWN)))), series);
     }
 
     /** Returns whether this is a single file of JMH, and not a folder that the suite recorded. */

@@ -1,6 +1,5 @@
 package io.quorate.results.run;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.quorate.results.Json;
 import io.quorate.results.ResultsException;
 import java.nio.file.Path;
@@ -9,6 +8,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import tools.jackson.core.type.TypeReference;
 
 /**
  * {@code run.json}: what was run, from which commit, with which settings.

@@ -1,6 +1,5 @@
 package io.quorate.results.run;
 
-import com.fasterxml.jackson.core.type.TypeReference;
 import io.quorate.results.Json;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import tools.jackson.core.type.TypeReference;
 
 /**
  * {@code journal.json}: what a run's forks were to measure, and where the run departed from what

@@ -5,8 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
 import io.quorate.results.Json;
 import io.quorate.results.ResultsException;
 import io.quorate.results.run.RunFolder;
@@ -20,6 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectMapper;
 
 class ComparisonSummaryTest {
     private static final String FLOOR = "io.quorate.benchmarks.FloorBenchmark.floor";
@@ -68,7 +68,7 @@ class ComparisonSummaryTest {
         final JsonNode row = new ObjectMapper().readTree(ComparisonSummary.json(failovers(62, 124)))
                 .path("rows").path(0);
 
-        assertEquals("slower", row.path("verdict").asText());
+        assertEquals("slower", row.path("verdict").asString());
         assertEquals(2, row.path("ratio").path("estimate").asDouble(), 0.05);
         assertEquals(62e6, row.path("a").path("estimate").asDouble(), 1e6);
     }

@@ -30,8 +30,7 @@ class RunFilesPageTest {
     void everyKeyOfARunIsDocumented() {
         final RunFolder run = new Runs(results).start("quick");
         run.finish();
-        Json.tree(run.path().resolve("run.json")).fieldNames()
-                .forEachRemaining(this::assertDocumented);
+        Json.tree(run.path().resolve("run.json")).propertyNames().forEach(this::assertDocumented);
     }
 
     @Test

@@ -103,7 +103,7 @@ public final class DriverRunner {
      * reading any socket. The latter only if the driver has a single client; otherwise the messages
      * wait for the next run, and leave together.
      */
-    void send() {
+    public void send() {
         if (!isInvoked) {
             wakeDriverThread();
         } else if (selector.hasOneClient()) {

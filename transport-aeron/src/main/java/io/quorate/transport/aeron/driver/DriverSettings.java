@@ -4,9 +4,14 @@ import io.aeron.driver.MediaDriver;
 import io.quorate.port.TransportException;
 import io.quorate.transport.aeron.streams.AeronErrors;
 import java.io.IOException;
+import java.lang.reflect.InaccessibleObjectException;
+import java.lang.reflect.Method;
 import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
+import org.agrona.concurrent.status.CountersReader;
 
 /**
  * The settings of an embedded media driver, for few members that must notice within milliseconds
@@ -35,13 +40,15 @@ public final class DriverSettings {
     // written as a driver starts, with four of labels, and given back as its process dies, before
     // its sockets close: with the usual 8 MiB a killed node is missed later.
     private static final int COUNTERS_BYTES = 2 << 20;
+    // One for each counter. A stream has more counters than its end causes commands.
+    private static final int COMMANDS_MAX = COUNTERS_BYTES / CountersReader.COUNTER_LENGTH;
 
     private DriverSettings() {
     }
 
     static MediaDriver.Context context(final String directory, final long silenceNs) {
         final int window = grantedBuffer();
-        return withoutExecutorThread(new MediaDriver.Context())
+        return forOneThread(new MediaDriver.Context())
                 .aeronDirectoryName(directory)
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)
@@ -62,17 +69,30 @@ public final class DriverSettings {
     }
 
     /**
-     * Disables the driver's thread for name look-ups, as it gets only IP addresses. Aeron has this
-     * setting up to 1.51; later single-threaded drivers start no second thread.
+     * Lets one thread run all agents of the driver. They send each other commands, and one that
+     * finds a queue full waits for room, which on one thread is for ever. Aeron's queues hold 1,024
+     * commands, fewer than the end of a thousand clients causes, and their setters are not public.
      */
-    private static MediaDriver.Context withoutExecutorThread(final MediaDriver.Context context) {
+    private static MediaDriver.Context forOneThread(final MediaDriver.Context context) {
+        for (final String agent : List.of("receiver", "sender", "nativeResourceAgent")) {
+            setIfPresent(context, agent + "CommandQueue", OneToOneConcurrentArrayQueue.class,
+                    new OneToOneConcurrentArrayQueue<Runnable>(COMMANDS_MAX));
+        }
+        // Up to Aeron 1.51, names are looked up on a second thread. We pass only addresses.
+        setIfPresent(context, "asyncExecutorEnabled", boolean.class, false);
+        return context;
+    }
+
+    /** A service may bring another version of Aeron, which has other settings. */
+    private static void setIfPresent(final MediaDriver.Context context, final String name,
+            final Class<?> type, final Object value) {
         try {
-            MediaDriver.Context.class.getMethod("asyncExecutorEnabled", boolean.class)
-                    .invoke(context, false);
-            return context;
-        } catch (final NoSuchMethodException newerAeron) {
-            return context;
-        } catch (final ReflectiveOperationException failure) {
+            final Method setter = MediaDriver.Context.class.getDeclaredMethod(name, type);
+            setter.setAccessible(true);
+            setter.invoke(context, value);
+        } catch (final NoSuchMethodException otherVersion) {
+            return;
+        } catch (final ReflectiveOperationException | InaccessibleObjectException failure) {
             throw new TransportException("cannot configure the Aeron media driver: " + failure
                     + "; use a version of Aeron listed in docs/operate/plan.md#platforms", failure);
         }

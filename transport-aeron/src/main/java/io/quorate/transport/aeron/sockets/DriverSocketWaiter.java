@@ -201,6 +201,7 @@ public final class DriverSocketWaiter implements AutoCloseable {
 
     /** Records whether the driver's next run only sends. Call it before each run. */
     public void beforeRun(final boolean onlySends) {
+        streams.onCycle();
         isSending = onlySends;
         receivedBytes = 0;
     }

@@ -114,15 +114,20 @@ public final class IncomingStreams {
                     counters), termLength, mtu);
             streams = ArrayUtil.add(streams, stream);
             if (clients.isOfClients(streamId)) {
-                pacer.onAccepted(clock.nanoTime());
+                pacer.onOpened(clock.nanoTime());
             }
             return stream.window;
         });
     }
 
-    /** Whether a new sender may open that stream now. Only clients ever have to wait. */
+    /** Call it before each cycle of the driver. */
+    void onCycle() {
+        pacer.onCycle();
+    }
+
+    /** Whether the driver gets a request to open that stream. Only clients ever have to wait. */
     boolean accepts(final int streamId, final long nowNs) {
-        return pacer.hasRoom(nowNs) || !clients.isOfClients(streamId);
+        return !clients.isOfClients(streamId) || pacer.admits(nowNs);
     }
 
     /** Whether the driver should send a NAK for this gap now. */
@@ -264,36 +269,44 @@ public final class IncomingStreams {
     }
 
     /**
-     * Limits how fast a media driver accepts the streams of new clients: {@value #AT_ONCE} at once,
-     * and then 100 a second, but never more than {@value #PER_CYCLE} in one cycle. Each client
-     * costs two files, a socket and a handshake, which is some milliseconds of a processor. One
-     * that is turned away costs nothing, and Aeron repeats its request after 100 ms.
+     * Limits how fast a media driver opens the streams of new clients: {@value #AT_ONCE} at once,
+     * and then 100 a second. Each client costs two files, a socket and a handshake, which is some
+     * milliseconds of a processor. One that is turned away costs nothing, and Aeron repeats its
+     * request after 100 ms.
      *
-     * <p>Times are those of the driver's cached clock, which stands still during a cycle.
+     * <p>The driver opens one stream after the other, in {@value #CYCLES_PER_STREAM} cycles each.
+     * So only {@value #WAITING_MAX} clients may wait there, or a member would wait behind a crowd.
      */
     static final class NewClientPacer {
         static final int AT_ONCE = 64;
-        static final int PER_CYCLE = 2;
+        static final int WAITING_MAX = 8;
+        static final int CYCLES_PER_STREAM = 3;
         static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
-        private long paidUntilNs;                    // each accepted client adds an interval
-        private long cycleNs;                        // in which the last one was accepted
-        private int inCycle;
+        private long paidUntilNs;                    // each opened stream adds an interval
+        private int busyCycles;                      // until the driver has handled all requests
 
         NewClientPacer(final long nowNs) {
             paidUntilNs = nowNs;
         }
 
-        /** Whether a new client may be accepted now. */
-        boolean hasRoom(final long nowNs) {
-            return paidUntilNs - nowNs <= (AT_ONCE - 1) * INTERVAL_NS
-                    && (nowNs != cycleNs || inCycle < PER_CYCLE);
+        /** Whether the driver may get a client's request now. If so, counts it as waiting. */
+        boolean admits(final long nowNs) {
+            if (paidUntilNs - nowNs > (AT_ONCE - 1) * INTERVAL_NS
+                    || busyCycles > (WAITING_MAX - 1) * CYCLES_PER_STREAM) {
+                return false;
+            }
+            busyCycles += CYCLES_PER_STREAM;
+            return true;
         }
 
-        void onAccepted(final long nowNs) {
+        void onCycle() {
+            busyCycles = Math.max(0, busyCycles - 1);
+        }
+
+        /** Records a new stream. A request that repeats an earlier one opens none. */
+        void onOpened(final long nowNs) {
             paidUntilNs = nowNs + Math.max(0, paidUntilNs - nowNs) + INTERVAL_NS;
-            inCycle = nowNs == cycleNs ? inCycle + 1 : 1;
-            cycleNs = nowNs;
         }
     }
 }

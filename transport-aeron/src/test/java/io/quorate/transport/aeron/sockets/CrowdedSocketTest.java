@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The datagrams of many clients wait in a member's socket, and one of another member behind them.
- * That one opens a stream, so the driver's files show in which cycle it was taken.
+ * That one opens a stream, so the driver's files show whether it was taken with the first.
  */
 class CrowdedSocketTest {
     private static final long CLUSTER = 5;
@@ -50,6 +50,7 @@ class CrowdedSocketTest {
         final String address = members.get(0).address();
         socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(),
                 Integer.parseInt(address.substring(address.lastIndexOf(':') + 1))));
+        Await.until("the member's subscriptions", () -> handle(driver).runner().run() == 0);
     }
 
     @AfterEach
@@ -86,13 +87,16 @@ class CrowdedSocketTest {
         return new File(driver.directory(), "images").list().length;
     }
 
-    /** Runs the driver until it reads its socket; returns how many streams that run has opened. */
-    private int openedByOneRun() {
+    /**
+     * Runs the driver until it has read its socket once, and then without reading it; returns how
+     * many streams that read has opened.
+     */
+    private int openedByOneRead() {
         final int before = streams();
-        Await.until("a new stream", () -> {
-            handle(driver).runner().run();
-            return streams() > before;
-        });
+        Await.until("a run to read the batch", () -> handle(driver).runner().run() >= CROWD);
+        for (int cycle = 0; cycle < CROWD * NewClientPacer.CYCLES_PER_STREAM; cycle++) {
+            handle(driver).runner().send();
+        }
         return streams() - before;
     }
 
@@ -102,7 +106,7 @@ class CrowdedSocketTest {
             sendSetup(CLIENTS, client);
         }
         sendSetup(PEER, 0);
-        assertEquals(NewClientPacer.PER_CYCLE + 1, openedByOneRun());
+        assertEquals(NewClientPacer.WAITING_MAX + 1, openedByOneRead());
     }
 
     @Test
@@ -112,7 +116,7 @@ class CrowdedSocketTest {
             sendData(client, 0);
         }
         sendSetup(PEER, 1);
-        assertEquals(2, openedByOneRun());
+        assertEquals(2, openedByOneRead());
     }
 
     /** Each accepted client causes one, so a cycle that took only one would fall behind. */
@@ -123,7 +127,7 @@ class CrowdedSocketTest {
             sendRoundTripReply(client);
         }
         sendSetup(PEER, 1);
-        assertEquals(2, openedByOneRun());
+        assertEquals(2, openedByOneRead());
     }
 
     /** Else the member would sleep, though a datagram of the batch may have brought work. */
@@ -143,6 +147,6 @@ class CrowdedSocketTest {
             sendData(0, 32);
         }
         sendSetup(PEER, 1);
-        assertEquals(2, openedByOneRun());
+        assertEquals(2, openedByOneRead());
     }
 }

@@ -15,9 +15,10 @@ class NewClientPacerTest {
     /** Runs one cycle in which so many clients ask; returns how many are accepted. */
     private int cycle(final long afterNs, final int asking) {
         nowNs += afterNs;
+        pacer.onCycle();
         int accepted = 0;
-        while (accepted < asking && pacer.hasRoom(nowNs)) {
-            pacer.onAccepted(nowNs);
+        while (accepted < asking && pacer.admits(nowNs)) {
+            pacer.onOpened(nowNs);
             accepted++;
         }
         return accepted;
@@ -33,7 +34,10 @@ class NewClientPacerTest {
 
     @Test
     void clientsThatComeOneByOneNeverWait() {
-        assertEquals(1_000, cycles(1_000, 10 * MS, 1));
+        for (int client = 0; client < 1_000; client++) {
+            assertEquals(1, cycle(10 * MS, 1));
+            cycles(2, 0, 0);                             // in which its stream is opened
+        }
     }
 
     @Test
@@ -43,9 +47,10 @@ class NewClientPacerTest {
     }
 
     @Test
-    void aCycleAcceptsTwoHoweverLateItIs() {
-        assertEquals(2, cycle(60_000 * MS, 1_000));
-        assertEquals(2, cycle(60_000 * MS, 1_000));
+    void eightMayWaitAndThenOneMoreForEachThatTheDriverHasOpened() {
+        assertEquals(8, cycle(60_000 * MS, 1_000));
+        assertEquals(0, cycles(2, 60_000 * MS, 1_000));
+        assertEquals(1, cycle(60_000 * MS, 1_000));
     }
 
     @Test

@@ -1,0 +1,33 @@
+package io.quorate.transport.aeron.driver;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.aeron.Aeron;
+import io.quorate.Await;
+import java.io.File;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+class ManyStreamsTest {
+    private static final int STREAMS = 1_100;            // Aeron's own queues hold 1,024 commands
+
+    @Test
+    @Timeout(120)
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "deletes mapped files")
+    void aDriverGoesOnWhenMoreThanAThousandStreamsEndInOneCycle() {
+        try (DriverHandle driver = DriverHandle.invoked(Await.TIMEOUT.toNanos())) {
+            final File files = new File(driver.directory(), "publications");
+            try (Aeron aeron = Aeron.connect(driver.clientContext())) {
+                for (int stream = 1; stream <= STREAMS; stream++) {
+                    Registrations.publish(aeron, "aeron:ipc?term-length=64k", stream);
+                }
+                assertEquals(STREAMS, files.list().length);
+            }
+
+            Await.until("the end of all streams",
+                    () -> driver.runner().run() == 0 && files.list().length == 0);
+        }
+    }
+}
