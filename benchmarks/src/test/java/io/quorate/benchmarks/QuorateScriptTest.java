@@ -40,7 +40,7 @@ class QuorateScriptTest {
     private static final int MEMBERS = 3;
     private static final String BUILDING = "quorate: building";
     private static final String SOURCE = ".mvn/Build.java";
-    private static final String COMPILED = "target/launcher-17/Build.class";
+    private static final String COMPILED = "target/launcher-25/Build.class";
 
     private static byte[] compiled;
 
@@ -88,7 +88,7 @@ class QuorateScriptTest {
         for (final String tool : List.of("sed", "head", "dirname", "readlink", "mkdir")) {
             command(tool, "exec " + which(tool) + " \"$@\"");
         }
-        java("17.0.15");
+        java("25.0.3");
         command("mvn", "echo mvn \"$@\"");
     }
 
@@ -250,7 +250,7 @@ class QuorateScriptTest {
     @Test
     void bothLaunchersPassTheCallersVariablesOnUnchanged() throws Exception {
         anArchive();
-        fakeJava("[ \"$1\" = -version ] && echo 'version \"17\"' ||"
+        fakeJava("[ \"$1\" = -version ] && echo 'version \"25\"' ||"
                 + " echo $name $version $home");
 
         for (final String launcher : List.of("a checkout/quorate", "archive/bin/quorate")) {
@@ -264,7 +264,7 @@ class QuorateScriptTest {
     void aWrongOptionForTheJvmIsReportedByTheJvm() throws Exception {
         anArchive();
         fakeJava("[ -z \"${JDK_JAVA_OPTIONS:-}\" ] || { echo Invalid heap size; exit 1; }\n"
-                + "echo 'openjdk version \"17.0.15\"'");
+                + "echo 'openjdk version \"25.0.3\"'");
 
         for (final String launcher : List.of("a checkout/quorate", "archive/bin/quorate")) {
             assertEquals(new Outcome(1, "Invalid heap size\n"),

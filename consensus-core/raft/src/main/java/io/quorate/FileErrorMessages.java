@@ -79,16 +79,13 @@ public final class FileErrorMessages {
     }
 
     private static String reasonOf(final FileSystemException error) {
-        if (error instanceof AccessDeniedException) {
-            return "Permission denied";
-        } else if (error instanceof NoSuchFileException) {
-            return "No such file or directory";
-        } else if (error instanceof FileAlreadyExistsException) {
-            return "File exists";
-        } else if (error instanceof NotDirectoryException) {
-            return "Not a directory";
-        }
-        return error instanceof DirectoryNotEmptyException ? "Directory not empty"
-                : error.getClass().getSimpleName();
+        return switch (error) {
+            case AccessDeniedException _ -> "Permission denied";
+            case NoSuchFileException _ -> "No such file or directory";
+            case FileAlreadyExistsException _ -> "File exists";
+            case NotDirectoryException _ -> "Not a directory";
+            case DirectoryNotEmptyException _ -> "Directory not empty";
+            default -> error.getClass().getSimpleName();
+        };
     }
 }

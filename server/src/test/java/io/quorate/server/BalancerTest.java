@@ -140,7 +140,7 @@ class BalancerTest {
     private Process launch(final String name, final String... command) throws IOException {
         others.add(new ProcessBuilder(command).redirectErrorStream(true)
                 .redirectOutput(home.resolve(name + ".out").toFile()).start());
-        return others.get(others.size() - 1);
+        return others.getLast();
     }
 
     private String printed(final String name) {

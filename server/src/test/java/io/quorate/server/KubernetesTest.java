@@ -297,7 +297,7 @@ class KubernetesTest {
                 StandardCharsets.UTF_8);
         assertEquals(0, process.waitFor(), said);
         final List<String> command = said.lines().toList();
-        return new Start(Path.of(command.get(command.size() - 1)), command);
+        return new Start(Path.of(command.getLast()), command);
     }
 
     private static void command(final Path bin, final String name, final String body)

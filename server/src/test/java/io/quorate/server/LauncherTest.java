@@ -38,13 +38,11 @@ class LauncherTest {
             Files.copy(Path.of("src/dist", file), home.resolve(file));
         }
         Files.writeString(home.resolve("lib/quorate-server.jar"), "one build");
-        Files.writeString(home.resolve("loaded"), "Main\n");
         assertTrue(Files.writeString(home.resolve("bin/java"), """
                 #!/bin/sh
                 case "$*" in
                     -version) echo 'version "25"' ;;
-                    *-Xshare:dump*) all=$*; to=${all##*=}; cp "${to%/*}/list" "$to" ;;
-                    *DumpLoadedClassList*) all=$*; cp "$JAVA_HOME/loaded" "${all##* }/classes" ;;
+                    *AOTCacheOutput*) all=$*; echo Main > "${all##* }/archive" ;;
                     *) printf '%s\\n' "$@" ;;
                 esac
                 """).toFile().setExecutable(true));
@@ -63,18 +61,6 @@ class LauncherTest {
 
         assertTrue(option(USED, "").isPresent());
         assertFalse(Files.exists(first));
-    }
-
-    @Test
-    void generatedClassesAreLeftOutBecauseAFlightRecordingWouldCrashOverThem() throws IOException {
-        Files.writeString(home.resolve("loaded"), """
-                Main
-                java/lang/invoke/BoundMethodHandle$Species_LLJ
-                @lambda-form-invoker [SPECIES_RESOLVE] java.lang.invoke.BoundMethodHandle$Species_LI
-                """);
-        launch("", "--prepare");
-
-        assertEquals("Main\n", Files.readString(Path.of(option(USED, "").orElseThrow())));
     }
 
     @Test

@@ -48,7 +48,7 @@ final class Manifest {
     /**
      * The objects that a text describes.
      *
-     * @throws JacksonException naming a field that there is not, or is of another type or there twice
+     * @throws JacksonException naming a field that is unknown, of another type or there twice
      */
     Manifest(final String text) {
         for (final JsonNode document : MAPPER.readerFor(JsonNode.class)
@@ -56,8 +56,8 @@ final class Manifest {
             final String kind = document.path("apiVersion").asString() + " "
                     + document.path("kind").asString();
             if (!KINDS.containsKey(kind)) {
-                throw new IllegalArgumentException("a document is of the kind " + kind + ", not one of "
-                        + KINDS.keySet());
+                throw new IllegalArgumentException("a document is of the kind " + kind
+                        + ", not one of " + KINDS.keySet());
             }
             objects.add(MAPPER.treeToValue(document, KINDS.get(kind)));
         }

@@ -120,7 +120,7 @@ class NodeCommandTest {
                 assertTrue(node.waitFor(120, TimeUnit.SECONDS));
                 final List<String> said = node.inputReader().lines().toList();
                 assertEquals(3, node.exitValue(), said.toString());
-                assertTrue(said.get(said.size() - 1).contains("127.0.0.1:" + address.getPort()));
+                assertTrue(said.getLast().contains("127.0.0.1:" + address.getPort()));
             } finally {
                 node.destroyForcibly();
             }

@@ -90,7 +90,7 @@ final class OperationsPage {
                         .add(new Step(typed.group(1), typed.group(2), new ArrayList<>()));
             } else if (isSession) {
                 final List<Step> steps = tasks.get(heading);
-                steps.get(steps.size() - 1).shown.add(line);
+                steps.getLast().shown.add(line);
             } else if (line.startsWith("## ")) {
                 heading = line.replaceFirst("#+ ", "");
             }

@@ -88,7 +88,7 @@ class ProtocolTest {
 
     private RawClient connect(final int member, final long clusterId) throws IOException {
         opened.add(new RawClient(PORTS.get(member - 1) + 1000, clusterId));
-        return opened.get(opened.size() - 1);
+        return opened.getLast();
     }
 
     private RawClient greeted(final int member) throws IOException {

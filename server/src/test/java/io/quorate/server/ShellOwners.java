@@ -60,7 +60,7 @@ final class ShellOwners implements AutoCloseable {
     /** Sends KILL or TERM to the {@code quorate} that holds the lock. */
     void signalHolder(final String signal) {
         final List<Line> lines = readChecked();
-        final Process holder = owners.get(lines.get(lines.size() - 1).owner());
+        final Process holder = owners.get(lines.getLast().owner());
         mayEnd.add(holder);
         OperatedCluster.signal(holder, signal);
         OperatedCluster.awaitEnd(holder);

@@ -306,7 +306,7 @@ record PeerResultTables(PeerComparisonPlan plan, PeerResults results) {
                     cells.add(FigureFormat.ratio(results.cost(CostProfiler.CPU, each))));
             cells.add(FigureFormat.percent(results.cost(CostProfiler.IDLE, byWindow.get(0))));
             cells.add(payload);
-            return cells;
+            return List.copyOf(cells);
         }
     }
 

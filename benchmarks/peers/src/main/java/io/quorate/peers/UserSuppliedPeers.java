@@ -62,6 +62,7 @@ final class UserSuppliedPeers {
         return new UserSuppliedPeers(kinds, jars, programs);
     }
 
+    @SuppressWarnings("ReferenceEquality")       // identity is meant
     private static List<PeerKind> in(final Path jar) {
         if (!Files.isRegularFile(jar)) {
             throw new IllegalArgumentException("there is no file " + jar);

@@ -133,7 +133,7 @@ final class WorkloadLoad {
 
     private void follow(final CompletableFuture<?> operation, final Latencies latencies,
             final long dueNs) {
-        final var unused = operation.whenComplete((result, error) -> {
+        var _ = operation.whenComplete((result, error) -> {
             if (error == null) {
                 latencies.record(dueNs, System.nanoTime() - dueNs);
             } else {

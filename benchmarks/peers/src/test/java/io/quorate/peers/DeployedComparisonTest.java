@@ -160,7 +160,7 @@ class DeployedComparisonTest extends PeersCommandLine {
         final List<String> rows =
                 new WorkloadTables(latest()).latencies(Workload.A).toString().lines().toList();
         assertFalse(rows.get(rows.size() - 2).contains("overloaded"), rows.toString());
-        assertTrue(rows.get(rows.size() - 1).contains("overloaded"), rows.toString());
+        assertTrue(rows.getLast().contains("overloaded"), rows.toString());
         assertEquals(system != DeployedSystem.QUORATE,
                 latest().version(system.kind().label()).isPresent());
     }

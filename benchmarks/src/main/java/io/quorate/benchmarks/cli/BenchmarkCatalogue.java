@@ -138,7 +138,7 @@ final class BenchmarkCatalogue {
 
     private static void checkNumber(final Field field, final String value) {
         try {
-            final var unused = field.getType() == int.class ? Integer.parseInt(value)
+            var _ = field.getType() == int.class ? Integer.parseInt(value)
                     : field.getType() == long.class ? Long.parseLong(value)
                     : field.getType() == double.class ? Double.parseDouble(value) : 0;
         } catch (final NumberFormatException e) {

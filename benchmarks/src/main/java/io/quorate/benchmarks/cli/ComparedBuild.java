@@ -80,7 +80,7 @@ record ComparedBuild(String name, Path home, Path jar, Git git) implements ForkS
         if (!isCommit || answer.isEmpty()) {
             return Optional.empty();
         }
-        final Git git = new Git(answer.get(answer.size() - 1), null, false);
+        final Git git = new Git(answer.getLast(), null, false);
         final Path home = RunRecorder.results().resolve("runs").resolve("builds")
                 .resolve(git.label()).toAbsolutePath();
         return Optional.of(new ComparedBuild(git.label(), home, home.resolve(JAR), git));

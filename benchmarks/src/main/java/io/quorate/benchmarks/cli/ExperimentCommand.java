@@ -209,7 +209,7 @@ final class ExperimentCommand extends Verb {
         check(heartbeats, checks, pauses, typed);
         typed.putIfAbsent("fault", List.of(Fault.PAUSE.label()));
         typed.putIfAbsent("calmMs", List.of(Integer.toString(Math.max(CALM_MS_MIN,
-                IntervalPlan.calmMsFor(heartbeats.get(heartbeats.size() - 1), allowanceMs)))));
+                IntervalPlan.calmMsFor(heartbeats.getLast(), allowanceMs)))));
         final int middle = heartbeats.get((heartbeats.size() - 1) / 2);
         return new IntervalPlan(Stream.concat(
                 heartbeats.stream().map(ms -> new IntervalPlan.Cell(ms, 0)),

@@ -101,7 +101,7 @@ public final class HostsOptions {
             targets.add(new SshTarget(host.group(1), forSsh(),
                     host.group(2) == null ? "" : host.group(2), directory, java, "", ""));
         }
-        return targets;
+        return List.copyOf(targets);
     }
 
     private List<String> forSsh() {

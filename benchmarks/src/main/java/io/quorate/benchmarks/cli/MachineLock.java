@@ -57,7 +57,7 @@ public final class MachineLock {
         Exception failure = null;
         try {
             file = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            final var unused = lock.toFile().setWritable(true, false);   // as JMH does
+            var _ = lock.toFile().setWritable(true, false);   // as JMH does
             if (file.tryLock() != null) {
                 return file;
             }

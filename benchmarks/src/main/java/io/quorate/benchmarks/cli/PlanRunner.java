@@ -362,7 +362,7 @@ public final class PlanRunner implements AutoCloseable {
         CompletableFuture<Void> killAfter(final Duration delay) {
             final CompletableFuture<Void> over = new CompletableFuture<Void>()
                     .completeOnTimeout(null, delay.toMillis(), TimeUnit.MILLISECONDS);
-            final var unused = over.thenRun(this::kill);
+            var _ = over.thenRun(this::kill);
             return over;
         }
 

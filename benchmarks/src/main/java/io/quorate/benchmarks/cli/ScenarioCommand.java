@@ -324,7 +324,7 @@ final class ScenarioCommand extends Verb {
     /** Prints from another thread, so that a slow terminal cannot delay the measured client. */
     private <T> T withProgress(final ScenarioRun run, final Supplier<T> work) {
         final ScheduledExecutorService progress = Executors.newSingleThreadScheduledExecutor();
-        final var unused = progress.scheduleWithFixedDelay(() -> {
+        var _ = progress.scheduleWithFixedDelay(() -> {
             final PrintWriter err = spec.commandLine().getErr();
             err.println("after " + TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs)
                     + " s: " + run.activity());

@@ -60,7 +60,7 @@ public final class SshHostLauncher {
                     + " and end on different hosts, whose clocks need not agree");
         }
         notes.add("noise is measured only on the client's machine, not on the hosts");
-        return notes;
+        return List.copyOf(notes);
     }
 
     private static void requireFits(final BenchmarkCase each, final int hosts) {

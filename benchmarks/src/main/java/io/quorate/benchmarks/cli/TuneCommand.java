@@ -494,7 +494,7 @@ final class TuneCommand extends Verb {
                     Math.max(BETWEEN_LINES.toMillis(), missing.toMillis() / MOST_LINES);
             final long startNs = System.nanoTime();
             final ScheduledExecutorService progress = Executors.newSingleThreadScheduledExecutor();
-            final var unused = progress.scheduleAtFixedRate(
+            var _ = progress.scheduleAtFixedRate(
                     () -> say("  " + time(Duration.ofSeconds(
                             TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - startNs))) + " of "
                             + time(missing)), everyMs, everyMs, TimeUnit.MILLISECONDS);

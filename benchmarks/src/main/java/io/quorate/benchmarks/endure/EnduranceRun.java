@@ -90,7 +90,7 @@ public final class EnduranceRun {
         String cause = null;
         out.accept(doing);
         final ScheduledExecutorService progress = Executors.newSingleThreadScheduledExecutor();
-        final var unused = progress.scheduleAtFixedRate(this::tellProgress, PROGRESS_SECONDS,
+        var _ = progress.scheduleAtFixedRate(this::tellProgress, PROGRESS_SECONDS,
                 PROGRESS_SECONDS, TimeUnit.SECONDS);
         try (ProcessCluster members = new ProcessCluster(plan.processes()); load) {
             cluster = members;

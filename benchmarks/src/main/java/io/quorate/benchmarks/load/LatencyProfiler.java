@@ -61,7 +61,7 @@ public final class LatencyProfiler implements InternalProfiler {
             results.add(new ScalarResult(JmhJson.ACHIEVED, achievedPerSecond, "ops/s",
                     AggregationPolicy.AVG));
         }
-        return results;
+        return List.copyOf(results);
     }
 
     private static ScalarResult quantile(final Histogram histogram, final String name,

@@ -5,6 +5,7 @@ import io.quorate.port.ClientTransport;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory;
 import io.quorate.results.network.Network;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,7 @@ public final class DelayingTransportFactory implements TransportFactory {
         final Map<String, String> settings = new HashMap<>(
                 Map.of("transport", ByName.NAME, "transport." + ByName.SEED, Long.toString(seed)));
         network.params().forEach((key, value) -> settings.put("transport." + key, value));
-        return settings;
+        return Collections.unmodifiableMap(settings);
     }
 
     @Override

@@ -64,7 +64,7 @@ final class AgentConnection implements AutoCloseable {
 
     private void ping() {
         while (loss == null) {
-            final var unused = request(AgentFrame.PING, new byte[0]);
+            var _ = request(AgentFrame.PING, new byte[0]);
             LockSupport.parkNanos(HostAgent.PING_NS);
         }
     }

@@ -80,7 +80,7 @@ public final class OrphanGuard implements AutoCloseable, Signaller {
      * otherwise go on, and disturb the next one.
      */
     public static void exitWithParent() {
-        final var unused = ProcessHandle.current().parent()
+        var _ = ProcessHandle.current().parent()
                 .map(parent -> parent.onExit().thenRun(() -> Runtime.getRuntime().exit(1)));
     }
 

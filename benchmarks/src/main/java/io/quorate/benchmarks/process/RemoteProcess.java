@@ -54,12 +54,12 @@ final class RemoteProcess extends Process implements Signaller {
 
     @Override
     public void destroy() {
-        final var unused = send("TERM");
+        var _ = send("TERM");
     }
 
     @Override
     public Process destroyForcibly() {
-        final var unused = send("KILL");
+        var _ = send("KILL");
         return this;
     }
 
@@ -86,7 +86,7 @@ final class RemoteProcess extends Process implements Signaller {
     @Override
     public int waitFor() throws InterruptedException {
         final CountDownLatch ended = new CountDownLatch(1);
-        final var unused = onExit().thenRun(ended::countDown);
+        var _ = onExit().thenRun(ended::countDown);
         ended.await();
         return exitValue();
     }

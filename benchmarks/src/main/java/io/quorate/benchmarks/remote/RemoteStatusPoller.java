@@ -47,7 +47,7 @@ public final class RemoteStatusPoller implements AutoCloseable {
             final long request = ++requests;
             isWaiting = true;
             askedNs = nowNs;
-            final var unused = client.status().thenAccept(answer -> hear(request, answer));
+            var _ = client.status().thenAccept(answer -> hear(request, answer));
         }
         return work;
     }

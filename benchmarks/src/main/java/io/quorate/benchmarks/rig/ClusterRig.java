@@ -249,7 +249,7 @@ public final class ClusterRig extends RigMembersView implements ClusterUnderTest
         switch (fault) {
             case CRASH, KILL9 -> crash(member(id));
             case TRANSFER -> {
-                final var unused = member(id).node().transfer(0);    // its role shows the outcome
+                var _ = member(id).node().transfer(0);    // its role shows the outcome
             }
             default -> inject(id, fault, by);
         }

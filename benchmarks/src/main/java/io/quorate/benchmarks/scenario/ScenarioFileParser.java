@@ -174,7 +174,7 @@ public final class ScenarioFileParser {
                 throw table.wrong("at", "must be before the end of the scenario, which has length"
                         + " = " + lengthNs / 1_000_000 + "ms");
             }
-            if (!steps.isEmpty() && step.atNs() < steps.get(steps.size() - 1).atNs()) {
+            if (!steps.isEmpty() && step.atNs() < steps.getLast().atNs()) {
                 throw table.wrong("at", "is earlier than the previous step; put steps in order");
             }
             steps.add(step);

@@ -50,7 +50,7 @@ class EveryParameterTest {
     private NearbyCluster elsewhere;
     private final String homeBefore = System.setProperty(HOME, "..");    // it has the server
 
-    private record Proof(String setUp, String benchmarks, String key, String value, String probe,
+    record Proof(String setUp, String benchmarks, String key, String value, String probe,
             String expected) {
         static Proof of(final String line) {
             final String[] words = line.replaceFirst("=", " ").split(" +", -1);
@@ -58,7 +58,7 @@ class EveryParameterTest {
         }
     }
 
-    private record SetUp(BenchmarkListEntry entry, String letter, List<Proof> proofs) {
+    record SetUp(BenchmarkListEntry entry, String letter, List<Proof> proofs) {
         String name() {
             return BenchmarkCatalogue.shortName(entry);
         }

@@ -26,7 +26,7 @@ final class ObjectGraph {
     ObjectGraph(final Collection<Object> roots) {
         final List<Object> open = new ArrayList<>(roots);
         while (!open.isEmpty()) {
-            final Object next = open.remove(open.size() - 1);
+            final Object next = open.removeLast();
             if (next != null && objects.add(next)) {
                 open.addAll(elements(next));
                 if (next.getClass().getName().matches("io\\.quorate\\..*(?<!Benchmark)")) {

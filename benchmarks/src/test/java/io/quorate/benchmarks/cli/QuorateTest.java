@@ -90,7 +90,7 @@ class QuorateTest {
 
     @Tag("ci")
     @ParameterizedTest
-    @CsvSource(delimiter = '|', value = {
+    @CsvSource(delimiter = '|', quoteCharacter = '`', value = {
         "run NoSuchThing               | no benchmark's name matches NoSuchThing; \"quorate list\"",
         "run Floor -p windows=1        | no selected benchmark has a parameter windows; their",
         "run Commit -p storage=memory  | durability = page-cache is not possible with",

@@ -24,7 +24,7 @@ class SimCommandTest {
                 "operations checked  ", "slowest check  ", "faults injected     loss ")) {
             assertTrue(said.stream().anyMatch(line -> line.startsWith(told)), told + said);
         }
-        assertEquals("no rule violation was found", said.get(said.size() - 1));
+        assertEquals("no rule violation was found", said.getLast());
     }
 
     @Test
@@ -33,7 +33,7 @@ class SimCommandTest {
         final List<String> again = run("sim --seed 10 --minutes 1");
 
         assertTrue(once.get(0).contains("starts incarnation 1"), once.get(0));
-        assertTrue(once.get(once.size() - 1).matches("seed 10: .*, trace [0-9a-f]{16}"));
+        assertTrue(once.getLast().matches("seed 10: .*, trace [0-9a-f]{16}"));
         assertEquals(once, again);
     }
 

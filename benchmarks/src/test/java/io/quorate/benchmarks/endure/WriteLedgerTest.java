@@ -97,7 +97,7 @@ class WriteLedgerTest {
         final Write first = burst.get(0);
         do {
             burst.add(ledger.next());
-        } while (burst.get(burst.size() - 1).key() != first.key());
+        } while (burst.getLast().key() != first.key());
 
         ledger.answered(first, Reply.of(Outcome.INDETERMINATE, 0, 0, new byte[0]));  // not executed
         burst.stream().skip(1).forEach(write -> ledger.answered(write, execute(write)));

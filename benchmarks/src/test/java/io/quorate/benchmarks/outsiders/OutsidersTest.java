@@ -167,7 +167,7 @@ class OutsidersTest extends ProcessesWithKeys {
             victim.start();
             connectSilently(cluster.leaderId(), silent);
             awaitBack(victim);
-            assertEquals(-1, silent.get(silent.size() - 1).getInputStream().read());
+            assertEquals(-1, silent.getLast().getInputStream().read());
         }
     }
 

@@ -14,7 +14,7 @@ public final class Rigs {
 
     /** Starts the first election at once. The members would else wait for a timeout. */
     public static ClusterRig electAtOnce(final ClusterRig rig) {
-        final var unused = rig.member(1).node().found();     // refused if a timeout came first
+        var _ = rig.member(1).node().found();     // refused if a timeout came first
         return rig;
     }
 

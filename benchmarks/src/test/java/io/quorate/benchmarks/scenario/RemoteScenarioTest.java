@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(180)
 @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs sh")
 class RemoteScenarioTest {
+    @SuppressWarnings("InlineFormatString")              // too long to stand in its method
     private static final String HEAD = """
             version = 1
             length = "4s"

@@ -43,7 +43,7 @@ class ElectionPhasesTest {
     @Test
     void anElectionEndsWhenItsWinnerIsHeardEvenIfOnlyTheNextOneCommits() {
         oneRound();
-        events.remove(events.size() - 1);
+        events.removeLast();
         secondElection();
 
         assertEquals(new ElectionPhases(0, ElectionPhases.UNHEARD, 60, 61, 63, 64, 133, 1),

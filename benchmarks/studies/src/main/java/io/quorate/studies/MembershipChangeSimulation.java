@@ -109,8 +109,8 @@ final class MembershipChangeSimulation {
             (now.member(node.id()) == null ? others : stay).add(node.id());
         }
         switch (replaced) {
-            case A_FOLLOWER -> stay.remove(stay.get(0) == leader.id() ? 1 : 0);
-            case THE_LEADER -> stay.remove((Integer) leader.id());
+            case A_FOLLOWER -> stay.remove(/* index */ stay.get(0) == leader.id() ? 1 : 0);
+            case THE_LEADER -> stay.remove(/* element */ (Integer) leader.id());
             case ALL -> stay.clear();
         }
         stay.addAll(others.subList(0, cluster.settings().nodes() - stay.size()));

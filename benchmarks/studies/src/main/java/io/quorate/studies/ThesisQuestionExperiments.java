@@ -221,7 +221,7 @@ public final class ThesisQuestionExperiments {
                     VirtualClusterSettings.of(NODES, MIN_MS, MAX_MS, wire.apply(value))));
         }
         final ElectionStatistics first = found.get(0);
-        final ElectionStatistics last = found.get(found.size() - 1);
+        final ElectionStatistics last = found.getLast();
         return sentence("From the first row to the last, the median goes from %s to %s"
                 + " ms, the p99 from %s to %s ms, and the share of elections that finish in one"
                 + " round from %s to %s %%.",

@@ -27,7 +27,7 @@ public class LogChunks<S extends LogChunk> {
 
     /** The newest chunk. */
     public S last() {
-        return list.get(list.size() - 1);
+        return list.getLast();
     }
 
     /** Adds a chunk as the newest. */
@@ -42,7 +42,7 @@ public class LogChunks<S extends LogChunk> {
 
     /** Removes and returns the newest chunk. */
     public S removeLast() {
-        return list.remove(list.size() - 1);
+        return list.removeLast();
     }
 
     /** Finds the chunk that holds an entry; the log must hold that entry. */

@@ -319,6 +319,7 @@ public final class TcpLiveness implements Liveness {
                 : Math.max(1, TimeUnit.NANOSECONDS.toMillis(waitNs));
     }
 
+    @SuppressWarnings("ReferenceEquality")       // identity is meant
     private void follow() {
         final List<Peer> next = peers;
         if (next == followed) {

@@ -156,8 +156,7 @@ public final class SealingContext {
     <T> CompletableFuture<T> compute(final HandshakeParties route, final Supplier<T> step) {
         final CompletableFuture<T> result = CompletableFuture.supplyAsync(step,
                 route.isOfClient() ? environment.ofClients() : environment.ofMembers());
-        final CompletableFuture<T> unused =
-                result.whenComplete((value, failure) -> environment.waker().run());
+        var _ = result.whenComplete((value, failure) -> environment.waker().run());
         return result;
     }
 

@@ -103,7 +103,7 @@ class ClusterConnectionTest extends ScriptedClient {
         assertEquals(List.of("1: 1/1 of 17"), soFar());
         pass(990);
         reply(0, Outcome.NOT_LEADER, 2, 0);
-        assertEquals("2: 1/1 of 17", script.said.get(script.said.size() - 1));
+        assertEquals("2: 1/1 of 17", script.said.getLast());
         reply(script.said.size() - 1, Outcome.COMMITTED, 2, 18);
         assertEquals(List.of("1 COMMITTED"), outcomes);
     }
@@ -120,7 +120,7 @@ class ClusterConnectionTest extends ScriptedClient {
         reply(script.said.size() - 1, Outcome.NOT_LEADER, 0, 0);
         pass(11);
         // It is the leader now.
-        assertEquals("3: 1/1 of 17", script.said.get(script.said.size() - 1));
+        assertEquals("3: 1/1 of 17", script.said.getLast());
     }
 
     @Test

@@ -115,7 +115,7 @@ class ForeignClusterTest {
 
     private long asks() {
         channel.send(1, ClientRequest.allocated(), NOTHING, 0, 0);
-        return named.get(named.size() - 1);
+        return named.getLast();
     }
 
     @Test

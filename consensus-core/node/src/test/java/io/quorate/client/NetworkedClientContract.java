@@ -110,7 +110,7 @@ public abstract class NetworkedClientContract {
             members.forEach(config::member);
             nodes.add(RaftNode.launch(timing.apply(config).build(), stateMachines.apply(id)));
         }
-        final var unused = nodes.get(0).found();         // saves the wait for a first timeout
+        var _ = nodes.get(0).found();         // saves the wait for a first timeout
     }
 
     @AfterEach

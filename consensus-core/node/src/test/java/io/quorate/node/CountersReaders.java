@@ -15,7 +15,7 @@ public final class CountersReaders implements AfterEachCallback {
     /** Calls {@link NodeCounters#read}. */
     public CountersReader read(final Path directory) {
         readers.add(NodeCounters.read(directory));
-        return readers.get(readers.size() - 1);
+        return readers.getLast();
     }
 
     @Override

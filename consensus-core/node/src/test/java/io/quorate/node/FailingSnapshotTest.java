@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** A snapshot is optional work: one that the state machine cannot give stops no member. */
 class FailingSnapshotTest {
-    private enum Failure {
+    enum Failure {
         IN_SNAPSHOT,
         OUT_OF_MEMORY,
         IN_WRITE,

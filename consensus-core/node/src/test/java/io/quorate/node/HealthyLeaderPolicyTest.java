@@ -216,7 +216,7 @@ class HealthyLeaderPolicyTest {
         final List<MortalDisk> asked = new ArrayList<>();
         cluster.nodes.forEach(node -> {
             asked.add(new MortalDisk());
-            node.watchDisk(asked.get(asked.size() - 1));
+            node.watchDisk(asked.getLast());
         });
         return asked;
     }

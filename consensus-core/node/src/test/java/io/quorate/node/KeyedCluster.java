@@ -211,7 +211,7 @@ final class KeyedCluster implements TransportFactory, AutoCloseable {
         clients.add(QuorateClient.builder(clusterId).member(member, "").onlyListedMembers().inline()
                 .callTimeout(Await.TIMEOUT).responseTimeout(Await.TIMEOUT)
                 .transport("loopback", new ChangedRequests(loopback, change)).connect());
-        return clients.get(clients.size() - 1);
+        return clients.getLast();
     }
 
     long count(final int member, final NodeCounter counter) {

@@ -79,7 +79,7 @@ class ReadTableTest {
         cluster.runUntil(() -> reader.poll(answer -> answers.add(answer.outcome()
                 + (answer.outcome() == Outcome.ANSWERED ? " " + answer.reply().getLong(0) : "")),
                 4) > 0);
-        return answers.get(answers.size() - 1);
+        return answers.getLast();
     }
 
     @ParameterizedTest(name = "{0}, {1}: {2}")
@@ -161,7 +161,7 @@ class ReadTableTest {
         }
 
         assertEquals(ChangeState.DONE, change.getNow(null).state());
-        assertEquals("NOT_LEADER", answers.get(answers.size() - 1));
+        assertEquals("NOT_LEADER", answers.getLast());
         assertTrue(longestNs <= 2 * InlineCluster.HEARTBEAT, "a read took " + longestNs + " ns");
     }
 

@@ -249,6 +249,7 @@ class RightsTest {
     }
 
     @Test
+    @SuppressWarnings("DistinctVarargsChecker")  // each call is a request of its own
     void allMembersLearnTheSameSendersAlsoOfRunsAndOfTheirOwnSubmitters() {
         start();
         final QuorateClient shop = cluster.connect("shop", 1);
@@ -264,6 +265,7 @@ class RightsTest {
     }
 
     @Test
+    @SuppressWarnings("DistinctVarargsChecker")  // each call is a request of its own
     void ordersAreLoggedWithTheirNameAndRefusalsOnceASecond() {
         start();
         final QuorateClient viewer = cluster.connect("viewer", 1);

@@ -86,7 +86,7 @@ class StateMachineEventsTest {
     }
 
     private static String last(final List<String> events) {
-        return events.get(events.size() - 1);
+        return events.getLast();
     }
 
     // ---- MembershipListener ---------------------------------------------------------------------

@@ -75,7 +75,7 @@ public record DetectorSettings(List<DetectorKind> kinds, long checkIntervalNs, l
     @Internal
     public void requireLoadable() {
         if (!customClass.isEmpty()) {
-            final var unused = LoadedDetector.create(customClass);
+            var _ = LoadedDetector.create(customClass);
         }
     }
 

@@ -179,6 +179,7 @@ final class LeadershipTransfer {
      * target leads, or any other member if no target was named. It is {@code LOST} if the wrong
      * member leads, or none in time.
      */
+    @SuppressWarnings("ReferenceEquality")       // identity is meant
     private void awaitSuccessor(final long nowNs) {
         if (!hasSteppedDown) {
             hasSteppedDown = true;

@@ -26,6 +26,7 @@ final class Quorum {
      * Returns the highest position that a majority of the voters has reached, or both majorities in
      * a joint configuration. {@code positions} is indexed by slot.
      */
+    @SuppressWarnings("ReferenceEquality")       // identity is meant
     long reached(final long[] positions) {
         final long reached = reached(before, positions);
         return before == after ? reached : Math.min(reached, reached(after, positions));
@@ -48,6 +49,7 @@ final class Quorum {
     }
 
     /** Whether the member with that slot is a voter, before or after the change. */
+    @SuppressWarnings("ReferenceEquality")       // identity is meant
     boolean includes(final int slot) {
         return contains(before, slot) || before != after && contains(after, slot);
     }

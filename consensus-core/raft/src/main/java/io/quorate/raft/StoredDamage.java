@@ -66,6 +66,7 @@ public final class StoredDamage {
     }
 
     /** Records that a snapshot is damaged; {@code where} names the place in it. */
+    @SuppressWarnings("ReferenceEquality")       // identity is meant
     void onDamagedSnapshot(final Snapshot damaged, final String where) {
         if (isDamaged(damaged)) {
             return;
@@ -86,11 +87,13 @@ public final class StoredDamage {
     }
 
     /** Whether that snapshot is known to be damaged, so that nobody may be given it. */
+    @SuppressWarnings("ReferenceEquality")       // identity is meant
     public boolean isDamaged(final Snapshot other) {
         return snapshot != null && snapshot == other;
     }
 
     /** Whether the newest snapshot is known to be damaged. */
+    @SuppressWarnings("ReferenceEquality")       // identity is meant
     public boolean isSnapshotDamaged() {
         if (snapshot != null && snapshot != store.newest()) {
             snapshot = null;

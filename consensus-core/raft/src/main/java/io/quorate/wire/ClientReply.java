@@ -97,6 +97,7 @@ public final class ClientReply extends Message {
      * Allocates only for a longer body than ever before.
      */
     @Internal
+    @SuppressWarnings("ReferenceEquality")       // identity is meant
     public ClientReply fill(final int outcome, final int leaderId, final long correlation,
             final long index, final DirectBuffer body, final int offset, final int length) {
         if (filled.length < LENGTH_FIXED + length) {

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 class LastResortElectionTest {
     /** Why member 3 should not lead. */
-    private enum Flaw {
+    enum Flaw {
         PRIORITY_ZERO,
         UNHEALTHY
     }

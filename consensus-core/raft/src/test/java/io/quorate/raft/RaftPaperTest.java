@@ -336,7 +336,7 @@ class RaftPaperTest {
 
     private static RequestVote lastAsked(final TestMember member) {
         final List<Outbox.SentMessage> letters = member.outbox.take();
-        return letters.get(letters.size() - 1).read(new RequestVote());
+        return letters.getLast().read(new RequestVote());
     }
 
     private static long[] numbers(final String words) {

@@ -62,7 +62,7 @@ final class TestLog implements LogStorage {
     /** The machine crashes: entries that are not on disk are lost. */
     void crash() {
         while (lastIndex() > durable) {
-            frames.remove(frames.size() - 1);
+            frames.removeLast();
         }
         published = durable;
         isDiskStalled = false;
@@ -144,7 +144,7 @@ final class TestLog implements LogStorage {
     @Override
     public void truncateFrom(final long index) {
         while (lastIndex() >= index) {
-            frames.remove(frames.size() - 1);
+            frames.removeLast();
         }
         published = Math.min(published, lastIndex());
         durable = Math.min(durable, lastIndex());

@@ -240,7 +240,7 @@ final class TestMember {
         for (int round = 0; round < 2 && raft.role() != Role.LEADER; round++) {
             final List<Outbox.SentMessage> letters = outbox.take();
             final RequestVote request = letters.isEmpty() ? null
-                    : letters.get(letters.size() - 1).read(new RequestVote());
+                    : letters.getLast().read(new RequestVote());
             for (int voter = 1; voter <= n; voter++) {
                 if (voter != id && request != null) {
                     onVoteReply(voter, raft.term(), true, request);

@@ -69,7 +69,7 @@ final class BackupRestorer {
                 requireFree(directory);                  // again: the check may have taken long
                 marks.add(ExclusiveFile.open(MemberDirectory.restoreMarker(directory),
                         "another restore"));
-                marks.get(marks.size() - 1).channel().force(true);
+                marks.getLast().channel().force(true);
                 DurableFiles.forceDirectory(directory);
             }
             for (final NodeConfig member : members) {

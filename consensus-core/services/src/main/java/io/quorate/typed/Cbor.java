@@ -50,31 +50,36 @@ final class Cbor {
     }
 
     private static void write(final Object tree, final ByteArrayOutputStream out) {
-        if (tree == null) {
-            out.write(NULL);
-        } else if (tree instanceof Boolean truth) {
-            out.write(truth ? TRUE : FALSE);
-        } else if (tree instanceof Simple simple) {
-            head(SIMPLE, simple.value, out);
-        } else if (tree instanceof Long number) {
-            head(number < 0 ? NEGATIVE : UNSIGNED, number < 0 ? ~number : number, out);
-        } else if (tree instanceof Double number) {
-            out.write(DOUBLE);
-            bigEndian(Double.doubleToLongBits(number), Double.BYTES, out);
-        } else if (tree instanceof List<?> list) {
-            head(LIST, list.size(), out);
-            list.forEach(element -> write(element, out));
-        } else if (tree instanceof Map<?, ?> map) {
-            head(MAP, map.size(), out);
-            map.forEach((key, value) -> {
-                write(key, out);
-                write(value, out);
-            });
-        } else {
-            final byte[] bytes = tree instanceof String text ? text.getBytes(UTF_8) : (byte[]) tree;
-            head(tree instanceof String ? TEXT : BYTES, bytes.length, out);
-            out.writeBytes(bytes);
+        switch (tree) {
+            case null -> out.write(NULL);
+            case Boolean truth -> out.write(truth ? TRUE : FALSE);
+            case Simple simple -> head(SIMPLE, simple.value, out);
+            case Long number ->
+                head(number < 0 ? NEGATIVE : UNSIGNED, number < 0 ? ~number : number, out);
+            case Double number -> {
+                out.write(DOUBLE);
+                bigEndian(Double.doubleToLongBits(number), Double.BYTES, out);
+            }
+            case List<?> list -> {
+                head(LIST, list.size(), out);
+                list.forEach(element -> write(element, out));
+            }
+            case Map<?, ?> map -> {
+                head(MAP, map.size(), out);
+                map.forEach((key, value) -> {
+                    write(key, out);
+                    write(value, out);
+                });
+            }
+            case String text -> write(TEXT, text.getBytes(UTF_8), out);
+            default -> write(BYTES, (byte[]) tree, out);
         }
+    }
+
+    private static void write(final int major, final byte[] bytes,
+            final ByteArrayOutputStream out) {
+        head(major, bytes.length, out);
+        out.writeBytes(bytes);
     }
 
     private static void head(final int major, final long number, final ByteArrayOutputStream out) {

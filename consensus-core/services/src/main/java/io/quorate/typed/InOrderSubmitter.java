@@ -66,7 +66,7 @@ final class InOrderSubmitter {
     }
 
     private void releaseAfter(final CompletableFuture<?> check) {
-        final var unused = check.whenComplete((ok, failure) -> release());
+        var _ = check.whenComplete((ok, failure) -> release());
     }
 
     /**

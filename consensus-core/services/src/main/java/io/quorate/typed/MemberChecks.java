@@ -71,7 +71,7 @@ final class MemberChecks {
             return command.complete;
         }
         if (isProbing.compareAndSet(false, true)) {      // so that it notices the upgrade
-            final var unused = client.checkCommand(ReadLevel.LOCAL, RequestFormat.probe(""))
+            var _ = client.checkCommand(ReadLevel.LOCAL, RequestFormat.probe(""))
                     .thenApply(this::read).whenComplete((answer, failure) -> isProbing.set(false));
         }
         return command.hasOld() ? command.old() : null;

@@ -90,20 +90,23 @@ record StoredType(Type declared, Kind kind, Class<?> raw, List<StoredType> argum
     };
 
     static StoredType of(final Type type) {
-        if (type instanceof Class<?> plain) {
-            return OF_CLASSES.get(plain);
-        } else if (type instanceof ParameterizedType generic) {
-            final Class<?> raw = (Class<?>) generic.getRawType();
-            return new StoredType(type, kindOfGeneric(raw), raw,
-                    Stream.of(generic.getActualTypeArguments()).map(StoredType::of).toList());
-        } else if (type instanceof GenericArrayType array) {
-            final StoredType element = of(array.getGenericComponentType());
-            return new StoredType(type, Kind.ARRAY, element.raw.arrayType(), List.of(element));
-        } else if (type instanceof WildcardType wildcard) {      // Kotlin declares these
-            final StoredType bound = of(wildcard.getUpperBounds()[0]);
-            return new StoredType(type, bound.kind, bound.raw, bound.arguments);
-        }
-        return new StoredType(type, Kind.UNSUPPORTED, Object.class, List.of());
+        return switch (type) {
+            case Class<?> plain -> OF_CLASSES.get(plain);
+            case ParameterizedType generic -> {
+                final Class<?> raw = (Class<?>) generic.getRawType();
+                yield new StoredType(type, kindOfGeneric(raw), raw,
+                        Stream.of(generic.getActualTypeArguments()).map(StoredType::of).toList());
+            }
+            case GenericArrayType array -> {
+                final StoredType element = of(array.getGenericComponentType());
+                yield new StoredType(type, Kind.ARRAY, element.raw.arrayType(), List.of(element));
+            }
+            case WildcardType wildcard -> {                      // Kotlin declares these
+                final StoredType bound = of(wildcard.getUpperBounds()[0]);
+                yield new StoredType(type, bound.kind, bound.raw, bound.arguments);
+            }
+            case null, default -> new StoredType(type, Kind.UNSUPPORTED, Object.class, List.of());
+        };
     }
 
     private static Kind kindOf(final Class<?> type) {

@@ -60,7 +60,7 @@ final class BackupClusters implements AutoCloseable {
 
     RaftNode launch(final NodeConfig config, final StateMachine machine) {
         nodes.add(closedLater(RaftNode.launch(config, machine)));
-        return nodes.get(nodes.size() - 1);
+        return nodes.getLast();
     }
 
     /** Launches stores of keys, and connects to them. */

@@ -63,7 +63,7 @@ class KeyValueStoreTest {
         KeyPage page;
         do {
             page = KeyPage.of(query(machine, KeyValue.list(prefix.getBytes(UTF_8),
-                    (keys.isEmpty() ? "" : keys.get(keys.size() - 1)).getBytes(UTF_8))));
+                    (keys.isEmpty() ? "" : keys.getLast()).getBytes(UTF_8))));
             assertTrue(page.keys().size() <= 1_000);
             page.keys().forEach(key -> keys.add(new String(key, UTF_8)));
         } while (page.hasMore());

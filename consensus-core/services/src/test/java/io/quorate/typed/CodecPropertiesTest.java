@@ -13,7 +13,6 @@ import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -243,14 +242,13 @@ class CodecPropertiesTest {
     }
 
     private static List<?> partsOf(final Object value) {
-        if (value instanceof Optional<?> optional) {
-            return optional.stream().toList();
-        } else if (value instanceof Collection<?> elements) {
-            return new ArrayList<>(elements);
-        } else if (value instanceof Map<?, ?> map) {
-            return Stream.concat(map.keySet().stream(), map.values().stream()).toList();
-        }
-        return !value.getClass().isArray() ? null : IntStream.range(0, Array.getLength(value))
-                .mapToObj(i -> Array.get(value, i)).toList();
+        return switch (value) {
+            case Optional<?> optional -> optional.stream().toList();
+            case Collection<?> elements -> elements.stream().toList();
+            case Map<?, ?> map ->
+                Stream.concat(map.keySet().stream(), map.values().stream()).toList();
+            default -> !value.getClass().isArray() ? null : IntStream
+                    .range(0, Array.getLength(value)).mapToObj(i -> Array.get(value, i)).toList();
+        };
     }
 }

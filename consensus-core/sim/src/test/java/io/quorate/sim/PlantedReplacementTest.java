@@ -35,7 +35,7 @@ class PlantedReplacementTest {
                 return forget(reply);
             }
 
-            /** Each opening of a storage looks like the first. */
+            // Each opening of a storage looks like the first.
             private boolean forget(final Message reply) {
                 reply.speaker(RunParameters.CLUSTER_ID, reply.from(), 1);
                 return true;

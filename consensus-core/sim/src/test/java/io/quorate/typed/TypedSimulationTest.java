@@ -43,7 +43,7 @@ class TypedSimulationTest {
             final List<Mailbox> lives = new ArrayList<>();
             Simulation.of(seed).minutes(1).stateMachine(() -> {
                 lives.add(new Mailbox(500));
-                return lives.get(lives.size() - 1);
+                return lives.getLast();
             }).commands(Codec.records(), random -> new Mailbox.Post(random.nextInt(3))).run();
 
             assertTrue(lives.stream().anyMatch(mailbox -> mailbox.posts > 0));

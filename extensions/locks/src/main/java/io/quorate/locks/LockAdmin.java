@@ -66,7 +66,7 @@ public final class LockAdmin {
         CoordinatorResponse page = store.read(first);
         while (page.status() == ResponseStatus.MORE) {
             decode(page.body(), reader, rows);
-            page = store.read(next.apply(rows.get(rows.size() - 1), page));
+            page = store.read(next.apply(rows.getLast(), page));
         }
         decode(Store.bodyOf(page), reader, rows);
         return rows.stream();

@@ -184,7 +184,7 @@ public final class Store {
         final List<byte[]> keys = new ArrayList<>();
         KeyPage page;
         do {
-            final byte[] after = keys.isEmpty() ? new byte[0] : keys.get(keys.size() - 1);
+            final byte[] after = keys.isEmpty() ? new byte[0] : keys.getLast();
             page = KeyPage.of(replyOf(read(CoordinatorRequest.of(Opcode.READ)
                     .withBody(KeyValue.list(prefix.getBytes(UTF_8), after)))));
             keys.addAll(page.keys());

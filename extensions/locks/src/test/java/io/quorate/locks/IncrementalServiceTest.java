@@ -140,7 +140,7 @@ class IncrementalServiceTest {
             run(Coordinator.around(new Service(writesChanges)), client -> {
                 final Store store = Store.of(client);
                 keys.add("key " + keys.size());
-                store.put(keys.get(keys.size() - 1), new byte[1]);
+                store.put(keys.getLast(), new byte[1]);
                 keys.forEach(key -> assertTrue(store.get(key).isPresent(), key));
             });
         }

@@ -115,7 +115,7 @@ final class LockRules {
 
     /** All writes of the present history, in the log's order. */
     List<String> writes() {
-        return histories.get(histories.size() - 1);
+        return histories.getLast();
     }
 
     /** The writes of each history, oldest first. */

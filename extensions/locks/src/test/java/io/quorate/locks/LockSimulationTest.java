@@ -68,7 +68,7 @@ class LockSimulationTest {
         final List<String> found = new ArrayList<>();
         for (long seed = hole.seed; seed < hole.seed + SEEDS_PER_HOLE; seed++) {
             found.add(String.valueOf(new LockSimulation(seed, hole, hole.needsLoss()).run()));
-            if (found.get(found.size() - 1).startsWith(hole.rule)) {
+            if (found.getLast().startsWith(hole.rule)) {
                 return;
             }
         }

@@ -58,12 +58,14 @@ public final class StandardOutput extends PrintWriter {
     }
 
     /** Asks a shell, because the JDK's console also depends on standard input. */
+    @SuppressWarnings("SystemConsoleNull")      // in JDK 25 it is null again without a terminal
     private static boolean isTerminal() {
         try {
             return new ProcessBuilder("/bin/sh", "-c", "test -t 1").redirectOutput(Redirect.INHERIT)
                     .start().onExit().join().exitValue() == 0;
         } catch (final IOException noShell) {
-            return System.console() instanceof Console console && console.isTerminal();
+            final Console console = System.console();
+            return console != null && console.isTerminal();
         }
     }
 }

@@ -91,7 +91,7 @@ final class LockGuardedProcess {
 
     private static CountDownLatch latchOf(final CompletableFuture<?> event) {
         final CountDownLatch latch = new CountDownLatch(1);
-        final CompletableFuture<?> unused = event.thenRun(latch::countDown);
+        var _ = event.thenRun(latch::countDown);
         return latch;
     }
 

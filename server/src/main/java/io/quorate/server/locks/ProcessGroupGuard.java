@@ -10,7 +10,6 @@ import java.io.Writer;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -54,7 +53,7 @@ final class ProcessGroupGuard implements AutoCloseable {
     private synchronized void startShell() throws IOException {
         shell = builder.start();
         exchange("note");
-        final CompletableFuture<Void> unused = shell.onExit().thenRun(() -> ask("note"));
+        var _ = shell.onExit().thenRun(() -> ask("note"));
     }
 
     synchronized void setSession(final long id) {

@@ -106,7 +106,7 @@ public abstract class SingleKeyCommand extends StoreVerb {
         @Override
         CompletableFuture<Reply> send(final QuorateClient client, final byte[] key) {
             final byte[] expected = values.size() == 1 ? null : bytesOf(values.get(0));
-            final byte[] value = bytesOf(values.get(values.size() - 1));
+            final byte[] value = bytesOf(values.getLast());
             return client.submit(KeyValue.cas(key, expected, value));
         }
     }

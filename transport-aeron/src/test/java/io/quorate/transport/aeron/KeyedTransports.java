@@ -53,7 +53,7 @@ public final class KeyedTransports implements AutoCloseable {
 
     public ClientTransport client(final Keyring keyring) {
         clients.add(new AeronTransportFactory(driver).openClient(settings(0, keyring)));
-        return clients.get(clients.size() - 1);
+        return clients.getLast();
     }
 
     private Settings settings(final int self, final Keyring keyring) {

@@ -36,7 +36,7 @@ class MovedPeerTest {
         drivers.add(driver);
         open.add(new AeronTransportFactory(driver).open(new Settings(AeronTransportFactory.UDP, 5,
                 self, List.of(one, two), Map.of(), 1024)));
-        return open.get(open.size() - 1);
+        return open.getLast();
     }
 
     /** Waits until the receiver has had a message of each sender. */

@@ -321,7 +321,7 @@ final class MemberPort {
     }
 
     void onClosed(final IncomingLink link, final End end) {
-        final IncomingLink last = links.remove(links.size() - 1);
+        final IncomingLink last = links.removeLast();
         if (last != link) {
             last.index = link.index;
             links.set(link.index, last);

@@ -191,6 +191,7 @@ final class Sockets implements Wakeable {
     }
 
     /** Waits for these sockets and for those of another transport, in the latter's selector. */
+    @SuppressWarnings("ReferenceEquality")       // identity is meant
     boolean awaitWith(final WaitsInSelector other, final long timeoutNs) {
         final Selector its = other.selector();
         if (hasWork()) {

@@ -139,7 +139,7 @@ final class EchoNetwork implements AutoCloseable {
 
     Client client(final Keyring keys, final Map<String, String> options) {
         clients.add(new Client(settings(0, keys, options)));
-        return clients.get(clients.size() - 1);
+        return clients.getLast();
     }
 
     Settings settings(final int id, final Keyring keys, final Map<String, String> options) {

@@ -76,7 +76,7 @@ public final class EtcdPeer extends MultiProcessPeer<EtcdProcess> implements Key
         final long number = command.getLong(offset);
         target = usesAll ? (target + 1) % NODES : target;
         order.onSend(number);
-        final var unused = call(nodes.get(target).channel, EtcdMessages.PUT,
+        var _ = call(nodes.get(target).channel, EtcdMessages.PUT,
                 EtcdMessages.put(KEY, bytes(command, offset, length)))
                 .thenRun(() -> inbox.put(number));
         return true;

@@ -146,7 +146,7 @@ public final class LocksCommand extends Verb {
         while (times.size() < count) {
             times.add(whileAllRun(service, () -> run.takeoverNs(jdk)));
             say(system + ": kill " + times.size() + " of " + count + " on " + jdk.getFileName()
-                    + ", " + figure(times.get(times.size() - 1) / 1e6, 1) + " ms");
+                    + ", " + figure(times.getLast() / 1e6, 1) + " ms");
         }
         return figure(medianMs(times), 1);
     }

@@ -85,7 +85,7 @@ public final class QuorateMultiProcessPeer
             member.member(id, "127.0.0.1:" + (9000 + id));
         }
         timeouts.forEach(member::set);
-        final var unused = member.build();
+        var _ = member.build();
     }
 
     private static ProcessClusterPlan plan(final PeerConfig config, final QuorateVariant variant) {

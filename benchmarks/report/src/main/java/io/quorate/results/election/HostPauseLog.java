@@ -109,7 +109,7 @@ public final class HostPauseLog {
                 .ofEpochMilli(minute.endMs()).atOffset(ZoneOffset.UTC).toLocalDate().toString())
                 .distinct().sorted().toList();
         return days.size() < 2 ? String.join("", days)
-                : days.get(0) + " to " + days.get(days.size() - 1);
+                : days.get(0) + " to " + days.getLast();
     }
 
     /** Appends one interval, with its start and end set, in nanoseconds. */

@@ -62,7 +62,7 @@ public record SpuriousElectionEstimate(double seen, double hours, double atMost,
             if (elections > 0) {
                 final boolean isSameBurst = !bursts.isEmpty() && minute.startMs() - endMs
                         < TimeUnit.MINUTES.toMillis(BURST_GAP_MINUTES);
-                final double before = isSameBurst ? bursts.remove(bursts.size() - 1) : 0;
+                final double before = isSameBurst ? bursts.removeLast() : 0;
                 bursts.add(before + elections);
                 endMs = minute.endMs();
             }

@@ -146,7 +146,7 @@ public final class IntervalAnswer {
                     + " so this machine needs a longer one.";
         }
         final Cell best = all.get(calm);
-        final Cell baseline = setting.equals(HEARTBEAT) ? all.get(all.size() - 1)
+        final Cell baseline = setting.equals(HEARTBEAT) ? all.getLast()
                 : new Cell(HEARTBEAT, Spellings.ofMember(series(best, failovers, "failover")
                         .orElseThrow().params()).get(HEARTBEAT));
         final String usually = setting.equals(HEARTBEAT) ? " with " + baseline : " without checks";

@@ -118,7 +118,7 @@ record OverviewPanel(String title, List<Side> sides) {
         final Set<String> names = varying(entries);
         final long configurations = count(entries, names);
         for (final String name : names.stream().filter(each -> !ALWAYS_NAMED.contains(each))
-                .sorted(Comparator.comparing(String::length).reversed()).toList()) {
+                .sorted(Comparator.comparingInt(String::length).reversed()).toList()) {
             names.remove(name);
             if (count(entries, names) < configurations) {
                 names.add(name);

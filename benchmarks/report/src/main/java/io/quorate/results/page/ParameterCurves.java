@@ -69,7 +69,7 @@ final class ParameterCurves {
     private Optional<String> axisOf(final List<Cell> cells) {
         return varying(cells).stream().max(Comparator.<String, Boolean>comparing(typed::contains)
                 .thenComparing(name -> Axis.of(values(cells, name)).labels.isEmpty())
-                .thenComparing(name -> values(cells, name).size())
+                .thenComparingInt(name -> values(cells, name).size())
                 .thenComparing(Comparator.reverseOrder()));
     }
 

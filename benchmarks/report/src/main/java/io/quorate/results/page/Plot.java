@@ -150,7 +150,7 @@ public record Plot(String id, String title, String note, String xAxis, List<Pane
          */
         static PlotAxis ofValues(final List<Double> sorted) {
             final double first = sorted.get(0);
-            final double last = sorted.get(sorted.size() - 1);
+            final double last = sorted.getLast();
             final double margin = Math.max(1.1, Math.pow(last / first, MARGIN));
             final double gap = Math.pow(last / first, 1.0 / (2 * TICKS_MAX));
             final boolean areApart = IntStream.range(1, sorted.size())

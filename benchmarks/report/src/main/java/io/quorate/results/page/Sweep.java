@@ -153,7 +153,7 @@ public final class Sweep {
                         .thenComparingDouble(SweepCell::falsePerHour))
                 .forEach(cell -> {
                     if (front.isEmpty() || cell.falsePerHour()
-                            < front.get(front.size() - 1).falsePerHour()) {
+                            < front.getLast().falsePerHour()) {
                         front.add(cell);
                     }
                 });
@@ -166,7 +166,7 @@ public final class Sweep {
                 .filter(cell -> cell.times().p50().estimate() > 0)
                 .sorted(Comparator.comparingDouble(cell -> cell.times().p50().estimate())).toList();
         return byMedian.isEmpty() ? List.of()
-                : Stream.of(byMedian.get(0), byMedian.get(byMedian.size() - 1)).distinct()
+                : Stream.of(byMedian.get(0), byMedian.getLast()).distinct()
                         .map(SweepCell::sentence).toList();
     }
 

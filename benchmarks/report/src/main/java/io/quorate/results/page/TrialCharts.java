@@ -86,7 +86,7 @@ final class TrialCharts {
             figures.add(course());
         }
         figures.addAll(order().split("lines"));
-        return figures;
+        return List.copyOf(figures);
     }
 
     /**
@@ -145,7 +145,7 @@ final class TrialCharts {
             quantiles.add(new double[] {ReportLabels.round(1 - left), ReportLabels.round(
                     sample[Quantiles.rank(1 - left, sample.length)])});
         }
-        return quantiles;
+        return List.copyOf(quantiles);
     }
 
     private ReportChart phases() {

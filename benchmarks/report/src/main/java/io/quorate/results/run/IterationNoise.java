@@ -93,7 +93,7 @@ public record IterationNoise(String benchmark, SortedMap<String, String> params,
             for (final String line : lines.subList(Math.min(1, lines.size()), lines.size())) {
                 rows.add(parse(file, Csv.split(line)));
             }
-            return rows;
+            return List.copyOf(rows);
         } catch (final IOException e) {
             throw Json.unreadable(file, e);
         }

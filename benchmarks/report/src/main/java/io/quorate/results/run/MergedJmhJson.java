@@ -205,7 +205,8 @@ final class MergedJmhJson {
          * Finds how JMH aggregated metric {@code name}, by testing which way reproduces its scores.
          */
         static JmhAggregation of(final String name, final List<JsonNode> results) {
-            return Stream.concat(Stream.of(usual(name, results.get(0).path("scoreUnit").asString(""))),
+            return Stream.concat(
+                    Stream.of(usual(name, results.get(0).path("scoreUnit").asString(""))),
                     Stream.of(values()))
                     .filter(each -> results.stream().allMatch(each::explains))
                     .findFirst().orElse(MEAN);

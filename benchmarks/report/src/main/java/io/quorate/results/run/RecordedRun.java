@@ -71,7 +71,8 @@ public record RecordedRun(Path path, RunInfo info, Environment environment, List
                 0, Git.NONE, first.path("jvmArgs").valueStream().map(JsonNode::asString).toList(),
                 Map.of());
         return new RecordedRun(file, info, new Environment(Map.of("jvm",
-                Map.of("version", first.path("jdkVersion").asString(Environment.UNKNOWN)))), series);
+                Map.of("version", first.path("jdkVersion").asString(Environment.UNKNOWN)))),
+                series);
     }
 
     /** Returns whether this is a single file of JMH, and not a folder that the suite recorded. */

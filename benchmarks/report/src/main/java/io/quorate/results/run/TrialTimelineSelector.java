@@ -63,7 +63,7 @@ public final class TrialTimelineSelector {
             if (!timed.isEmpty()) {
                 chosen.add(timed.get(Quantiles.rank(0.5, timed.size())));
                 chosen.add(timed.get(Quantiles.rank(0.99, timed.size())));
-                chosen.add(timed.get(timed.size() - 1));
+                chosen.add(timed.getLast());
             }
         }
         return chosen;

@@ -160,6 +160,7 @@ class ComparisonPowerTest {
     }
 
     /** A failover ends with the earlier of two timeouts of 150 to 300 ms. */
+    @SuppressWarnings("DistinctVarargsChecker")  // each call draws anew
     private Series failovers(final int forks, final int trials, final double ratio) {
         return new Series("a.Benchmark.method", new TreeMap<>(),
                 BenchmarkMetric.headline("failover"),

@@ -98,7 +98,7 @@ public final class MemorySnapshot implements Snapshot, SnapshotWriter {
                 chunks.add(new UnsafeBuffer(new byte[FIRST_BYTES]));
             }
             final int count = Math.min(CHUNK_BYTES - within, offset + length - at);
-            final UnsafeBuffer chunk = chunks.get(chunks.size() - 1);
+            final UnsafeBuffer chunk = chunks.getLast();
             if (within + count > chunk.capacity()) {
                 chunk.wrap(Arrays.copyOf(chunk.byteArray(), Math.min(CHUNK_BYTES,
                         BitUtil.findNextPositivePowerOfTwo(within + count))));

@@ -108,7 +108,7 @@ final class LogRecovery implements AutoCloseable {
 
     /** Returns the highest segment number on disk; 0 if there is no segment. */
     int newestFound() {
-        return sealed.isEmpty() ? 0 : sealed.get(sealed.size() - 1).number();
+        return sealed.isEmpty() ? 0 : sealed.getLast().number();
     }
 
     /** The highest number of a segment that {@link #repairs} will keep; 0 if it keeps none. */

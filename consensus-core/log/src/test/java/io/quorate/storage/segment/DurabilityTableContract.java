@@ -138,7 +138,7 @@ public abstract class DurabilityTableContract {
     }
 
     private Path snapshotFile() throws IOException {
-        return host.files().get(host.files().size() - 1);
+        return host.files().getLast();
     }
 
     @ParameterizedTest

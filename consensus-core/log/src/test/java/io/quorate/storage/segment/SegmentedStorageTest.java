@@ -141,7 +141,7 @@ class SegmentedStorageTest {
         append(storage, 300);                            // three segments
         kill(storage);
         final TestDisk whole = disk.afterKill();
-        final int newest = disk.numbers().get(disk.numbers().size() - 1);
+        final int newest = disk.numbers().getLast();
         for (int lost = newest; lost > 1; lost--) {
             disk.remove(lost);
         }

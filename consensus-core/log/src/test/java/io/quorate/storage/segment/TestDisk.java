@@ -79,7 +79,7 @@ final class TestDisk implements Segments {
             return create(number);
         }
         reused++;
-        files.put(number, deleted.remove(deleted.size() - 1).reusedAs(number));
+        files.put(number, deleted.removeLast().reusedAs(number));
         return files.get(number);
     }
 

@@ -201,7 +201,7 @@ public final class ForgetfulVolume implements AutoCloseable {
         for (final SortedMap<String, Inode> listing : from.listings) {
             listings.add(new TreeMap<>());
             for (final Map.Entry<String, Inode> entry : listing.entrySet()) {
-                listings.get(listings.size() - 1).put(entry.getKey(),
+                listings.getLast().put(entry.getKey(),
                         copyHistory(entry.getValue(), copies));
             }
         }

@@ -28,7 +28,7 @@ final class Inode {
     }
 
     SortedMap<String, Inode> listing() {
-        return listings.get(listings.size() - 1);
+        return listings.getLast();
     }
 
     /** The bytes in the page cache, with all that was stored through a mapping. */

@@ -303,7 +303,7 @@ final class PeerAddressChooser {
                 all.remove(quietest);
             }
             all.add(new PeerProcess(incarnation, newestProbe));
-            return all.get(all.size() - 1);
+            return all.getLast();
         }
 
         /**

@@ -166,6 +166,7 @@ public final class NodeRunner {
     }
 
     /** Passes a failure to the application's handler, and logs whatever that throws. */
+    @SuppressWarnings("ReferenceEquality")       // identity is meant
     private void report(final Throwable reason) {
         try {
             onFailure.onError(reason);

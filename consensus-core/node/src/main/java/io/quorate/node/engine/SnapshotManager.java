@@ -218,6 +218,7 @@ final class SnapshotManager {
      * Returns whether to start restoring {@code newest}: its last entry is committed, and it is not
      * being restored already.
      */
+    @SuppressWarnings("ReferenceEquality")       // identity is meant
     private boolean isToRestore(final Snapshot newest) {
         return newest != restorer.snapshot() && newest.lastIndex() <= raft.commitIndex();
     }

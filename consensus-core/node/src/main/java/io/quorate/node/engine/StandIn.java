@@ -81,11 +81,11 @@ public final class StandIn {
     }
 
     private void raise(final int bit) {
-        final var unused = (int) NEWS.getAndBitwiseOr(this, bit);
+        var _ = (int) NEWS.getAndBitwiseOr(this, bit);
     }
 
     private void lower(final int bit) {
-        final var unused = (int) NEWS.getAndBitwiseAnd(this, ~bit);
+        var _ = (int) NEWS.getAndBitwiseAnd(this, ~bit);
     }
 
     /**

@@ -31,7 +31,7 @@ class CountersFileTest {
 
     private CountersFile create(final Path directory) throws IOException {
         files.add(CountersFile.create(directory, 2));
-        return files.get(files.size() - 1);
+        return files.getLast();
     }
 
     @AfterEach

@@ -70,6 +70,7 @@ public final class ReadClients implements SimulatedClientGroup {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")       // identity is meant
     private void read(final SimulatedNode node, final ReadLevel level) {
         final DirectBuffer query = faults.longAnswers.queryOr(NO_QUERY, ++number);
         final Outcome outcome = node.submitter(this).read(sim.plant.level(level), number,

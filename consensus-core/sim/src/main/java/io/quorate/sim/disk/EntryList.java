@@ -48,7 +48,7 @@ public final class EntryList {
 
     void truncateFrom(final long index) {
         while (lastIndex() >= index) {
-            entries.remove(entries.size() - 1);
+            entries.removeLast();
         }
     }
 

@@ -51,6 +51,7 @@ public record SimulatedEntry(long index, long term, int crc, int nth, DirectBuff
     }
 
     /** Returns whether {@code other} is this very entry in memory, not merely an equal one. */
+    @SuppressWarnings("ReferenceEquality")       // identity is meant
     boolean isVery(final SimulatedEntry other) {
         return chunk == other.chunk && offset == other.offset;
     }
@@ -59,6 +60,7 @@ public record SimulatedEntry(long index, long term, int crc, int nth, DirectBuff
      * Whether the bytes of {@code other} directly follow this entry's, so that one read covers
      * both.
      */
+    @SuppressWarnings("ReferenceEquality")       // identity is meant
     boolean isFollowedBy(final SimulatedEntry other) {
         return chunk == other.chunk && offset + length == other.offset;
     }

@@ -57,7 +57,7 @@ public final class BootstrapFaults extends OptionalFaultInjector {
                 || sim.nodes.stream().anyMatch(SimulatedNode::isAway))) {
             final SimulatedNode asked = voters.get(operator.below(voters.size()));
             sim.announce(asked.id(), "is told to bootstrap the cluster", 0);
-            final var unused = asked.agent().found();    // a refusal is followed by the next order
+            var _ = asked.agent().found();    // a refusal is followed by the next order
             asked.wakeSoon();
         }
         planOrder();

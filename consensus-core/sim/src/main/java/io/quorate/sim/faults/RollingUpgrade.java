@@ -53,7 +53,7 @@ public final class RollingUpgrade extends OptionalFaultInjector {
 
     private void ask(final SimulatedNode leader) {
         sim.announce(leader.id(), "is asked to upgrade", 0);
-        final var unused = leader.agent().upgrade().thenRun(() -> struck(leader));
+        var _ = leader.agent().upgrade().thenRun(() -> struck(leader));
         leader.wakeSoon();
         while (random.chance(0.5)) {
             final SimulatedNode late = sim.anyNode(random);

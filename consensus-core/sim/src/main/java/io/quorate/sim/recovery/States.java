@@ -37,7 +37,7 @@ final class States {
     State after(final State parent, final long index, final long command, final long history) {
         return bySteps.computeIfAbsent(new Step(parent.number, index, command, history), step -> {
             all.add(new State(all.size(), parent.number, index, history));
-            return all.get(all.size() - 1);
+            return all.getLast();
         });
     }
 

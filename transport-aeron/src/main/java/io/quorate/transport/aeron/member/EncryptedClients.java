@@ -239,7 +239,7 @@ final class EncryptedClients extends ClientFacingEndpoint {
             }
         }
         while (unsettled.size() > kept) {
-            unsettled.remove(unsettled.size() - 1);
+            unsettled.removeLast();
         }
         return isBusy;
     }

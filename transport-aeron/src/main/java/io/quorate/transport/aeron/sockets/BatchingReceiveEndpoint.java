@@ -120,18 +120,25 @@ abstract class BatchingReceiveEndpoint extends ReceiveChannelEndpoint {
 
     /** Passes the frame to Aeron. */
     private void handleFrame(final int length, final InetSocketAddress from) {
-        final int type = FrameDescriptor.frameType(frame, 0);
-        if (type == HeaderFlyweight.HDR_TYPE_DATA || type == HeaderFlyweight.HDR_TYPE_PAD) {
-            data.wrap(frame);
-            if (streams.takes(data.sessionId(), data.streamId(), length, from, clock.nanoTime())) {
-                onDataPacket(data, frame, length, from, 0);
+        switch (FrameDescriptor.frameType(frame, 0)) {
+            case HeaderFlyweight.HDR_TYPE_DATA, HeaderFlyweight.HDR_TYPE_PAD -> {
+                data.wrap(frame);
+                if (streams.takes(data.sessionId(), data.streamId(), length, from,
+                        clock.nanoTime())) {
+                    onDataPacket(data, frame, length, from, 0);
+                }
             }
-        } else if (type == HeaderFlyweight.HDR_TYPE_SETUP) {
-            setup.wrap(frame);
-            onSetupMessage(setup, frame, length, from, 0);
-        } else if (type == HeaderFlyweight.HDR_TYPE_RTTM) {
-            roundTrip.wrap(frame);
-            onRttMeasurement(roundTrip, frame, length, from, 0);
+            case HeaderFlyweight.HDR_TYPE_SETUP -> {
+                setup.wrap(frame);
+                onSetupMessage(setup, frame, length, from, 0);
+            }
+            case HeaderFlyweight.HDR_TYPE_RTTM -> {
+                roundTrip.wrap(frame);
+                onRttMeasurement(roundTrip, frame, length, from, 0);
+            }
+            default -> {
+                // Aeron ignores other frames on this socket too.
+            }
         }
     }
 

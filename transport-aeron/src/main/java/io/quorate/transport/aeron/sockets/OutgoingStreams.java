@@ -139,7 +139,7 @@ public final class OutgoingStreams {
             }
         }
         while (active.size() > blocked) {
-            active.remove(active.size() - 1);
+            active.removeLast();
         }
         isBlocked = blocked > 0;
         driver.systemCounters().get(SystemCounterDescriptor.BYTES_SENT).getAndAddOrdered(bytes);

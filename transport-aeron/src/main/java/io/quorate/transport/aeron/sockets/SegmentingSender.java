@@ -119,6 +119,7 @@ final class SegmentingSender {
     }
 
     /** Forgets the run of a stream whose term buffers are about to be freed. */
+    @SuppressWarnings("ReferenceEquality")       // identity is meant
     void abandon(final Object ended) {
         if (stream == ended) {
             term = null;

@@ -100,6 +100,7 @@ public final class AeronErrors implements ErrorHandler {
      * Describes an error, with its root cause if that adds information, and a remedy if one is
      * known.
      */
+    @SuppressWarnings("ReferenceEquality")       // identity is meant
     private static String describe(final Throwable error) {
         Throwable cause = error;
         while (cause.getCause() != null) {

@@ -91,6 +91,7 @@ public final class ChunkedMessage {
         /**
          * Adds a piece to its message. An incomplete message is dropped when the next one begins.
          */
+        @SuppressWarnings("ReferenceEquality")       // identity is meant
         private void onPiece(final DirectBuffer buffer, final int offset, final int length,
                 final Header header, final int at, final int messageLength) {
             if (at == 0 && messageLength > 0 && messageLength <= LENGTH_MAX) {

@@ -18,7 +18,7 @@ class SharedDriversTest {
 
     private DriverHandle acquire(final Map<String, String> options, final boolean isForIpc) {
         acquired.add(SharedDrivers.acquire(AeronOptions.parse(options), isForIpc));
-        return acquired.get(acquired.size() - 1);
+        return acquired.getLast();
     }
 
     @AfterEach

@@ -168,7 +168,7 @@ class LostDatagramsTest {
 
         send();
 
-        assertTrue(lengths.get(lengths.size() - 1) > BODY, lengths::toString);
+        assertTrue(lengths.getLast() > BODY, lengths::toString);
     }
 
     /** A batch may be longer than the window, so no reply is due that would run the driver. */

@@ -118,6 +118,7 @@ public final class UdpRelay implements AutoCloseable {
         }
     }
 
+    @SuppressWarnings("ReferenceEquality")       // identity is meant
     private void passToTarget() throws IOException {
         DatagramChannel last = null;
         for (SocketAddress from = receive(front); from != null; from = receive(front)) {
