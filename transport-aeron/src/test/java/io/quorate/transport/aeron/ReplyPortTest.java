@@ -1,5 +1,8 @@
 package io.quorate.transport.aeron;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
 import io.aeron.CncFileDescriptor;
 import io.aeron.status.ChannelEndpointStatus;
 import io.quorate.Await;
@@ -64,6 +67,18 @@ class ReplyPortTest {
             member.pollClients((from, buffer, offset, length) -> {}, LIMIT);
             return client.connect(1);
         });
+    }
+
+    @Test
+    void getsAPortAgainWhenItsOnlyMemberMoves() {
+        for (final Peer moved : FreePorts.members(3)) {
+            final Set<String> before = ports();
+
+            client.members(List.of(new Peer(1, moved.address())));
+
+            assertEquals(1, ports().size());
+            assertNotEquals(before, ports());
+        }
     }
 
     private void poll() {

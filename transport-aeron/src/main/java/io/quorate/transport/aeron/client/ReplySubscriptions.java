@@ -8,10 +8,13 @@ import io.quorate.port.TransportFactory.Peer;
 import io.quorate.transport.aeron.driver.DriverConnection;
 import io.quorate.transport.aeron.driver.Registrations;
 import io.quorate.transport.aeron.streams.MemberAddresses;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /**
  * Opens a client's subscriptions for replies: on the local address from which a member is reached,
@@ -22,7 +25,7 @@ final class ReplySubscriptions {
 
     private final DriverConnection connection;
     private final MemberAddresses addresses;
-    private final Map<String, String> tagByLocalAddress = new HashMap<>();
+    private final Map<String, SharedPort> portByLocalAddress = new HashMap<>();
     private int nextStream = ThreadLocalRandom.current().nextInt();
 
     /**
@@ -34,12 +37,26 @@ final class ReplySubscriptions {
     record Replies(Subscription subscription, String localAddress, String endpoint) {
     }
 
+    /**
+     * Subscriptions with one tag share a port. The driver closes it some cycles after the last of
+     * them, also for one that has come meanwhile, so a tag is not used again after that.
+     *
+     * @param users each tells whether its subscription has ended
+     */
+    private record SharedPort(long tag, List<BooleanSupplier> users) {
+        boolean isUnused() {
+            users.removeIf(BooleanSupplier::getAsBoolean);
+            return users.isEmpty();
+        }
+    }
+
     /** A subscription that the driver has been asked for. */
     final class Request {
         private final long registrationId;
         private final String local;
         private Subscription subscription;               // null until the driver has added it
         private long addedNs;
+        private boolean isOver;                          // without a subscription
 
         private Request(final long registrationId, final String local) {
             this.registrationId = registrationId;
@@ -54,7 +71,12 @@ final class ReplySubscriptions {
          */
         Replies poll(final long nowNs) {
             if (subscription == null) {
-                subscription = connection.aeron().getSubscription(registrationId);
+                try {
+                    subscription = connection.aeron().getSubscription(registrationId);
+                } catch (final AeronException refused) {
+                    isOver = true;
+                    throw refused;
+                }
                 addedNs = nowNs;
             }
             if (subscription == null) {
@@ -67,7 +89,12 @@ final class ReplySubscriptions {
             return endpoint == null ? null : new Replies(subscription, local, endpoint);
         }
 
+        private boolean hasEnded() {
+            return subscription == null ? isOver : subscription.isClosed();
+        }
+
         void cancel() {
+            isOver = true;
             if (subscription == null) {
                 connection.aeron().asyncRemoveSubscription(registrationId);
             } else {
@@ -89,30 +116,37 @@ final class ReplySubscriptions {
      */
     Replies open(final Peer member) {
         final String local = addresses.freeEndpoint(member);
+        final SharedPort port = portAt(local);
         final Subscription subscription =
-                Registrations.subscribe(connection.aeron(), channel(local), nextStream++);
+                Registrations.subscribe(connection.aeron(), channel(local, port), nextStream++);
+        port.users().add(subscription::isClosed);
         return new Replies(subscription, local, addresses.isUdp() ? resolved(subscription) : local);
     }
 
     /** As {@link #open}, but does not wait for the driver. */
     Request request(final Peer member) {
         final String local = addresses.freeEndpoint(member);
-        return new Request(connection.aeron().asyncAddSubscription(channel(local), nextStream++),
-                local);
+        final SharedPort port = portAt(local);
+        final Request request = new Request(
+                connection.aeron().asyncAddSubscription(channel(local, port), nextStream++), local);
+        port.users().add(request::hasEnded);
+        return request;
     }
 
-    private String channel(final String local) {
+    private SharedPort portAt(final String local) {
+        portByLocalAddress.values().removeIf(SharedPort::isUnused);
+        return portByLocalAddress.computeIfAbsent(local,
+                _ -> new SharedPort(connection.aeron().nextCorrelationId(), new ArrayList<>()));
+    }
+
+    private String channel(final String local, final SharedPort port) {
         final ChannelUriStringBuilder channel = addresses.channelToClient(local);
-        if (addresses.isUdp()) {
-            channel.tags(tagByLocalAddress.computeIfAbsent(local,
-                    first -> Long.toString(connection.aeron().nextCorrelationId())));
-        }
-        return channel.build();
+        return (addresses.isUdp() ? channel.tags(Long.toString(port.tag())) : channel).build();
     }
 
     /** Makes later subscriptions stop sharing the port of {@code replies}. */
     void abandon(final Replies replies) {
-        tagByLocalAddress.remove(replies.localAddress());
+        portByLocalAddress.remove(replies.localAddress());
     }
 
     /** Whether the member is reached from another local address by now. */

@@ -87,13 +87,15 @@ public final class DriverHandle implements AutoCloseable {
      */
     private DriverHandle(final Threading threading, final IdleStrategy idle, final long silenceNs,
             final boolean usesOffload) {
-        final MediaDriver.Context context = DriverSettings
-                .context(AeronDirectory.unused(), silenceNs).threadingMode(ThreadingMode.INVOKER);
+        final var fileTasks = DriverSettings.commandQueue();
+        final MediaDriver.Context context =
+                DriverSettings.context(AeronDirectory.unused(), silenceNs, fileTasks)
+                        .threadingMode(ThreadingMode.INVOKER);
         final IncomingStreams incoming = new IncomingStreams();
         final OutgoingStreams outgoing = new OutgoingStreams(context);
         directory = context.aeronDirectoryName();
         clientFlowControl = new ClientFlowControl();
-        incoming.attachTo(context, clientFlowControl);
+        incoming.attachTo(context, clientFlowControl, fileTasks);
         selector = new DriverSocketWaiter(incoming, outgoing, usesOffload);
         selector.attachTo(context);
         applicationClients = new ApplicationClientDetector(selector);

@@ -8,7 +8,6 @@ import java.lang.reflect.InaccessibleObjectException;
 import java.lang.reflect.Method;
 import java.net.StandardSocketOptions;
 import java.nio.channels.DatagramChannel;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
 import org.agrona.concurrent.status.CountersReader;
@@ -46,9 +45,15 @@ public final class DriverSettings {
     private DriverSettings() {
     }
 
-    static MediaDriver.Context context(final String directory, final long silenceNs) {
+    /**
+     * Returns the settings.
+     *
+     * @param fileTasks a {@link #commandQueue} for the files that wait to be made or freed
+     */
+    static MediaDriver.Context context(final String directory, final long silenceNs,
+            final OneToOneConcurrentArrayQueue<Runnable> fileTasks) {
         final int window = grantedBuffer();
-        return forOneThread(new MediaDriver.Context())
+        return forOneThread(new MediaDriver.Context(), fileTasks)
                 .aeronDirectoryName(directory)
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)
@@ -73,14 +78,19 @@ public final class DriverSettings {
      * finds a queue full waits for room, which on one thread is for ever. Aeron's queues hold 1,024
      * commands, fewer than the end of a thousand clients causes, and their setters are not public.
      */
-    private static MediaDriver.Context forOneThread(final MediaDriver.Context context) {
-        for (final String agent : List.of("receiver", "sender", "nativeResourceAgent")) {
-            setIfPresent(context, agent + "CommandQueue", OneToOneConcurrentArrayQueue.class,
-                    new OneToOneConcurrentArrayQueue<Runnable>(COMMANDS_MAX));
-        }
+    private static MediaDriver.Context forOneThread(final MediaDriver.Context context,
+            final OneToOneConcurrentArrayQueue<Runnable> fileTasks) {
+        final Class<?> queue = OneToOneConcurrentArrayQueue.class;
+        setIfPresent(context, "receiverCommandQueue", queue, commandQueue());
+        setIfPresent(context, "senderCommandQueue", queue, commandQueue());
+        setIfPresent(context, "nativeResourceAgentCommandQueue", queue, fileTasks);
         // Up to Aeron 1.51, names are looked up on a second thread. We pass only addresses.
         setIfPresent(context, "asyncExecutorEnabled", boolean.class, false);
         return context;
+    }
+
+    static OneToOneConcurrentArrayQueue<Runnable> commandQueue() {
+        return new OneToOneConcurrentArrayQueue<>(COMMANDS_MAX);
     }
 
     /** A service may bring another version of Aeron, which has other settings. */

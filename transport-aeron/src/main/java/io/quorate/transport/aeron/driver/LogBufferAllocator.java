@@ -144,10 +144,6 @@ public final class LogBufferAllocator implements AutoCloseable {
         }
     }
 
-    /**
-     * Maps the first page of a stream's file. Unlike Agrona, it does not recreate a file that was
-     * just deleted.
-     */
     private static MappedByteBuffer firstPage(final Path stream) throws IOException {
         try (FileChannel channel = FileChannel.open(stream, READ)) {
             return channel.map(READ_ONLY, 0, PAGE);

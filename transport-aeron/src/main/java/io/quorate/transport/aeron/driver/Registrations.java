@@ -3,12 +3,16 @@ package io.quorate.transport.aeron.driver;
 import io.aeron.Aeron;
 import io.aeron.AvailableImageHandler;
 import io.aeron.DriverProxy;
+import io.aeron.ErrorCode;
 import io.aeron.ExclusivePublication;
 import io.aeron.Subscription;
 import io.aeron.UnavailableImageHandler;
 import io.aeron.exceptions.AeronException;
 import io.aeron.exceptions.DriverTimeoutException;
+import io.aeron.exceptions.RegistrationException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongFunction;
+import java.util.function.LongSupplier;
 
 /**
  * Gets subscriptions and publications from the media driver. Each request ends with its own result.
@@ -19,6 +23,8 @@ import java.util.concurrent.TimeUnit;
  * client's error handler.
  */
 public final class Registrations {
+    private static final long CLOSING_NS_MAX = TimeUnit.SECONDS.toNanos(5);
+
     private Registrations() {
     }
 
@@ -32,17 +38,34 @@ public final class Registrations {
     public static Subscription subscribe(final Aeron aeron, final String channel,
             final int streamId, final AvailableImageHandler onAvailable,
             final UnavailableImageHandler onUnavailable) {
-        final long id = aeron.asyncAddSubscription(channel, streamId, onAvailable, onUnavailable);
-        awaitAnswer(aeron, id);
-        return aeron.getSubscription(id);
+        return add(aeron,
+                () -> aeron.asyncAddSubscription(channel, streamId, onAvailable, onUnavailable),
+                aeron::getSubscription);
     }
 
     /** Adds a publication and waits for it; throws {@link AeronException} if that fails. */
     public static ExclusivePublication publish(final Aeron aeron, final String channel,
             final int streamId) {
-        final long id = aeron.asyncAddExclusivePublication(channel, streamId);
-        awaitAnswer(aeron, id);
-        return pollPublication(aeron, id);
+        return add(aeron, () -> aeron.asyncAddExclusivePublication(channel, streamId),
+                id -> pollPublication(aeron, id));
+    }
+
+    /** Asks again while the driver is still closing an earlier socket of the same channel. */
+    private static <T> T add(final Aeron aeron, final LongSupplier request,
+            final LongFunction<T> answer) {
+        final long startNs = System.nanoTime();
+        while (true) {
+            final long id = request.getAsLong();
+            awaitAnswer(aeron, id);
+            try {
+                return answer.apply(id);
+            } catch (final RegistrationException refused) {
+                if (refused.errorCode() != ErrorCode.RESOURCE_TEMPORARILY_UNAVAILABLE
+                        || System.nanoTime() - startNs > CLOSING_NS_MAX) {
+                    throw refused;
+                }
+            }
+        }
     }
 
     /**

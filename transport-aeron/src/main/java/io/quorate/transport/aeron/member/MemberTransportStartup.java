@@ -1,9 +1,7 @@
 package io.quorate.transport.aeron.member;
 
 import io.aeron.ChannelUriStringBuilder;
-import io.aeron.ErrorCode;
 import io.aeron.exceptions.AeronException;
-import io.aeron.exceptions.RegistrationException;
 import io.aeron.logbuffer.FragmentHandler;
 import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportException;
@@ -22,7 +20,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.agrona.BitUtil;
@@ -38,7 +35,6 @@ public final class MemberTransportStartup {
     private static final int FRAMES_PER_TERM = 8;
     private static final int BULK_TERM_MIN = 1 << 20;    // half of it may be under way
     private static final int HEADS = 512;                // headers of a message, at most
-    private static final long TIMEOUT_NS = TimeUnit.SECONDS.toNanos(5);
     // Finds the operating system's reason in Aeron's message about a socket that failed.
     private static final Pattern SOCKET_REASON =
             Pattern.compile(".*channel error - (.*?)(?: \\(at .*)?: aeron:.*");
@@ -192,33 +188,20 @@ public final class MemberTransportStartup {
         }
     }
 
-    /** Adds a subscription. Retries while the port of a closed transport is not free yet. */
     private PeerSubscription subscription(final PeerConnection link, final int lane,
             final String channel, final FragmentHandler frames) {
         final int streamId = StreamIds.streamId(settings.clusterId(), link.peer(), settings.self(),
                 lane);
-        final long startNs = System.nanoTime();
-        while (true) {
-            try {
-                return new PeerSubscription(connection.aeron(), channel, streamId, frames,
-                        link::onPeerConnected,
-                        sealing == null ? null : link.sealing().receiving(lane, frames));
-            } catch (final AeronException refused) {
-                if (!isPassing(refused) || System.nanoTime() - startNs > TIMEOUT_NS) {
-                    throw new TransportException("cannot listen on "
-                            + endpoints.describe(settings.self()) + ": " + reason(refused)
-                            + "; stop the process that uses the port, or give member "
-                            + settings.self() + " a free port on this host; behind NAT, set"
-                            + " transport.listen", refused);
-                }
-                Thread.onSpinWait();
-            }
+        try {
+            return new PeerSubscription(connection.aeron(), channel, streamId, frames,
+                    link::onPeerConnected,
+                    sealing == null ? null : link.sealing().receiving(lane, frames));
+        } catch (final AeronException refused) {
+            throw new TransportException("cannot listen on " + endpoints.describe(settings.self())
+                    + ": " + reason(refused) + "; stop the process that uses the port, or give"
+                    + " member " + settings.self() + " a free port on this host; behind NAT, set"
+                    + " transport.listen", refused);
         }
-    }
-
-    private static boolean isPassing(final AeronException refused) {
-        return refused instanceof RegistrationException registration
-                && registration.errorCode() == ErrorCode.RESOURCE_TEMPORARILY_UNAVAILABLE;
     }
 
     private static String reason(final AeronException refused) {

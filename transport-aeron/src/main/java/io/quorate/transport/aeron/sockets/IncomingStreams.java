@@ -7,6 +7,7 @@ import io.aeron.driver.StaticDelayGenerator;
 import io.quorate.port.TransportException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
@@ -25,6 +26,7 @@ public final class IncomingStreams {
 
     private final NewClientPacer pacer = new NewClientPacer(System.nanoTime());
     private final List<Stream> held = new ArrayList<>();         // by a gap, for a while already
+    private Collection<Runnable> fileTasks = List.of();
     private ClientFlowControl clients;
     private ErrorHandler errors;
     private long ignoredNs;                      // for a stream that was given up
@@ -100,8 +102,11 @@ public final class IncomingStreams {
      * finds it. Call it before the driver starts.
      *
      * @param flowControl knows the streams of clients, and gives each stream its longest window
+     * @param tasks       the files that the driver has yet to make or free, one in each cycle
      */
-    public void attachTo(final MediaDriver.Context driver, final ClientFlowControl flowControl) {
+    public void attachTo(final MediaDriver.Context driver, final ClientFlowControl flowControl,
+            final Collection<Runnable> tasks) {
+        fileTasks = tasks;
         clients = flowControl;
         errors = driver.errorHandler();
         ignoredNs = 10 * driver.imageLivenessTimeoutNs();        // both ends time out, in turn
@@ -122,7 +127,7 @@ public final class IncomingStreams {
 
     /** Call it before each cycle of the driver. */
     void onCycle() {
-        pacer.onCycle();
+        pacer.onCycle(fileTasks.size());
     }
 
     /** Whether the driver gets a request to open that stream. Only clients ever have to wait. */
@@ -300,8 +305,11 @@ public final class IncomingStreams {
             return true;
         }
 
-        void onCycle() {
-            busyCycles = Math.max(0, busyCycles - 1);
+        /** No stream is opened while the files of many that have ended wait to be freed. */
+        void onCycle(final int waitingFiles) {
+            if (busyCycles > 0 && waitingFiles <= 1) {
+                busyCycles--;
+            }
         }
 
         /** Records a new stream. A request that repeats an earlier one opens none. */

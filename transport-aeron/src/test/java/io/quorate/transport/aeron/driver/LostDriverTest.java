@@ -77,7 +77,8 @@ class LostDriverTest {
     /** Starts an external driver, always in the same directory. */
     private MediaDriver launch(final long clientLivenessNs) {
         return kept(MediaDriver.launch(DriverSettings
-                .context(directory.resolve("driver").toString(), DriverSettings.SILENCE_NS)
+                .context(directory.resolve("driver").toString(), DriverSettings.SILENCE_NS,
+                        DriverSettings.commandQueue())
                 .threadingMode(ThreadingMode.SHARED)
                 .clientLivenessTimeoutNs(clientLivenessNs)));
     }
@@ -235,7 +236,8 @@ class LostDriverTest {
     /** A driver that stands still unless it is run, and leaves its files behind. */
     private MediaDriver launchInvoked() {
         return kept(MediaDriver.launch(DriverSettings
-                .context(directory.resolve("driver").toString(), DriverSettings.SILENCE_NS)
+                .context(directory.resolve("driver").toString(), DriverSettings.SILENCE_NS,
+                        DriverSettings.commandQueue())
                 .dirDeleteOnShutdown(false).threadingMode(ThreadingMode.INVOKER)));
     }
 

@@ -72,7 +72,8 @@ class MonotonicEpochClockTest {
 
     @Test
     void anEmbeddedDriverAndItsClientsShareOneClock() {
-        assertInstanceOf(MonotonicEpochClock.class, DriverSettings.context("unused", 1)
+        assertInstanceOf(MonotonicEpochClock.class, DriverSettings
+                .context("unused", 1, DriverSettings.commandQueue())
                 .epochClock());
         try (DriverHandle driver = DriverHandle.invoked(DriverSettings.SILENCE_NS)) {
             final Aeron.Context client = driver.clientContext();

@@ -7,10 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
+import io.aeron.Subscription;
 import io.aeron.driver.status.PublisherLimit;
 import io.aeron.exceptions.AeronException;
 import io.aeron.exceptions.DriverTimeoutException;
+import io.aeron.status.ChannelEndpointStatus;
 import io.quorate.Await;
+import io.quorate.node.FreePorts;
 import io.quorate.transport.aeron.AeronContract;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -69,6 +72,16 @@ class RegistrationsTest {
 
         assertTrue(failure.getMessage().contains("cannot map the file"), failure::getMessage);
         runDriverUntil("its removal", () -> !driverHas(id));
+    }
+
+    @Test
+    void aPortIsTakenAgainAtOnceWhileTheDriverIsStillClosingIt() {
+        final String udp = "aeron:udp?endpoint=" + FreePorts.members(1).getFirst().address();
+        for (int time = 0; time < 20; time++) {
+            final Subscription last = Registrations.subscribe(aeron, udp, 1);
+            assertEquals(ChannelEndpointStatus.ACTIVE, last.channelStatus());
+            last.close();
+        }
     }
 
     @Test

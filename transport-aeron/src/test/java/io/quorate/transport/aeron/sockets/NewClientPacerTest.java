@@ -10,12 +10,13 @@ class NewClientPacerTest {
     private static final long MS = TimeUnit.MILLISECONDS.toNanos(1);
 
     private long nowNs = Long.MAX_VALUE - 500 * MS;      // the clock wraps around
+    private int waitingFiles;
     private final NewClientPacer pacer = new NewClientPacer(nowNs);
 
     /** Runs one cycle in which so many clients ask; returns how many are accepted. */
     private int cycle(final long afterNs, final int asking) {
         nowNs += afterNs;
-        pacer.onCycle();
+        pacer.onCycle(waitingFiles);
         int accepted = 0;
         while (accepted < asking && pacer.admits(nowNs)) {
             pacer.onOpened(nowNs);
@@ -51,6 +52,14 @@ class NewClientPacerTest {
         assertEquals(8, cycle(60_000 * MS, 1_000));
         assertEquals(0, cycles(2, 60_000 * MS, 1_000));
         assertEquals(1, cycle(60_000 * MS, 1_000));
+    }
+
+    @Test
+    void noMoreThanEightWaitWhileTheDriverFreesTheFilesOfEndedStreams() {
+        waitingFiles = 1_000;
+        assertEquals(8, cycles(1_000, MS, 1_000));
+        waitingFiles = 0;
+        assertEquals(10, cycles(30, MS, 1_000));
     }
 
     @Test
