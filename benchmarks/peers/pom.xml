@@ -216,7 +216,6 @@
                 </artifactItem>
               </artifactItems>
               <stripVersion>true</stripVersion>
-              <overWriteReleases>true</overWriteReleases>
               <outputDirectory>${project.build.directory}/aeron-cluster</outputDirectory>
             </configuration>
           </execution>

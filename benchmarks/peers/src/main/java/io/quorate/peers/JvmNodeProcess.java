@@ -2,6 +2,7 @@ package io.quorate.peers;
 
 import io.quorate.benchmarks.process.ChildProcess;
 import io.quorate.benchmarks.process.Host;
+import io.quorate.benchmarks.process.ProcessClusterPlan;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.IntToLongFunction;
@@ -23,7 +24,9 @@ public class JvmNodeProcess extends ChildProcess implements PeerNodeProcess {
 
     private JvmNodeProcess(final Host host, final Path file, final int node,
             final List<String> flags, final Class<?> main, final List<String> arguments) {
-        super("node " + node, host, host.java(flags, main,
+        super("node " + node, host, host.java(
+                Stream.concat(ProcessClusterPlan.hugePageFlags(host).stream(), flags.stream())
+                        .toList(), main,
                 Stream.concat(Stream.of(file.toString()), arguments.stream()).toList()),
                 file.resolveSibling("node-" + node + ".log"));
         this.file = file;

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** Runs a node of a Raft library, which has no server of its own, as a process. */
 public final class LibraryNodeProcess extends JvmNodeProcess {
     private static final List<String> FLAGS = List.of("-Xms2g", "-Xmx2g", "-XX:+UseParallelGC",
-            "-XX:-UsePerfData", "-XX:+UseTransparentHugePages");
+            "-XX:-UsePerfData");
     private static final long PUBLISH_NS = TimeUnit.MILLISECONDS.toNanos(5);
 
     /** Creates the node that a process runs. */

@@ -2,6 +2,7 @@ package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.benchmarks.input.TomlFiles;
+import io.quorate.benchmarks.input.TomlTable;
 import io.quorate.benchmarks.input.TypoSuggestion;
 import io.quorate.node.ConfigException;
 import io.quorate.results.network.Network;
@@ -19,7 +20,6 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.dataformat.toml.TomlMapper;
 
 /**
  * A named set of values for JMH parameters. It comes from this jar, from a TOML file or from a
@@ -54,7 +54,6 @@ public record ParameterPreset(String name, SortedMap<String, List<String>> param
     private static final String JVM = "jvm=";
 
     private static final int LABEL_MAX = 100;
-    private static final TomlMapper TOML = new TomlMapper();
 
     public ParameterPreset {
         params = Collections.unmodifiableSortedMap(new TreeMap<>(params));
@@ -178,7 +177,7 @@ public record ParameterPreset(String name, SortedMap<String, List<String>> param
 
     private static JsonNode tree(final String text, final String where) {
         try {
-            return TOML.readTree(text);
+            return TomlTable.TOML.readTree(text);
         } catch (final JacksonException e) {
             throw new BadInputException(where + " is not valid TOML: line "
                     + (e.getLocation() == null ? "?" : e.getLocation().getLineNr())

@@ -131,7 +131,7 @@ public final class HistoryFile {
         }
 
         private long number(final String field) {
-            if (!object.path(field).isIntegralNumber()) {
+            if (!object.path(field).isIntegralNumber() || !object.path(field).canConvertToLong()) {
                 throw wrong("needs a whole number in the field " + field, null);
             }
             return object.path(field).asLong();

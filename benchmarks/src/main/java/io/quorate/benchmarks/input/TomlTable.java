@@ -13,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.cfg.JsonNodeFeature;
 import tools.jackson.dataformat.toml.TomlMapper;
 
 /**
@@ -20,7 +21,9 @@ import tools.jackson.dataformat.toml.TomlMapper;
  * error that names the nearest known one.
  */
 public final class TomlTable {
-    private static final TomlMapper TOML = new TomlMapper();
+    /** Reads 2.0 as 2, and 0.50 as 0.5. */
+    public static final TomlMapper TOML =
+            TomlMapper.builder().enable(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES).build();
 
     private final String kind;
     private final String file;
@@ -98,8 +101,12 @@ public final class TomlTable {
     /** Reads a key whose value is one string or a list of strings. */
     public List<String> texts(final String key) {
         final JsonNode value = value(key);
-        return (value.isArray() ? value.valueStream() : value.asOptional().stream())
-                .map(JsonNode::asString).toList();
+        final List<JsonNode> all =
+                (value.isArray() ? value.valueStream() : value.asOptional().stream()).toList();
+        if (all.stream().anyMatch(JsonNode::isContainer)) {
+            throw wrong(key, "must be a quoted string or a list of them");
+        }
+        return all.stream().map(JsonNode::asString).toList();
     }
 
     public Optional<Integer> number(final String key, final int min, final int max) {

@@ -285,9 +285,7 @@ public final class ProcessClusterPlan {
         if (touchedBytes > 0) {
             all.addAll(List.of("-Xms" + touchedBytes, "-XX:+AlwaysPreTouch"));
         }
-        if (host.call(ProcessClusterPlan::hasHugePages)) {
-            all.add("-XX:+UseTransparentHugePages");
-        }
+        all.addAll(hugePageFlags(host));
         all.addAll(flags);
         return all;
     }
@@ -314,6 +312,12 @@ public final class ProcessClusterPlan {
         } catch (final IOException anotherSystem) {
             return false;
         }
+    }
+
+    /** The flag for huge pages, if that host has them. Only JVMs for Linux know it. */
+    public static List<String> hugePageFlags(final Host host) {
+        return host.call(ProcessClusterPlan::hasHugePages) ? List.of("-XX:+UseTransparentHugePages")
+                : List.of();
     }
 
     /** Describes the special settings of the members' JVMs, as text to append to a label. */

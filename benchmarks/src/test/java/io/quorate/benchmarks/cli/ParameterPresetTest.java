@@ -50,7 +50,7 @@ class ParameterPresetTest {
     @Test
     void aFileSetsTheSameKeysAsTypedParameters() throws IOException {
         final Path file = Files.writeString(temp.resolve("my own.toml"),
-                "heartbeatMs = 10   # often\nstorage = \"mapped\"\nwindow = [1, 64]\n");
+                "heartbeatMs = 10   # often\nstorage = \"mapped\"\nwindow = [1.0, 64]\n");
 
         final ParameterPreset preset = ParameterPreset.of(file.toString());
 

@@ -60,6 +60,7 @@ class HistoryFileTest {
         "{\"op\":\"move\"}                            | has op 'move', which is not one of [get, p",
         "{\"op\":\"get\",\"outcome\":\"lost\"}        | has outcome 'lost', which is not one of [o",
         "{\"op\":\"get\",\"outcome\":\"fail\"}        | needs a whole number in the field client",
+        "{\"op\":\"get\",\"outcome\":\"fail\",\"client\":18446744073709551615} | needs a whole",
         "{\"op\":\"get\",\"outcome\":\"ok\",\"return\":null} | has outcome ok but no return time",
     })
     void aLineThatIsNoneIsNamedWithWhatIsWrong(final String text, final String sentence)

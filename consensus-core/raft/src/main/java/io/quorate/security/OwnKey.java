@@ -112,7 +112,7 @@ public final class OwnKey {
         } catch (final InvalidKeyException e) {
             throw new IllegalArgumentException("the public key is a point of small order", e);
         } catch (final GeneralSecurityException e) {
-            throw new KeyException("this JVM has no X25519; add the module jdk.crypto.ec", e);
+            throw new KeyException("this JVM has no X25519; enable its provider SunEC", e);
         }
     }
 

@@ -59,8 +59,7 @@ public final class AeronMultiProcessPeer
     /** A member of Aeron Cluster that is a process. */
     static final class AeronProcess extends JvmNodeProcess {
         private static final List<String> FLAGS = List.of("-Xms512m", "-Xmx512m",
-                "-XX:+UseParallelGC", "-XX:-UsePerfData", "-XX:+UseTransparentHugePages",
-                "-Dagrona.disable.bounds.checks=true");
+                "-XX:+UseParallelGC", "-XX:-UsePerfData", "-Dagrona.disable.bounds.checks=true");
         private static final List<String> MARKS = List.of("archive/archive-mark.dat",
                 "cluster/cluster-mark.dat", "cluster/cluster-mark-service-0.dat");
 

@@ -14,7 +14,7 @@ public final class ZooKeeperMultiProcessPeer extends MultiProcessPeer<JvmNodePro
         implements
             KeyValueClient.Source {
     private static final List<String> FLAGS = List.of("-Xms2g", "-Xmx2g", "-XX:+UseParallelGC",
-            "-XX:-UsePerfData", "-XX:+UseTransparentHugePages");
+            "-XX:-UsePerfData");
 
     private final ZooKeeperSettings settings;
     private final ZooKeeperClient.Commands client;

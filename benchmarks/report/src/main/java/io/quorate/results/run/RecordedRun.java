@@ -68,7 +68,8 @@ public record RecordedRun(Path path, RunInfo info, Environment environment, List
                 Instant.ofEpochSecond(file.toFile().lastModified() / 1000).toString();
         final RunInfo info = new RunInfo(RunInfo.SCHEMA, file.getFileName().toString(), written,
                 written, Environment.UNKNOWN, List.of("report", file.toString()), new TreeMap<>(),
-                0, Git.NONE, first.path("jvmArgs").valueStream().map(JsonNode::asString).toList(),
+                0, Git.NONE,
+                first.path("jvmArgs").valueStream().map(flag -> flag.asString("")).toList(),
                 Map.of());
         return new RecordedRun(file, info, new Environment(Map.of("jvm",
                 Map.of("version", first.path("jdkVersion").asString(Environment.UNKNOWN)))),
