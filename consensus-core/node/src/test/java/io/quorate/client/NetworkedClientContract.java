@@ -356,13 +356,17 @@ public abstract class NetworkedClientContract {
     @Test
     void aLongCommandArrivesWholeAndOneAboveTheLimitIsTooLarge() {
         try (QuorateClient client = connect(Duration.ofSeconds(20))) {
-            assertEquals("1", client.submit(new byte[200 << 10]).join().text());
-            Await.until("the client to reach the leader, as a resent command would be in doubt",
-                    () -> client.status().join().role() == Role.LEADER);
+            // A resent command would be in doubt, so the client must stay with the leader. It may
+            // leave while its connection grows for a longer command, which the second one settles.
+            for (final String count : List.of("1", "2")) {
+                assertEquals(count, client.submit(new byte[256 << 10]).join().text());
+                Await.until("the client to reach the leader",
+                        () -> client.status().join().role() == Role.LEADER);
+            }
             final CompletionException thrown = assertThrows(CompletionException.class,
                     () -> client.submit(new byte[(256 << 10) + 1]).join());
             assertEquals(Outcome.TOO_LARGE, ((ClientException) thrown.getCause()).outcome());
-            assertEquals("2", client.submit(new byte[1]).join().text());
+            assertEquals("3", client.submit(new byte[1]).join().text());
         }
     }
 }
