@@ -12,7 +12,7 @@ import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.sealing.SealedFrameHeader;
 import io.quorate.transport.aeron.driver.DriverConnection;
-import io.quorate.transport.aeron.driver.Registrations;
+import io.quorate.transport.aeron.driver.PublicationRequest;
 import io.quorate.transport.aeron.driver.SendSocketChooser;
 import io.quorate.transport.aeron.streams.AeronErrors;
 import io.quorate.transport.aeron.streams.ChunkedMessage;
@@ -37,7 +37,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * address by now.
  */
 final class ClientConnection {
-    private static final long NO_REQUEST = Aeron.NULL_VALUE;
     private static final long CONNECT_RETRY_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long TIMEOUT_NS = TimeUnit.MILLISECONDS.toNanos(500);
     // How long replies may come to requests on a publication that was replaced by a longer one.
@@ -62,7 +61,7 @@ final class ClientConnection {
     private ExclusivePublication publication;
     private ExclusivePublication former;   // replaced by a longer one, open for late replies
     private int termLength = StreamIds.CLIENT_TERM;
-    private long registrationId = NO_REQUEST;
+    private PublicationRequest pending;                 // null unless the driver is adding one
     private long requestedNs;
     private long connectSentNs;
     private long waitingSinceNs;
@@ -133,9 +132,9 @@ final class ClientConnection {
 
     /** Closes the publication and the subscription. */
     void close() {
-        if (registrationId != NO_REQUEST) {
-            aeron.asyncRemovePublication(registrationId);
-            registrationId = NO_REQUEST;
+        if (pending != null) {
+            pending.cancel();
+            pending = null;
         }
         closeFormer();
         if (publication != null) {
@@ -232,8 +231,8 @@ final class ClientConnection {
             former = publication;
             publication = null;
             connect(nowNs);
-        } else if (registrationId != NO_REQUEST) {
-            aeron.asyncRemovePublication(registrationId);
+        } else if (pending != null) {
+            pending.cancel();
             connect(nowNs);
         }
     }
@@ -247,7 +246,7 @@ final class ClientConnection {
 
     /** Whether both directions are connected; if not, does the next step to connect them. */
     boolean ensureConnected(final long nowNs) {
-        if (registrationId != NO_REQUEST) {
+        if (pending != null) {
             awaitDriver();
             retry.start(nowNs);
         }
@@ -260,9 +259,9 @@ final class ClientConnection {
             retry.onConnected();
             return ensureAnswered(nowNs);
         }
-        if (registrationId == NO_REQUEST && !hasSent) {
+        if (pending == null && !hasSent) {
             connect(nowNs);
-        } else if (registrationId == NO_REQUEST && retry.expire(nowNs)) {
+        } else if (pending == null && retry.expire(nowNs)) {
             final boolean hasMoved = ports.hasMoved(target.member(), port);
             if (hasMoved || !hasConnected) {
                 sockets.abandon(target.channel(), socket);
@@ -346,7 +345,7 @@ final class ClientConnection {
 
     /** Keeps the old subscription if the member has answered there, or the new one has failed. */
     private void tendPort(final long nowNs) {
-        if (nextPort == null || registrationId != NO_REQUEST) {
+        if (nextPort == null || pending != null) {
             return;
         }
         if (isReady()) {
@@ -384,22 +383,22 @@ final class ClientConnection {
             publication = null;
         }
         try {
-            registrationId = aeron.asyncAddExclusivePublication(
+            pending = new PublicationRequest(aeron,
                     target.channel().termLength(termLength).build(), target.streamId());
         } catch (final AeronException refused) {
-            registrationId = NO_REQUEST;       // the driver lacks a resource: tried again later
+            pending = null;       // the driver lacks a resource: tried again later
             errors.onError(refused);
         }
     }
 
     private void awaitDriver() {
         try {
-            publication = Registrations.pollPublication(aeron, registrationId);
+            publication = pending.poll();
             if (publication != null) {
-                registrationId = NO_REQUEST;
+                pending = null;
             }
         } catch (final AeronException refused) {
-            registrationId = NO_REQUEST;
+            pending = null;
             errors.onError(refused);
         }
     }

@@ -23,7 +23,8 @@ import java.util.function.LongSupplier;
  * client's error handler.
  */
 public final class Registrations {
-    private static final long CLOSING_NS_MAX = TimeUnit.SECONDS.toNanos(5);
+    // Each takes a cycle of the driver, in which that closes one more socket.
+    private static final int ATTEMPTS_MAX = 10_000;
 
     private Registrations() {
     }
@@ -53,18 +54,22 @@ public final class Registrations {
     /** Asks again while the driver is still closing an earlier socket of the same channel. */
     private static <T> T add(final Aeron aeron, final LongSupplier request,
             final LongFunction<T> answer) {
-        final long startNs = System.nanoTime();
-        while (true) {
+        for (int attempt = 1;; attempt++) {
             final long id = request.getAsLong();
             awaitAnswer(aeron, id);
             try {
                 return answer.apply(id);
             } catch (final RegistrationException refused) {
-                if (refused.errorCode() != ErrorCode.RESOURCE_TEMPORARILY_UNAVAILABLE
-                        || System.nanoTime() - startNs > CLOSING_NS_MAX) {
-                    throw refused;
-                }
+                throwUnlessPassing(refused, attempt);
             }
+        }
+    }
+
+    /** Returns only if a request that has failed so often is worth repeating. */
+    static void throwUnlessPassing(final RegistrationException refused, final int attempts) {
+        if (refused.errorCode() != ErrorCode.RESOURCE_TEMPORARILY_UNAVAILABLE
+                || attempts >= ATTEMPTS_MAX) {
+            throw refused;
         }
     }
 
@@ -74,7 +79,7 @@ public final class Registrations {
      *
      * @throws AeronException if the driver refuses, or the publication's file cannot be mapped
      */
-    public static ExclusivePublication pollPublication(final Aeron aeron, final long id) {
+    static ExclusivePublication pollPublication(final Aeron aeron, final long id) {
         if (aeron.isCommandActive(id)) {
             return null;
         }

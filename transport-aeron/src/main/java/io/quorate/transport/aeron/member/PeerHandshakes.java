@@ -16,6 +16,7 @@ import io.quorate.sealing.SealedStreamResponder;
 import io.quorate.sealing.SealingContext;
 import io.quorate.security.TrustedKey;
 import io.quorate.transport.aeron.driver.DriverConnection;
+import io.quorate.transport.aeron.driver.PublicationRequest;
 import io.quorate.transport.aeron.driver.Registrations;
 import io.quorate.transport.aeron.encryption.EncryptedPublication;
 import io.quorate.transport.aeron.encryption.HandshakeReturnAddress;
@@ -255,14 +256,14 @@ final class PeerHandshakes {
         private final List<Sending> open = new ArrayList<>();
 
         private static final class Sending {
-            private final long registrationId;
+            private final PublicationRequest pending;
             private final long requestedNs;
             private DirectBuffer frame;              // null once it is sent, or cannot be
             private ExclusivePublication publication;
             private int tends;
 
-            Sending(final long registrationId, final DirectBuffer frame, final long nowNs) {
-                this.registrationId = registrationId;
+            Sending(final PublicationRequest pending, final DirectBuffer frame, final long nowNs) {
+                this.pending = pending;
                 this.frame = frame;
                 requestedNs = nowNs;
             }
@@ -300,7 +301,7 @@ final class PeerHandshakes {
             connection.driver().sendSockets().select(channel);
             channel.mtu(MTU).termLength(LogBufferDescriptor.TERM_MIN_LENGTH);
             try {
-                open.add(new Sending(aeron.asyncAddExclusivePublication(channel.build(), streamId),
+                open.add(new Sending(new PublicationRequest(aeron, channel.build(), streamId),
                         answer, nowNs));
             } catch (final AeronException refused) {
                 connection.errors().onError(refused);    // the peer repeats its HELLO
@@ -325,8 +326,7 @@ final class PeerHandshakes {
         private void offer(final Sending sending) {
             try {
                 if (sending.publication == null) {
-                    sending.publication =
-                            Registrations.pollPublication(aeron, sending.registrationId);
+                    sending.publication = sending.pending.poll();
                 }
             } catch (final AeronException refused) {
                 connection.errors().onError(refused);
@@ -342,7 +342,7 @@ final class PeerHandshakes {
 
         private void close(final Sending sending) {
             if (sending.publication == null) {
-                aeron.asyncRemovePublication(sending.registrationId);
+                sending.pending.cancel();
             } else {
                 sending.publication.revoke();
             }

@@ -8,6 +8,7 @@ import io.aeron.exceptions.AeronException;
 import io.quorate.port.TransportCounters;
 import io.quorate.sealing.SealedFrameHeader;
 import io.quorate.transport.aeron.driver.DriverConnection;
+import io.quorate.transport.aeron.driver.PublicationRequest;
 import io.quorate.transport.aeron.driver.Registrations;
 import io.quorate.transport.aeron.driver.SendSocketChooser;
 import io.quorate.transport.aeron.encryption.EncryptedPublication;
@@ -29,7 +30,6 @@ import org.agrona.ErrorHandler;
  * With keys it refuses all messages for the moment that a handshake takes.
  */
 final class PeerPublication {
-    private static final long NO_REQUEST = Aeron.NULL_VALUE;
     private static final int MESSAGES_PER_TERM = 8;      // Aeron's limit for the longest message
     // Aeron's setup frame is lost if it was sent before the peer had subscribed. If it was sent
     // this recently, it may still arrive.
@@ -50,7 +50,7 @@ final class PeerPublication {
     private final SendSocketChooser sockets;
     private final PeerHandshakes.Lane sealing;     // null without keys
     private ExclusivePublication publication;
-    private long registrationId = NO_REQUEST;
+    private PublicationRequest pending;                 // null unless the driver is adding one
     private long requestedNs;
     private long timeoutNs = TIMEOUT_MIN_NS;
     private long setupNs = SETUP_MIN_NS;
@@ -94,9 +94,9 @@ final class PeerPublication {
 
     /** Closes the publication. */
     void close() {
-        if (registrationId != NO_REQUEST) {
-            aeron.asyncRemovePublication(registrationId);
-            registrationId = NO_REQUEST;
+        if (pending != null) {
+            pending.cancel();
+            pending = null;
         }
         revoke();
     }
@@ -114,7 +114,7 @@ final class PeerPublication {
 
     /** Replaces the publication without waiting; what is sent until the peer connects is lost. */
     void reconnect(final long nowNs) {
-        if (registrationId != NO_REQUEST) {
+        if (pending != null) {
             return;
         }
         counters.onReconnect();
@@ -125,9 +125,9 @@ final class PeerPublication {
 
     private void request() {
         try {
-            registrationId = aeron.asyncAddExclusivePublication(nextSession(), streamId);
+            pending = new PublicationRequest(aeron, nextSession(), streamId);
         } catch (final AeronException refused) {
-            registrationId = NO_REQUEST;   // the driver lacks a resource: tried again later
+            pending = null;   // the driver lacks a resource: tried again later
             errors.onError(refused);
         }
     }
@@ -159,7 +159,7 @@ final class PeerPublication {
      * @return whether it is still connecting
      */
     boolean tend(final long nowNs, final boolean isPeerConnected) {
-        if (registrationId != NO_REQUEST) {
+        if (pending != null) {
             awaitDriver();
         } else if (isConnected()) {
             isConnectingBack = false;
@@ -171,7 +171,7 @@ final class PeerPublication {
             reconnect(nowNs);
         }
         final boolean isShakingHands = sealing != null && tendKeys(nowNs);
-        return isConnectingBack || registrationId != NO_REQUEST || isShakingHands;
+        return isConnectingBack || pending != null || isShakingHands;
     }
 
     /**
@@ -204,7 +204,7 @@ final class PeerPublication {
         } else if (!isUnconnected || !isWorthTrying) {
             isUnconnected = true;
             unconnectedSinceNs = nowNs;
-        } else if (registrationId == NO_REQUEST && nowNs - unconnectedSinceNs > socketTimeoutNs) {
+        } else if (pending == null && nowNs - unconnectedSinceNs > socketTimeoutNs) {
             unconnectedSinceNs = nowNs;
             socketTimeoutNs = Math.min(2 * socketTimeoutNs, SOCKET_TIMEOUT_MAX_NS);
             sockets.abandon(channel, socket);
@@ -219,12 +219,12 @@ final class PeerPublication {
 
     private void awaitDriver() {
         try {
-            publication = Registrations.pollPublication(aeron, registrationId);
+            publication = pending.poll();
             if (publication != null) {
-                registrationId = NO_REQUEST;
+                pending = null;
             }
         } catch (final AeronException refused) {
-            registrationId = NO_REQUEST;
+            pending = null;
             errors.onError(refused);
         }
     }

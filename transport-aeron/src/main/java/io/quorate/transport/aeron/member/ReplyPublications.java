@@ -6,7 +6,7 @@ import io.aeron.Publication;
 import io.aeron.exceptions.AeronException;
 import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportException;
-import io.quorate.transport.aeron.driver.Registrations;
+import io.quorate.transport.aeron.driver.PublicationRequest;
 import io.quorate.transport.aeron.encryption.HandshakeReturnAddress;
 import io.quorate.transport.aeron.streams.ChunkedMessage;
 import io.quorate.transport.aeron.streams.MemberAddresses;
@@ -37,15 +37,15 @@ final class ReplyPublications {
 
     /** The publication to one client. */
     final class ToClient {
-        private final long registrationId;
+        private final PublicationRequest pending;
         private final long requestedNs = System.nanoTime();
         private ExclusivePublication publication;          // null until the driver has added it
         private boolean isOpen;                            // connected, or no longer waited for
         private boolean isRefused;                         // by the driver: to be added again
         private ChunkedMessage pieces;                     // of a long reply; null if there is none
 
-        private ToClient(final long registrationId) {
-            this.registrationId = registrationId;
+        private ToClient(final PublicationRequest pending) {
+            this.pending = pending;
         }
 
         boolean isRefused() {
@@ -64,7 +64,7 @@ final class ReplyPublications {
         private boolean isMade() {
             if (publication == null && !isRefused) {
                 try {
-                    publication = Registrations.pollPublication(aeron, registrationId);
+                    publication = pending.poll();
                 } catch (final AeronException refused) {
                     isRefused = true;            // its client asks again and gets another one
                     errors.onError(refused);
@@ -136,7 +136,7 @@ final class ReplyPublications {
     /** Adds a publication without waiting; null if the driver lacks a resource. */
     ToClient open(final HandshakeReturnAddress client) {
         try {
-            return new ToClient(aeron.asyncAddExclusivePublication(
+            return new ToClient(new PublicationRequest(aeron,
                     endpoints.channelToClient(client.endpoint()).mtu(mtu)
                             .termLength(StreamIds.CLIENT_TERM).build(),
                     client.streamId()));
@@ -172,7 +172,7 @@ final class ReplyPublications {
             if (ended.publication != null) {
                 ended.publication.close();
             } else {
-                aeron.asyncRemovePublication(ended.registrationId);
+                ended.pending.cancel();
             }
         }
         return sendingPieces.isEmpty() ? 0 : sendPieces();

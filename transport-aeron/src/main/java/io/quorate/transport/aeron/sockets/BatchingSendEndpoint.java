@@ -11,6 +11,7 @@ import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.NakFlyweight;
 import io.aeron.protocol.RttMeasurementFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
+import io.aeron.status.ChannelEndpointStatus;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
@@ -86,6 +87,12 @@ abstract class BatchingSendEndpoint extends SendChannelEndpoint {
             sender.abandon(ended);
         }
         super.unregisterForSend(publication);
+    }
+
+    /** Else the driver would add a publication with this tag to a socket that it is closing. */
+    @Override
+    public final boolean matchesTag(final UdpChannel channel) {
+        return status() != ChannelEndpointStatus.CLOSING && super.matchesTag(channel);
     }
 
     /** Makes one system call that sends; returns the bytes sent. */

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.status.CountersReader;
@@ -30,6 +31,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class RegistrationsTest {
     private static final String CHANNEL = "aeron:ipc?term-length=64k";
@@ -81,6 +84,36 @@ class RegistrationsTest {
             final Subscription last = Registrations.subscribe(aeron, udp, 1);
             assertEquals(ChannelEndpointStatus.ACTIVE, last.channelStatus());
             last.close();
+        }
+    }
+
+    /** The pauses make the driver run its timers, which close sockets, in each cycle. */
+    @ParameterizedTest
+    @ValueSource(strings = {"", "|tags=7|control=127.0.0.1:0"})
+    void aPublicationThatReplacesAnotherGetsAnOpenSocketWheneverItIsAskedFor(final String tag) {
+        final String udp =
+                "aeron:udp?term-length=64k|linger=0|endpoint="
+                        + FreePorts.members(1).getFirst().address() + tag;
+        ExclusivePublication publication = Registrations.publish(aeron, udp, 1);
+        for (int cycles = 0; cycles < 8; cycles++) {
+            publication.revoke();
+            runSlowly(cycles);
+            final PublicationRequest request = new PublicationRequest(aeron, udp, 1);
+            while ((publication = request.poll()) == null) {
+                runSlowly(1);
+            }
+            runSlowly(4);
+
+            assertEquals(ChannelEndpointStatus.ACTIVE, publication.channelStatus());
+        }
+        assertEquals(List.of(), errors);
+    }
+
+    private void runSlowly(final int cycles) {
+        for (int i = 0; i < cycles; i++) {
+            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(6));
+            driver.runner().run();
+            aeron.conductorAgentInvoker().invoke();
         }
     }
 
