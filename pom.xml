@@ -114,6 +114,8 @@
     <grpc.version>1.86.0</grpc.version>
     <jraft.version>1.4.1</jraft.version>
     <microraft.version>0.9</microraft.version>
+    <!-- SOFAJRaft and ZooKeeper are written for Netty 4.1. -->
+    <netty.version>4.1.142.Final</netty.version>
     <ratis.version>3.3.1</ratis.version>
     <ratis-metrics.version>3.3.0</ratis-metrics.version>
     <snappy.version>1.1.10.13</snappy.version>
