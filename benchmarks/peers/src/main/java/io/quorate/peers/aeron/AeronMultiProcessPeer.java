@@ -1,5 +1,6 @@
 package io.quorate.peers.aeron;
 
+import io.aeron.Aeron;
 import io.quorate.peers.ConditionWaiter;
 import io.quorate.peers.DeployedSystem;
 import io.quorate.peers.JvmNodeProcess;
@@ -7,9 +8,9 @@ import io.quorate.peers.MultiProcessPeer;
 import io.quorate.peers.PeerConfig;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
-import java.util.stream.Stream;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
 
@@ -82,8 +83,12 @@ public final class AeronMultiProcessPeer
         }
 
         private static List<String> flags(final PeerConfig config) {
-            return Stream.concat(FLAGS.stream(), DeployedSystem.AERON_CLUSTER.timeouts(config)
-                    .entrySet().stream().map(timeout -> "-D" + timeout)).toList();
+            final List<String> flags = new ArrayList<>(FLAGS);
+            flags.add("-D" + Aeron.Configuration.PRE_TOUCH_MAPPED_MEMORY_PROP_NAME + "="
+                    + AeronSettings.touchesPagesAhead(config));
+            DeployedSystem.AERON_CLUSTER.timeouts(config)
+                    .forEach((name, value) -> flags.add("-D" + name + "=" + value));
+            return flags;
         }
 
         /**

@@ -49,6 +49,15 @@ public final class AeronSettings {
                 : layout == AeronThreadingLayout.BACKOFF ? "64m" : "16m");
     }
 
+    /**
+     * Returns whether the pages of term buffers are allocated and mapped before their first use, as
+     * in Aeron's {@code low-latency.properties}. Failovers keep sparse files, because the driver
+     * creates new buffers during an election, and does nothing else meanwhile.
+     */
+    static boolean touchesPagesAhead(final PeerConfig config) {
+        return !config.keepsLog();
+    }
+
     /** Names a new directory for a driver on a host, by the same rule as for Quorate's drivers. */
     static Path newDriverDirectory(final Host host) {
         return host.call(() -> Path.of(AeronDirectory.unused()));
@@ -73,7 +82,7 @@ public final class AeronSettings {
                 .dirDeleteOnStart(true).dirDeleteOnShutdown(true)
                 .threadingMode(ThreadingMode.SHARED)
                 .sharedIdleStrategy(layout.newIdleStrategy())
-                .termBufferSparseFile(true)
+                .termBufferSparseFile(!touchesPagesAhead(config))
                 .performStorageChecks(false)
                 .timerIntervalNs(config.keepsLog() ? TIMER_NS : DEFAULT_TIMER_INTERVAL_NS)
                 .spiesSimulateConnection(true)

@@ -47,7 +47,8 @@ final class ClusterClient implements AutoCloseable {
                         .threadingMode(isInline ? ThreadingMode.INVOKER : ThreadingMode.SHARED));
         driverInvoker = isInline ? driver.sharedAgentInvoker() : null;
         final Aeron.Context aeron = new Aeron.Context().aeronDirectoryName(
-                driver == null ? membersDriver : driver.aeronDirectoryName());
+                driver == null ? membersDriver : driver.aeronDirectoryName())
+                .preTouchMappedMemory(AeronSettings.touchesPagesAhead(config));
         if (isInline) {
             aeron.useConductorAgentInvoker(true).driverAgentInvoker(driverInvoker)
                     .clientLock(NoOpLock.INSTANCE);

@@ -2,10 +2,15 @@
  * Aeron Cluster.
  *
  * <p><b>Tuning.</b> The same links and datagram length as Quorate, on all UDP channels. Terms of 16
- * MiB (1 MiB with datagrams of 64 KiB), 2 MiB sockets and receiver window, sparse term files, no
- * storage checks, no recording events, 500 fragments in a cycle; followers' services sleep, all
- * else yields. File sync level 1 is fsync. The members of one process share a media driver, so
- * each has streams of its own, and one that has missed a whole term cannot rejoin.
+ * MiB (1 MiB with datagrams of 64 KiB), 2 MiB sockets and receiver window, no storage checks, no
+ * recording events, 500 fragments in a cycle; followers' services sleep, all else yields. Except
+ * in failovers, the pages of term files are allocated ahead, and deployed members and the client
+ * map them ahead too. The members of one process share a media driver, so each has streams of its
+ * own, and one that has missed a whole term cannot rejoin.
+ *
+ * <p><b>Syncs.</b> File sync level 1 is fsync. The archive's segments are sparse files, so a sync
+ * also has to allocate blocks, whereas Quorate fills its files ahead. Aeron has no setting for
+ * that.
  *
  * <p><b>Layouts.</b> Each is measured at each window. {@code one-thread}: one thread runs driver,
  * archives and consensus modules, services have their own, and the client runs a driver of its own;
