@@ -4,6 +4,7 @@ import io.quorate.benchmarks.process.ChildProcess;
 import io.quorate.node.FreePorts;
 import io.quorate.peers.ConditionWaiter;
 import io.quorate.peers.locks.LockService.LockClient;
+import io.quorate.peers.zookeeper.ZooKeeperSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -26,13 +27,11 @@ final class CuratorLockService implements LockService {
     private static final int SERVERS = 3;
     private static final int PORTS = 3;                  // for clients, the leader and elections
     /** Sessions end at a tick, so a short one is to ZooKeeper's advantage. */
-    private static final String SETTINGS = """
+    private static final String SETTINGS = ZooKeeperSettings.TUNING + """
             tickTime=500
             initLimit=40
             syncLimit=10
-            maxClientCnxns=0
             forceSync=no
-            admin.enableServer=false
             """;
 
     private final List<Integer> ports = FreePorts.find(SERVERS * PORTS);

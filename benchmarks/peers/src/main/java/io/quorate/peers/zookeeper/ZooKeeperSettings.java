@@ -17,6 +17,18 @@ import org.apache.zookeeper.Version;
  * @param hasReads  whether clients also read, which the tuning for writes would delay
  */
 public record ZooKeeperSettings(PeerConfig config, List<String> endpoints, boolean hasReads) {
+    /** Lines of {@code zoo.cfg} that turn off the work and the limits that no comparison needs. */
+    public static final String TUNING = """
+            admin.enableServer=false
+            digest.enabled=false
+            globalOutstandingLimit=100000
+            maxClientCnxns=0
+            metricsProvider.className=org.apache.zookeeper.metrics.impl.NullMetricsProvider
+            skipACL=yes
+            snapCount=10000000
+            snapSizeLimitInKb=-1
+            """;
+
     static final int PORTS = 3;
 
     private static final int PATIENT_HEARTBEAT_MS = 1_000;
@@ -57,28 +69,21 @@ public record ZooKeeperSettings(PeerConfig config, List<String> endpoints, boole
     /** Returns a server's {@code zoo.cfg}, in which unknown keys become system properties. */
     String file(final int node, final Path data) {
         final Map<String, String> all = new TreeMap<>(timeouts());
-        all.putAll(Map.of("forceSync", config.isSynced() ? "yes" : "no",
-                "digest.enabled", "false",
-                "skipACL", "yes",
-                "snapCount", "10000000",
-                "snapSizeLimitInKb", "-1",
-                "globalOutstandingLimit", "100000",
-                "maxClientCnxns", "0",
-                "admin.enableServer", "false"));
+        all.put("forceSync", config.isSynced() ? "yes" : "no");
         if (!hasReads) {
             all.put("commitProcessor.numWorkerThreads", "0");
-            all.put("commitProcessor.maxCommitBatchSize", "1000");
         }
+        // Reads wait for a batch. Its documentation suggests the number of servers as the size.
+        all.put("commitProcessor.maxCommitBatchSize",
+                Integer.toString(hasReads ? Peer.NODES : 1000));
         all.put("clientPortAddress", config.host(node).address());
-        all.put("metricsProvider.className",
-                "org.apache.zookeeper.metrics.impl.NullMetricsProvider");
         all.put("dataDir", data.toString().replace("\\", "\\\\"));
         all.put("clientPort", port(endpoints.get(node * PORTS)));
         for (int server = 0; server < Peer.NODES; server++) {
             all.put("server." + (server + 1), endpoints.get(server * PORTS + 1) + ":"
                     + port(endpoints.get(server * PORTS + 2)));
         }
-        final StringBuilder text = new StringBuilder();
+        final StringBuilder text = new StringBuilder(TUNING);
         all.forEach((key, value) -> text.append(key + "=" + value + "\n"));
         return text.toString();
     }
