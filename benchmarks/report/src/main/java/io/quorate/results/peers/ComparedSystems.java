@@ -68,7 +68,7 @@ public record ComparedSystems(RecordedRun run, List<Map<String, String>> failed,
     /** Says in a sentence when a write counts as done. */
     public static String describe(final String durability) {
         return durability.equals("fsync") ? "Every system syncs a write to disk before it answers."
-                : "No system syncs to disk: a write is answered once a majority has it in the page"
+                : "No write waits for the disk: it is answered once a majority has it in the page"
                         + " cache.";
     }
 
