@@ -48,8 +48,9 @@ final class ReplyPublications {
             this.pending = pending;
         }
 
+        /** Whether the driver has refused the publication. Asking also continues the request. */
         boolean isRefused() {
-            return isRefused;
+            return !isMade() && isRefused;
         }
 
         /** Whether the publication to the client is connected, or the wait for it has timed out. */
