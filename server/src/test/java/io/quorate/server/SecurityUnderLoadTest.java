@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
+import tools.jackson.databind.JsonNode;
 
 /**
  * Follows the steps of docs/operate/security.md on three processes, while a client checks each
@@ -90,7 +91,11 @@ class SecurityUnderLoadTest {
 
         load.end();
         final Run status = cluster.awaitGreen();
-        assertEquals("security = required on members [1, 2, 3]\n", status.err());
+        final String ports = status.json().get("tcpPorts").valueStream()
+                .map(JsonNode::asString).collect(Collectors.joining(","));
+        assertEquals("security = required on members [1, 2, 3]\n"
+                + (wiring == Wiring.AERON ? "" : "clients connect to TCP " + ports + "\n"),
+                status.err());
         status.json().findValues("key").forEach(key -> assertTrue(next.contains(key.asString())));
     }
 
