@@ -166,7 +166,8 @@ public final class IntervalAnswer {
                 method(), "interval, ms",
                 List.of(panel(isOfProcesses ? "Election" : "Election, idle", "ms", false,
                         this::election),
-                        panel("Failover, under load", "ms", false, this::failover),
+                        panel(isOfProcesses ? "Failover" : "Failover, under load", "ms", false,
+                                this::failover),
                         panel("Commits", "ops/s", true, this::commits),
                         panel("Needless elections", "per minute", true, cell -> needless(cell)
                                 .map(seen -> Interval.unbounded(seen.perMinute())))));
@@ -192,8 +193,8 @@ public final class IntervalAnswer {
                 .map(series -> "Commits have " + series.params().get("window")
                         + " outstanding, and an election timeout of at least 1 s. ").orElse("");
         return (varies(CHECKS) ? "The checks run with a heartbeat of " + params.get(HEARTBEAT)
-                + ". " : "") + "The fault is \"" + params.get("fault") + "\", with one write at a"
-                + " time. " + commits
+                + ". " : "") + "The fault is \"" + params.get("fault") + "\". One client writes"
+                + " until shortly before it, so it strikes an idle leader. " + commits
                 + Network.of(params).filter(network -> !network.isNone()).map(network ->
                         "A relay adds the network " + network.describe() + ", for which the"
                         + " election timeout and that of each check grow by two round trips. ")

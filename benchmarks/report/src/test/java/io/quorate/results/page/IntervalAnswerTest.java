@@ -63,6 +63,26 @@ class IntervalAnswerTest {
     }
 
     @Test
+    void failoversOfProcessesAreNotCalledLoadedBecauseTheWritesStopBeforeTheFault() {
+        final RunFolder run = RunFolder.create(results,
+                new RunPlan("experiment", List.of("experiment"), Map.of(), 1, List.of()),
+                new Environment(Map.of()), Git.NONE);
+        try (RunPart part = RunPart.in(run.path(), 0, 100)) {
+            for (int trial = 0; trial < 8; trial++) {
+                part.record(Trial.of("a.DeployedFailoverBenchmark.failover",
+                        Map.of("heartbeat", "50ms", "fault", "pause"), trial, 1)
+                        .with(Map.of(Measure.FAILOVER_NS, 240_000_000L + trial)));
+            }
+        }
+        run.finish();
+        final IntervalAnswer answer = IntervalAnswer.of(RecordedRun.open(run.path())).orElseThrow();
+
+        assertEquals(List.of("Failover"),
+                answer.plot().panels().stream().map(Plot.Panel::title).toList());
+        assertTrue(answer.method().contains("strikes an idle leader"), answer.method());
+    }
+
+    @Test
     void theNeedlessElectionsOfAllTrialsAreAddedUp() {
         assertEquals(
                 List.of("0 in 8 s", "0 in 8 s", "0 in 8 s", "8 in 8 s", "0 in 8 s", "0 in 8 s"),
