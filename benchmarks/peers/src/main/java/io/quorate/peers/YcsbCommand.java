@@ -3,6 +3,7 @@ package io.quorate.peers;
 import io.quorate.benchmarks.cli.BenchmarkCase;
 import io.quorate.benchmarks.cli.JmhStage;
 import io.quorate.results.page.Plot;
+import io.quorate.results.page.WorkloadPlot;
 import io.quorate.results.peers.ComparedSystems;
 import io.quorate.results.peers.WorkloadTables.Workload;
 import io.quorate.results.peers.WorkloadTables;
@@ -146,7 +147,7 @@ final class YcsbCommand extends DeployedComparison<YcsbCommand.Store> {
         for (final Workload workload : tables.workloads()) {
             text.append("\nWorkload " + workload.title() + ": latency in ms (lower is better):\n"
                     + tables.latencies(workload));
-            final Plot plot = tables.plot(workload);
+            final Plot plot = WorkloadPlot.of(tables, workload);
             if (!plot.panels().isEmpty()) {
                 text.append("picture " + plot.writeSvg(systems.run().path()).getFileName()
                         + " in the run's folder\n");

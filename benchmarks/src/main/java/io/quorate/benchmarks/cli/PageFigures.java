@@ -5,6 +5,7 @@ import io.quorate.results.compare.NetworkSetup;
 import io.quorate.results.compare.RunNotes;
 import io.quorate.results.host.Environment;
 import io.quorate.results.page.IntervalAnswer;
+import io.quorate.results.page.WorkloadPlot;
 import io.quorate.results.peers.CommitTables;
 import io.quorate.results.peers.ComparedSystems;
 import io.quorate.results.peers.FailoverTable;
@@ -149,7 +150,7 @@ final class PageFigures {
         final WorkloadTables tables = new WorkloadTables(systems);
         add(WorkloadTables.SUSTAINED_CAPTION);
         add(tables.sustained().markdown());
-        tables.workloads().stream().map(tables::plot)
+        tables.workloads().stream().map(workload -> WorkloadPlot.of(tables, workload))
                 .forEach(plot -> picture(systems.run(), plot.id(), plot.title()));
         notes(systems, tables.notes().stream());
     }

@@ -1,6 +1,7 @@
 package io.quorate.results.page;
 
 import io.quorate.results.compare.DisplayUnit;
+import io.quorate.results.peers.ComparedSystems;
 import io.quorate.results.run.BenchmarkMetric;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.Series;
@@ -60,14 +61,17 @@ record OverviewPanel(String title, List<Side> sides) {
         return panels;
     }
 
-    /** Whether a series is what its benchmark is about; of an open loop, that is the latency. */
+    /**
+     * Whether a series is what its benchmark is about. Of an open loop, that is the latency, unless
+     * the benchmark searches for the rate that a workload sustains.
+     */
     static boolean isMain(final Series series, final RecordedRun run) {
         final BenchmarkMetric metric = series.metric();
         final boolean isOpenLoop = series.params().getOrDefault("rate", "").matches("[1-9]\\d*");
         return series.quantile(0.5).isSupported() && switch (metric.name()) {
             case "throughput" -> !isOpenLoop || series.missedItsRate();
-            case "latency" -> isOpenLoop || run.series().stream()
-                    .allMatch(other -> other.metric().equals(metric));
+            case "latency" -> isOpenLoop ? !series.params().containsKey("workload")
+                    : run.series().stream().allMatch(other -> other.metric().equals(metric));
             case "election" -> run.series().stream().noneMatch(other ->
                     other.metric().name().equals("failover")
                     && other.benchmark().equals(series.benchmark()));
@@ -186,8 +190,8 @@ record OverviewPanel(String title, List<Side> sides) {
 
     /**
      * Returns the side that the first is compared with: Aeron Cluster in the same set-up, or else
-     * the last whose name differs least. The figures have no say, because the interval of a picked
-     * extreme would not hold.
+     * the last whose name differs least, but the floor only if there is no other. The figures have
+     * no say, because the interval of a picked extreme would not hold.
      */
     private Side rival() {
         final String aeron = sides.get(0).name.replaceFirst("^quorate", "aeron-cluster");
@@ -198,6 +202,9 @@ record OverviewPanel(String title, List<Side> sides) {
 
     /** Counts the words of a side's name that the first side's name lacks. */
     private long distance(final Side side) {
+        if (ComparedSystems.FLOOR.equals(side.series.params().get(PEER))) {
+            return Long.MAX_VALUE;
+        }
         final List<String> first = List.of(sides.get(0).name.split(" ", -1));
         return Stream.of(side.name.split(" ", -1)).filter(word -> !first.contains(word)).count();
     }

@@ -1,6 +1,8 @@
 package io.quorate.results.page;
 
 import io.quorate.results.network.Network;
+import io.quorate.results.peers.ComparedSystems;
+import io.quorate.results.peers.WorkloadTables;
 import io.quorate.results.run.BenchmarkMetric;
 import io.quorate.results.run.Quantity;
 import io.quorate.results.run.RecordedRun;
@@ -50,8 +52,9 @@ public final class RunPlotBuilder {
 
     /** Returns the figures that show the effect of what the runs have varied. */
     public List<Plot> opening() {
-        final List<Plot> ofVerbs = Stream.concat(byHeartbeat().stream(), IntervalAnswer
-                .of(runs.get(0)).map(IntervalAnswer::plot).stream()).toList();
+        final List<Plot> ofVerbs = Stream.of(byHeartbeat(), byWorkload(),
+                IntervalAnswer.of(runs.get(0)).map(IntervalAnswer::plot).stream().toList())
+                .flatMap(List::stream).toList();
         if (!ofVerbs.isEmpty()) {
             return ofVerbs;
         }
@@ -59,6 +62,16 @@ public final class RunPlotBuilder {
         Map.of("rate", byLoad(), "window", byWindow()).forEach((name, own) ->
                 plots.computeIfPresent(name, (same, general) -> own.isEmpty() ? general : own));
         return plots.values().stream().flatMap(List::stream).toList();
+    }
+
+    /** Each system has a curve there, so several runs do not share the plot. */
+    private List<Plot> byWorkload() {
+        if (runs.size() > 1 || !runs.get(0).info().name().equals(WorkloadTables.RUN)) {
+            return List.of();
+        }
+        final WorkloadTables tables = new WorkloadTables(new ComparedSystems(runs.get(0)));
+        return tables.workloads().stream().map(workload -> WorkloadPlot.of(tables, workload))
+                .filter(plot -> !plot.panels().isEmpty()).toList();
     }
 
     /**

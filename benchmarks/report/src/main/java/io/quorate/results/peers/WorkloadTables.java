@@ -1,7 +1,6 @@
 package io.quorate.results.peers;
 
 import io.quorate.results.TextTable;
-import io.quorate.results.page.Plot;
 import io.quorate.results.run.BenchmarkMetric;
 import io.quorate.results.run.PeerSeries.Figure;
 import io.quorate.results.run.PeerSeries;
@@ -11,11 +10,11 @@ import io.quorate.results.stats.Interval;
 import io.quorate.results.stats.Quantiles.Quantile;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -46,9 +45,10 @@ public record WorkloadTables(ComparedSystems systems) {
     public static final String RATES = "rates";
     /** Followed by a system's name: the run's setting that says what its reads promise. */
     public static final String READS = "reads.";
+    /** The quantiles of latency that are shown. */
+    public static final List<Double> QUANTILES = List.of(0.5, 0.99);
 
     private static final String WORKLOAD = "workload";
-    private static final List<Double> QUANTILES = List.of(0.5, 0.99);
     private static final double NANOS_PER_MILLI = 1e6;
 
     /** What a client does. */
@@ -58,6 +58,11 @@ public record WorkloadTables(ComparedSystems systems) {
         /** Returns the name of its latency logs. */
         public String log() {
             return "ycsb-" + label();
+        }
+
+        /** Returns the heading of a quantile of its latency, such as {@code read p99}. */
+        public String title(final double q) {
+            return label() + " " + Quantile.label(q);
         }
 
         private String label() {
@@ -85,7 +90,8 @@ public record WorkloadTables(ComparedSystems systems) {
             return name() + ", " + readPercent + " % reads";
         }
 
-        private List<Operation> operations() {
+        /** Returns what its clients do. */
+        public List<Operation> operations() {
             return readPercent == 100 ? List.of(Operation.READ) : List.of(Operation.values());
         }
     }
@@ -174,7 +180,7 @@ public record WorkloadTables(ComparedSystems systems) {
     public TextTable latencies(final Workload workload) {
         final TextTable table = new TextTable().right("offered/s").left("system");
         workload.operations().forEach(operation ->
-                QUANTILES.forEach(q -> table.right(title(operation, q))));
+                QUANTILES.forEach(q -> table.right(operation.title(q))));
         for (final String rate : systems.listed(RATES)) {
             for (final String peer : systems.peers()) {
                 final List<String> row =
@@ -189,40 +195,18 @@ public record WorkloadTables(ComparedSystems systems) {
         return table;
     }
 
-    /** Draws {@link #latencies}. A rate that a system has missed has no point. */
-    public Plot plot(final Workload workload) {
-        final List<Plot.Panel> panels = new ArrayList<>();
-        for (final Operation operation : workload.operations()) {
-            for (final double q : QUANTILES) {
-                final Map<String, List<Plot.Point>> curves = new LinkedHashMap<>();
-                systems.peers().forEach(peer -> curves.put(ComparedSystems.title(peer),
-                        points(peer, workload, operation, q)));
-                panels.add(new Plot.Panel(title(operation, q), "ms", false, curves));
-            }
-        }
-        return new Plot("ycsb-" + workload.name().toLowerCase(Locale.ROOT),
-                "YCSB-like workload " + workload.title() + ": latency against offered load",
-                "Lower is better. A point is missing where a system could not keep up with the"
-                        + " rate. Error bars are 95 % intervals. " + guarantees() + " "
-                        + ComparedSystems.describe(systems.setting("durability"))
-                        + systems.run().syncWarning().map(note -> " But " + note + ".").orElse(""),
-                "offered operations/s", panels);
-    }
-
-    private List<Plot.Point> points(final String peer, final Workload workload,
+    /** Returns a column of {@link #latencies} by rate, without those that the system has missed. */
+    public Map<Integer, Interval> latencies(final String peer, final Workload workload,
             final Operation operation, final double q) {
-        return systems.listed(RATES).stream().flatMap(rate ->
-                latency(peer, workload, operation, rate).flatMap(series -> millis(series, q))
-                .map(y -> new Plot.Point(Double.parseDouble(rate), y, false)).stream())
-                .toList();
+        final Map<Integer, Interval> byRate = new TreeMap<>();
+        systems.listed(RATES).forEach(rate -> latency(peer, workload, operation, rate)
+                .flatMap(series -> millis(series, q))
+                .ifPresent(millis -> byRate.put(Integer.valueOf(rate), millis)));
+        return byRate;
     }
 
     private static Optional<Interval> millis(final Series latencies, final double q) {
         return latencies.figure(q).map(ns -> ns.dividedBy(NANOS_PER_MILLI));
-    }
-
-    private static String title(final Operation operation, final double q) {
-        return operation.label() + " " + Quantile.label(q);
     }
 
     /** A run has no series for a rate that one of its forks has missed. */

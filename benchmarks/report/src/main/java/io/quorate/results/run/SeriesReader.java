@@ -7,16 +7,19 @@ import io.quorate.results.stats.SingleValueObservations;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.regex.Pattern;
 import org.HdrHistogram.EncodableHistogram;
 import org.HdrHistogram.Histogram;
 
@@ -27,6 +30,7 @@ import org.HdrHistogram.Histogram;
  */
 final class SeriesReader {
     private static final String LOG_SUFFIX = ".hlog";
+    private static final Pattern NUMBER = Pattern.compile("(?<==)\\d+");
 
     private record Key(String benchmark, SortedMap<String, String> params, String metric) {}
 
@@ -156,8 +160,15 @@ final class SeriesReader {
                 .forEach(row -> iterations.put(HistogramFiles.fileName(row.log()), row));
         return RawForks.read(run, RunPart.HIST, logs -> logs
                 .filter(log -> log.toString().endsWith(LOG_SUFFIX))
+                .sorted(Comparator.comparing(SeriesReader::withPaddedNumbers))
                 .map(log -> readLatencyLog(log, iterations, quiet))
                 .filter(series -> series != null).toList());
+    }
+
+    /** Returns a log's name such that {@code rate=2000} sorts before {@code rate=10000}. */
+    private static String withPaddedNumbers(final Path log) {
+        return NUMBER.matcher(log.getFileName().toString())
+                .replaceAll(number -> String.format(Locale.ROOT, "%20s", number.group()));
     }
 
     /**

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.results.TextTable;
 import io.quorate.results.host.Environment;
+import io.quorate.results.page.HtmlReport;
+import io.quorate.results.page.WorkloadPlot;
 import io.quorate.results.peers.WorkloadTables.Workload;
 import io.quorate.results.run.Measure;
 import io.quorate.results.run.PeerSeries;
@@ -18,6 +20,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.junit.jupiter.api.Tag;
@@ -133,7 +137,8 @@ class SideBySideTest {
                 cells(tables.latencies(Workload.C), 1));
         assertEquals(1, tables.systems().run().series().stream()
                 .filter(series -> series.params().containsKey("rate")).count());
-        assertEquals(1, tables.plot(Workload.C).panels().get(0).curves().get("etcd").size());
+        assertEquals(1,
+                WorkloadPlot.of(tables, Workload.C).panels().get(0).curves().get("etcd").size());
         assertEquals(List.of("etcd: JIT compilers took more than 10 % of a processor in 1 of 1"
                 + " measurements of throughput."), tables.notes());
     }
@@ -162,6 +167,29 @@ class SideBySideTest {
                 "0.250 (0.250 to 0.250)", "30"), cells(tables.sustained(), 1));
         assertEquals(List.of("etcd, workload C: 1 of 2 forks sustained no rate, and are counted as"
                 + " 500 a second."), tables.notes());
+    }
+
+    @Test
+    void theReportOfWorkloadsOpensWithTheirCurvesAndComparesWithAReplicatedSystem()
+            throws IOException {
+        begin(WorkloadTables.RUN, Map.of("peers", "quorate-deployed,etcd,redis", "workloads", "C",
+                "rates", "200,1000"));
+        sustained(0, "quorate-deployed", 2_000);
+        sustained(1, "etcd", 1_000);
+        sustained(2, "redis", 8_000);
+        reads(200, 1000);
+        final RecordedRun recorded = finish(List.of()).run();
+        final HtmlReport report = HtmlReport.of(List.of(recorded.path()));
+        report.write(report.place());
+
+        assertEquals("ycsb-c", report.ids().getFirst());
+        assertEquals(List.of("throughput: quorate-deployed is 1.00 times as fast as etcd",
+                "sustained rate: quorate-deployed is 2.00 times as fast as etcd"),
+                Pattern.compile("(throughput|sustained rate|latency)[^\":]*: quorate-deployed [^;]+")
+                        .matcher(Files.readString(report.place())).results()
+                        .map(MatchResult::group).toList());
+        assertEquals(List.of("200", "1000"), recorded.series().stream()
+                .flatMap(series -> Stream.ofNullable(series.params().get("rate"))).toList());
     }
 
     private void sustained(final int fork, final String peer, final int rate) throws IOException {
