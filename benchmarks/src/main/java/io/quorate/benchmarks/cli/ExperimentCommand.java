@@ -37,8 +37,9 @@ import picocli.CommandLine.Option;
         synopsisHeading = "%nUsage: ",
         description = """
 
-        For each combination of heartbeat and leader check interval, measures elections in an idle
-        cluster, elections and failovers under load, and commits per second.
+        For each combination of heartbeat and leader check interval, measures elections, failovers
+        and commits per second. The members share one JVM, and the leader crashes both while it is
+        idle and under load, unless you add --processes.
 
         Without checks, the election timeout is 5 to 10 heartbeats. With checks, a follower
         suspects the leader after 3 failed checks, each of which times out after one interval. On
@@ -70,10 +71,10 @@ final class ExperimentCommand extends Verb {
     private boolean isShort;
 
     @Option(names = "--processes", description = "Runs each member as a process on a test host,"
-            + " pauses the leader, and counts needless elections too. That takes about 40 minutes"
-            + " with a smaller grid: heartbeats 5,15,50 without checks, and checks 5,15,50 with"
-            + " the middle heartbeat; 5 forks of 5 trials, or 2 forks with --short. The options"
-            + " below replace these values.")
+            + " pauses the leader while it is idle, and counts needless elections too. That takes"
+            + " about an hour with a smaller grid: heartbeats 5,15,50 without checks, and checks"
+            + " 5,15,50 with the middle heartbeat; 5 forks of 5 trials, or 2 forks with --short."
+            + " The options below replace these values.")
     private boolean isOnProcesses;
 
     @Option(names = "--heartbeats", paramLabel = "MS", split = ",",

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 
 /**
  * The plan of {@code quick} and of {@code experiment}: in each cell, elections of an idle cluster,
- * failovers under load, and commits. Processes have their elections timed within their failovers.
+ * failovers under load, and commits. Processes have only failovers of an idle leader, within which
+ * their elections are timed, and commits.
  *
  * @param trials      crashes in each fork
  * @param iterations  of commits in each fork, after {@code warmups}
@@ -27,7 +28,7 @@ record IntervalPlan(List<Cell> cells, int forks, int trials, int warmups, int it
     private static final int CALM_MS_MAX = 60_000;
     private static final int COMMIT_TIMEOUT_MS = 1000;   // no pause shall depose the leader
     private static final double RESTART_SECONDS = 0.2;
-    private static final double RESTING_SECONDS = 2;     // of processes, before a trial
+    private static final double RESTING_SECONDS = 8;     // until the members' compilers are idle
 
     /** With a {@code checkMs} of 0 there are no checks, so that the election timeout decides. */
     record Cell(int heartbeatMs, int checkMs) {
