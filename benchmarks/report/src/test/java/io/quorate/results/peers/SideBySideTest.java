@@ -185,7 +185,7 @@ class SideBySideTest {
         assertEquals("ycsb-c", report.ids().getFirst());
         assertEquals(List.of("throughput: quorate-deployed is 1.00 times as fast as etcd",
                 "sustained rate: quorate-deployed is 2.00 times as fast as etcd"),
-                Pattern.compile("(throughput|sustained rate|latency)[^\":]*: quorate-deployed [^;]+")
+                Pattern.compile("(throughput|sustained rate|latency)[^\":]*: quorate[^;]+")
                         .matcher(Files.readString(report.place())).results()
                         .map(MatchResult::group).toList());
         assertEquals(List.of("200", "1000"), recorded.series().stream()
