@@ -63,6 +63,14 @@ class PublishCommandTest {
         }
     }
 
+    @Test
+    @Tag("ci")
+    void allPublishedRunsAreOfOneCommit() {
+        final List<String> commits = PublishedRuns.read(HOME).commits();
+
+        assertEquals(1, commits.size(), "repeat the runs of all but one of " + commits);
+    }
+
     @Tag("ci")
     @ParameterizedTest
     @CsvSource(delimiter = ';', value = {
