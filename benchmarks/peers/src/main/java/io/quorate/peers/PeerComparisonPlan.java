@@ -30,6 +30,8 @@ record PeerComparisonPlan(List<PeerKind> kinds, Durability durability, Links lin
     private static final double WARM_UP_SHARE = 0.75;
     /** About how long a cluster's compilers take to rest, on two cores. */
     private static final double REST_SECONDS = 18;
+    /** The same for four processes, whose compilers get only the time that a full load leaves. */
+    private static final double LOADED_REST_SECONDS = 50;
 
     /** Returns the systems that can be measured on this machine with the plan's durability. */
     List<PeerKind> able() {
@@ -67,7 +69,8 @@ record PeerComparisonPlan(List<PeerKind> kinds, Durability durability, Links lin
                         + payload + " B, " + key + " " + value, benchmark.getName(),
                         params(kind, Map.of("layout", layout, "payload", payload, key, value)),
                         forks, 1, 1, seconds, WARM_UP_SHARE * seconds),
-                        REST_SECONDS + (1 + WARM_UP_SHARE) * seconds))).toList();
+                        (kind.way() == PeerKind.Way.DEPLOYED ? LOADED_REST_SECONDS : REST_SECONDS)
+                                + (1 + WARM_UP_SHARE) * seconds))).toList();
     }
 
     private BenchmarkCase failovers(final PeerKind kind, final ElectionTimingPreset setting) {
