@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.dataformat.toml.TomlMapper;
@@ -159,7 +160,7 @@ record PeerResultTables(PeerComparisonPlan plan, PeerResults results) {
         plan.kinds().stream().map(plan::links).distinct().sorted().map(Links::legend)
                 .forEach(text::append);
         text.append(noise());
-        plan.kinds().forEach(kind -> text.append(compilers(kind)));
+        text.append(compilers());
         if (plan.forks() == 1) {
             text.append("intervals: none, because there is only one fork\n");
         }
@@ -187,9 +188,9 @@ record PeerResultTables(PeerComparisonPlan plan, PeerResults results) {
     }
 
     /** Reports forks whose JIT compilers began again after the warm-up. They count all the same. */
-    private String compilers(final PeerKind kind) {
-        return PeerSeries.compilersNote(kind.toString(),
-                results.costs(PeerSeries.COMPILERS, Map.of("peer", kind.label())))
+    private String compilers() {
+        return PeerSeries.compilersNote(plan.kinds(), PeerKind::toString, kind -> DoubleStream
+                .of(results.costs(PeerSeries.COMPILERS, Map.of("peer", kind.label()))))
                 .map(note -> note + "\n").orElse("");
     }
 

@@ -130,7 +130,7 @@ class PeerResultTablesTest {
         costs.add(new JmhJson.Secondary(fork, PeerSeries.COMPILERS, 0.01));
         costs.add(new JmhJson.Secondary(fork, PeerSeries.COMPILERS, 0.3));
         assertShown("noise: other work took 2 % of the processors at the median and up to 40 %: ",
-                "quorate: JIT compilers took more than 10 % of a processor in 1 of 2 measurements");
+                "took more than 10 % of a processor: quorate 1 of 2.");
     }
 
     @Test

@@ -29,7 +29,8 @@
   const axis = (name, more) => ({ name, nameLocation: 'middle', nameGap: 32, splitLine: { show: true, lineStyle: { opacity: 0.35 } }, ...more });
   const frame = (more) => ({
     color: palette(), backgroundColor: 'transparent', animation: false,
-    textStyle: { fontFamily: 'system-ui, sans-serif' },
+    // ECharts measures the room for labels in this font, whichever it is told to draw them in.
+    textStyle: { fontFamily: 'sans-serif' },
     legend: { top: 0, left: 0, right: 32, itemGap: 10, textStyle: { lineHeight: 14 }, formatter: wrapped(120) },
     grid: { left: 64, right: 32, top: 48, bottom: 56 },
     toolbox: { show: !isPrinting && !document.body.classList.contains('only'), feature: { saveAsImage: { title: 'save' } } },

@@ -133,7 +133,7 @@ final class PageFigures {
                 add(tables.table(payload, window).markdown());
             }
         }
-        notes(systems, systems.compilerNotes().stream().map(note -> note + "."));
+        notes(systems, systems.compilersNote().stream());
     }
 
     private void failovers(final ComparedSystems systems) {

@@ -137,8 +137,7 @@ public final class IntervalAnswer {
     private String sentence(final String setting) {
         final List<Cell> all = cells.stream().filter(cell -> cell.setting.equals(setting)).toList();
         int calm = all.size();
-        while (calm > 0 && needless(all.get(calm - 1)).filter(seen -> seen.count() == 0).isPresent()
-                && failover(all.get(calm - 1)).isPresent()) {
+        while (calm > 0 && isCalm(all.get(calm - 1))) {
             calm--;
         }
         if (calm == all.size()) {
@@ -156,8 +155,15 @@ public final class IntervalAnswer {
                         : ", and commits run at " + Math.round(100 * rate.estimate()
                                 / usual.estimate()) + " % of their rate" + usually))
                 .orElse("");
-        return best + " is the shortest here without a needless election: a failover takes "
+        final boolean isShorterCalm = all.subList(0, calm).stream().anyMatch(this::isCalm);
+        return best + " is the shortest here " + (isShorterCalm ? "above all with" : "without")
+                + " a needless election: a failover takes "
                 + FigureFormat.estimate(failover(best).orElseThrow()) + " ms" + cost + ".";
+    }
+
+    private boolean isCalm(final Cell cell) {
+        return needless(cell).filter(seen -> seen.count() == 0).isPresent()
+                && failover(cell).isPresent();
     }
 
     /** Plots the table, with a curve for the heartbeat and one for the check interval. */

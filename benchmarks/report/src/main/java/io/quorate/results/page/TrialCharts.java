@@ -103,7 +103,7 @@ final class TrialCharts {
     }
 
     private ReportChart distribution() {
-        final List<Object> curves = new ArrayList<>();
+        final List<Map<String, Object>> curves = new ArrayList<>();
         for (final Cell cell : cells) {
             final Map<String, Object> curve = new LinkedHashMap<>();
             curve.put("name", cell.label());
@@ -123,11 +123,18 @@ final class TrialCharts {
         return new ReportChart("distribution", "distribution",
                 "Failover and election: distribution",
                 "One point for each trial, larger where more than one round of votes was needed."
-                        + " Dashed: the Raft thesis' model of an election on an ideal machine with "
-                        + ElectionModel.LOOPBACK_MS + " ms between members, plus any network delay."
-                        + " Grey: figure 16 of the Raft paper (five servers, broadcast time 15 ms),"
-                        + " if it covers these timeouts.",
+                        + ifDrawn(curves, "model", " Dashed: the Raft thesis' model of an election"
+                                + " on an ideal machine with " + ElectionModel.LOOPBACK_MS
+                                + " ms between members, plus any network delay.")
+                        + ifDrawn(curves, "published", " Grey: figure 16 of the Raft paper (five"
+                                + " servers, broadcast time 15 ms), if it covers these timeouts."),
                 command(), Map.of("curves", curves));
+    }
+
+    private static String ifDrawn(final List<Map<String, Object>> curves, final String reference,
+            final String legend) {
+        return curves.stream().allMatch(curve -> List.of().equals(curve.get(reference))) ? ""
+                : legend;
     }
 
     /**

@@ -6,6 +6,7 @@ import io.quorate.results.run.PeerSeries.Statistic;
 import io.quorate.results.run.PeerSeries;
 import io.quorate.results.stats.FigureFormat;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -31,7 +32,8 @@ public record CommitTables(ComparedSystems systems) {
                 .right(window == 1 ? "p50, µs" : "commits/s").right("relative to Quorate")
                 .right("p99, µs");
         final PeerSeries all = new PeerSeries(systems.run().series());
-        for (final String peer : systems.peers()) {
+        for (final String peer : systems.peers().stream()
+                .sorted(Comparator.comparing(id -> !id.equals(ComparedSystems.OURS))).toList()) {
             final Optional<Figure> figure = all.figure(peer, payload, window, main);
             final List<String> row = new ArrayList<>(List.of(ComparedSystems.title(peer)
                     + figure.map(each -> PeerSeries.layout(each.series()))

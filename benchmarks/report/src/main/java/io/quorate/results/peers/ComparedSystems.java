@@ -89,10 +89,10 @@ public record ComparedSystems(RecordedRun run, List<Map<String, String>> failed,
                 && run.syncWarning().isEmpty() && setting(REPLACED).isEmpty();
     }
 
-    /** Returns a note, without a full stop, for each system that was measured while it compiled. */
-    public List<String> compilerNotes() {
-        return peers().stream().flatMap(peer -> PeerSeries.compilersNote(title(peer),
-                scores(PeerSeries.COMPILERS, Map.of(PEER, peer)).toArray()).stream()).toList();
+    /** Names the systems that were measured while they compiled, if any were. */
+    public Optional<String> compilersNote() {
+        return PeerSeries.compilersNote(peers(), ComparedSystems::title,
+                peer -> scores(PeerSeries.COMPILERS, Map.of(PEER, peer)));
     }
 
     /** Returns the systems' names on the command line. */

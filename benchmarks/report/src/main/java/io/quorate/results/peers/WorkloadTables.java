@@ -167,8 +167,7 @@ public record WorkloadTables(ComparedSystems systems) {
 
     /** Names the systems that sustained no rate, or were measured while they still warmed up. */
     public List<String> notes() {
-        return Stream.concat(notSustained(),
-                systems.compilerNotes().stream().map(note -> note + " of throughput.")).toList();
+        return Stream.concat(notSustained(), systems.compilersNote().stream()).toList();
     }
 
     /** Returns a system's operations a second in a closed loop. */

@@ -3,14 +3,16 @@ package io.quorate.results.run;
 import io.quorate.results.stats.FigureFormat;
 import io.quorate.results.stats.Interval;
 import io.quorate.results.stats.SingleValueObservations;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /** Finds the figures of each system among the series that {@code quorate peers} has recorded. */
@@ -172,14 +174,21 @@ public final class PeerSeries {
     }
 
     /**
-     * Says how many measurements of a system ran while JIT compilers were at work, if any did.
+     * Says how many measurements of each system ran while JIT compilers were at work, if any did.
      *
-     * @param shares the values of {@link #COMPILERS}
+     * @param shares returns a system's values of {@link #COMPILERS}
      */
-    public static Optional<String> compilersNote(final String system, final double[] shares) {
-        final long busy = Arrays.stream(shares).filter(share -> share > COMPILING).count();
-        return busy == 0 ? Optional.empty() : Optional.of(system + ": JIT compilers took more than "
-                + FigureFormat.percent(COMPILING) + " of a processor in " + busy + " of "
-                + shares.length + " measurements");
+    public static <T> Optional<String> compilersNote(final List<T> systems,
+            final Function<T, String> name, final Function<T, DoubleStream> shares) {
+        final StringJoiner counts = new StringJoiner(", ");
+        for (final T system : systems) {
+            final long busy = shares.apply(system).filter(share -> share > COMPILING).count();
+            if (busy > 0) {
+                counts.add(name.apply(system) + " " + busy + " of " + shares.apply(system).count());
+            }
+        }
+        return counts.length() == 0 ? Optional.empty() : Optional.of("In some measurements of"
+                + " throughput, the JIT compilers of the nodes and the client took more than "
+                + FigureFormat.percent(COMPILING) + " of a processor: " + counts + ".");
     }
 }

@@ -51,8 +51,9 @@ class IntervalAnswerTest {
 
     @ParameterizedTest
     @CsvSource({"0, check.interval = 2ms is the shortest",
-        "2, check.interval = 10ms is the shortest",
-        "10, check.interval = 50ms is the shortest", "50, Even the longest check.interval"})
+        "2, check.interval = 10ms is the shortest here without a needless election",
+        "10, check.interval = 50ms is the shortest here above all with a needless election",
+        "50, Even the longest check.interval"})
     void anIntervalIsAdvisedOnlyIfNoLongerOneDeposedAHealthyLeader(final int restlessMs,
             final String advice) {
         final List<String> sentences = answer(restlessMs).sentences();

@@ -21,7 +21,7 @@ class TrialChartsTest {
     private Path results;
 
     /** A run of 20 trials of 70 ms, each with one more measure. */
-    private Map<?, ?> figure(final String id, final Measure besides, final long value) {
+    private ReportChart chart(final String id, final Measure besides, final long value) {
         final RunFolder run = new Runs(results).start("run");
         try (RunPart part = RunPart.in(run.path(), 0, 100)) {
             for (int i = 0; i < 20; i++) {
@@ -31,8 +31,12 @@ class TrialChartsTest {
             }
         }
         run.finish();
-        return (Map<?, ?>) new TrialCharts(List.of(RecordedRun.open(run.path()))).all().stream()
-                .filter(figure -> figure.id().equals(id)).findFirst().orElseThrow().data();
+        return new TrialCharts(List.of(RecordedRun.open(run.path()))).all().stream()
+                .filter(figure -> figure.id().equals(id)).findFirst().orElseThrow();
+    }
+
+    private Map<?, ?> figure(final String id, final Measure besides, final long value) {
+        return chart(id, besides, value).data();
     }
 
     private static Map<?, ?> first(final Object all) {
@@ -45,6 +49,12 @@ class TrialChartsTest {
         assertEquals(List.of("detect", "client", "drain"), phases.get("phases"));
         assertEquals(List.of(64.0, 6.0, 3.0),
                 first(phases.get("bars")).get("values"));
+    }
+
+    @Test
+    void aCaptionExplainsNoCurveThatIsNotDrawn() {
+        assertEquals("One point for each trial, larger where more than one round of votes was"
+                + " needed.", chart("distribution", Measure.ROUNDS, 1).note());
     }
 
     @Test

@@ -139,8 +139,9 @@ class SideBySideTest {
                 .filter(series -> series.params().containsKey("rate")).count());
         assertEquals(1,
                 WorkloadPlot.of(tables, Workload.C).panels().get(0).curves().get("etcd").size());
-        assertEquals(List.of("etcd: JIT compilers took more than 10 % of a processor in 1 of 1"
-                + " measurements of throughput."), tables.notes());
+        assertEquals(List.of("In some measurements of throughput, the JIT compilers of the nodes"
+                + " and the client took more than 10 % of a processor: etcd 1 of 1."),
+                tables.notes());
     }
 
     @ParameterizedTest
