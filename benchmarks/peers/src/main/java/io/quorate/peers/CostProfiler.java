@@ -25,8 +25,6 @@ public final class CostProfiler implements InternalProfiler {
     static final String IDLE = "cost.idle";
     /** Commands under way on average; fewer than the window if the client refused some. */
     static final String OUTSTANDING = "load.outstanding";
-    /** The share of the machine's processors that other work took. */
-    static final String OTHERS = "noise.others";
 
     private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(2);
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -51,7 +49,7 @@ public final class CostProfiler implements InternalProfiler {
 
     /** Shows what has competed with a measurement for the processors. */
     static void showNoise(final ResourceUsage used) {
-        show(OTHERS, used.othersShare(), "share");
+        show(PeerSeries.OTHERS, used.othersShare(), "share");
         show(PeerSeries.COMPILERS, Math.max(0, (double) used.compilerNs() / used.clockNs()),
                 "share");
     }

@@ -174,7 +174,7 @@ record PeerResultTables(PeerComparisonPlan plan, PeerResults results) {
 
     /** Reports how much of the machine other processes used, which slows the systems unequally. */
     private String noise() {
-        final double[] shares = results.costs(CostProfiler.OTHERS, Map.of());
+        final double[] shares = results.costs(PeerSeries.OTHERS, Map.of());
         if (shares.length == 0) {
             return "";
         }

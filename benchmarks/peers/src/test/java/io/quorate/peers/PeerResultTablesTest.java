@@ -123,10 +123,10 @@ class PeerResultTablesTest {
     void aBusyMachineAndBusyCompilersAreReported() {
         commits(PeerKind.QUORATE, 300_000);
         final Map<String, String> fork = Map.of("peer", "quorate");
-        costs.add(new JmhJson.Secondary(fork, CostProfiler.OTHERS, 0.02));
+        costs.add(new JmhJson.Secondary(fork, PeerSeries.OTHERS, 0.02));
         assertShown("noise: other work took less than 5 % of the processors\n");
 
-        costs.add(new JmhJson.Secondary(fork, CostProfiler.OTHERS, 0.4));
+        costs.add(new JmhJson.Secondary(fork, PeerSeries.OTHERS, 0.4));
         costs.add(new JmhJson.Secondary(fork, PeerSeries.COMPILERS, 0.01));
         costs.add(new JmhJson.Secondary(fork, PeerSeries.COMPILERS, 0.3));
         assertShown("noise: other work took 2 % of the processors at the median and up to 40 %: ",

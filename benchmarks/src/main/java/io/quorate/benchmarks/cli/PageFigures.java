@@ -51,6 +51,7 @@ final class PageFigures {
     /** Returns the page's text with what stands between each pair of marks replaced. */
     String fill(final String text) {
         final StringBuilder filled = new StringBuilder();
+        final String lineEnd = text.contains("\r\n") ? "\r\n" : "\n";
         final Matcher begin = BEGIN.matcher(text);
         int at = 0;
         while (begin.find(at)) {
@@ -59,7 +60,8 @@ final class PageFigures {
                 throw new BadInputException(page + " has no line '" + END + "' after '"
                         + begin.group() + "'; add it to mark where those figures end");
             }
-            filled.append(text, at, begin.end()).append("\n\n").append(figures(begin.group(1)));
+            filled.append(text, at, begin.end())
+                    .append(("\n\n" + figures(begin.group(1))).replace("\n", lineEnd));
             at = end;
         }
         return filled.append(text, at, text.length()).toString();

@@ -2,6 +2,7 @@ package io.quorate.benchmarks.cli;
 
 import io.quorate.results.AtomicFileWriter;
 import io.quorate.results.peers.ComparedSystems;
+import io.quorate.results.peers.Headline;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RedactedRunCopy;
 import io.quorate.server.BadInputException;
@@ -72,6 +73,8 @@ final class PublishCommand extends Verb {
                 .forEach(systems -> out().println("WARNING: the README leaves out "
                         + systems.run().path().getFileName() + ", because it shows only runs on"
                         + " hosts, with sound links and the same timeouts for all systems."));
+        Headline.without(shown.all()).forEach(title -> out().println("WARNING: the README has no"
+                + " row for the " + title + ", because no published run has that figure."));
         if (shown.commits().size() > 1) {
             out().println("WARNING: the pages mix runs of the commits "
                     + String.join(", ", shown.commits()) + ".");

@@ -25,9 +25,12 @@ record PublishedRuns(Map<String, RecordedRun> byName) {
         file.node().propertyNames().forEach(name -> {
             final Path folder =
                     home.resolve(PublishCommand.RECORDED).resolve(file.text(name).orElseThrow());
-            if (!Files.isDirectory(folder)) {
-                throw file.wrong(name, "names " + folder + ", which does not exist; record that run"
+            if (folder.endsWith(PublishCommand.RECORDED) || !Files.isDirectory(folder)) {
+                throw file.wrong(name, "names " + folder + ", which is no recorded run; record one"
                         + " with \"quorate publish RUN\"");
+            }
+            if (runs.values().stream().anyMatch(other -> other.path().equals(folder))) {
+                throw file.wrong(name, "names the same run as an earlier line; name each run once");
             }
             final RecordedRun run = RecordedRun.open(folder);
             run.syncWarning().ifPresent(warning -> {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.results.host.Environment;
+import io.quorate.results.peers.Headline;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RunFolder;
 import io.quorate.results.run.RunPlan;
@@ -64,6 +65,38 @@ class PublishCommandTest {
     }
 
     @Test
+    void aPageKeepsItsLineEndings() {
+        final String filled = summary().fill("title\r\n" + BEGIN.strip() + END.strip());
+
+        assertEquals(filled.replaceAll("\r?\n", "\r\n"), filled);
+    }
+
+    @ParameterizedTest
+    @Tag("ci")
+    @CsvSource({"RUN, names the same run as an earlier line", "'', which is no recorded run"})
+    void aSecondNameForARunOrAnEmptyOneIsRefused(final String second, final String reason,
+            @TempDir final Path home) throws IOException {
+        final RunFolder run = newRun(home, "good");
+        run.finish();
+        final Path name = run.path().getFileName();
+        Files.move(run.path(),
+                Files.createDirectories(home.resolve(PublishCommand.RECORDED)).resolve(name));
+        Files.writeString(home.resolve(PublishedRuns.FILE),
+                ("a = 'RUN'\nb = '" + second + "'\n").replace("RUN", name.toString()));
+
+        final String said =
+                assertThrows(BadInputException.class, () -> PublishedRuns.read(home)).getMessage();
+        assertTrue(said.contains(reason), said);
+    }
+
+    @Test
+    @Tag("ci")
+    void everyRowOfTheReadmeHasARun() {
+        assertEquals(List.of(), Headline.without(PublishedRuns.read(HOME).all()));
+        assertEquals(6, Headline.without(List.of()).size());
+    }
+
+    @Test
     @Tag("ci")
     void allPublishedRunsAreOfOneCommit() {
         final List<String> commits = PublishedRuns.read(HOME).commits();
@@ -88,6 +121,16 @@ class PublishCommandTest {
                         .map(line -> line.replaceFirst(".*?\\]\\(.*?\\)", "")).toList());
     }
 
+    @Test
+    @Tag("ci")
+    void aTableOfCommitsBeginsWithQuorateAndShowsTheOtherWorkBesideEachSystem(
+            @TempDir final Path results) throws IOException {
+        final String table = summary(run(results, 100, 100))
+                .fill(BEGIN.replace("summary", "run 0") + END);
+
+        assertTrue(table.contains(": |\n| Quorate | 5400 (4200 to 7100) | 1 | - | 12 |"), table);
+    }
+
     private static PageFigures summary(final RecordedRun... runs) {
         final Map<String, RecordedRun> byName = new LinkedHashMap<>();
         Stream.of(runs).forEach(run -> byName.put("run " + byName.size(), run));
@@ -98,7 +141,7 @@ class PublishCommandTest {
             throws IOException {
         final RunFolder run = RunFolder.create(results, new RunPlan("peers", List.of("peers"),
                 Map.of("durability", "fsync", "links", "hosts",
-                        "peers", "quorate-deployed,aeron-cluster-deployed,etcd"), 42, List.of()),
+                        "peers", "aeron-cluster-deployed,quorate-deployed,etcd"), 42, List.of()),
                 new Environment(Map.of()));
         Files.writeString(run.jmhFile(0), List.of(
                 commits("quorate-deployed", 32, "[4900], [5449], [6059]"),
@@ -157,7 +200,8 @@ class PublishCommandTest {
         return """
                 {"benchmark": "io.quorate.peers.Commits", "mode": "thrpt",
                  "params": {"peer": "%s", "payload": "%d", "window": "1024"},
-                 "primaryMetric": {"scoreUnit": "ops/s", "rawData": [%s]}}
+                 "primaryMetric": {"scoreUnit": "ops/s", "rawData": [%s]},
+                 "secondaryMetrics": {"noise.others": {"score": 0.12}}}
                 """.formatted(peer, payload, forks);
     }
 }

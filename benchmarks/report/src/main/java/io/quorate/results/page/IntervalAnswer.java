@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -184,9 +185,23 @@ public final class IntervalAnswer {
         final String processors = run.environment().fact("cpu", "logical_count") + " processors.";
         return "Without checks, the election timeout is 5 to 10 heartbeats. With checks, a follower"
                 + " suspects its leader after 3 failed ones. A needless election replaces a healthy"
-                + " leader. " + (isOfProcesses
+                + " leader. " + watch() + durability() + (isOfProcesses
                         ? ofProcesses() + " The members are processes, and share " + processors
                         : INTERVALS + " All cells and members share that JVM, on " + processors);
+    }
+
+    private String watch() {
+        return cells.stream().flatMap(cell -> needless(cell).stream())
+                .map(seen -> TimeUnit.NANOSECONDS.toSeconds(seen.watchedNs()))
+                .min(Comparator.naturalOrder())
+                .map(seconds -> "Each point counts them for " + seconds + " s or more. ")
+                .orElse("");
+    }
+
+    private String durability() {
+        return run.series().stream().anyMatch(series ->
+                "fsync".equals(Spellings.ofMember(series.params()).get("durability")))
+                        ? "Writes wait for fsync. " : "No write waits for fsync. ";
     }
 
     private String ofProcesses() {

@@ -4,6 +4,7 @@ import io.quorate.results.TextTable;
 import io.quorate.results.run.PeerSeries.Figure;
 import io.quorate.results.run.PeerSeries.Statistic;
 import io.quorate.results.run.PeerSeries;
+import io.quorate.results.run.Series;
 import io.quorate.results.stats.FigureFormat;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,6 +17,7 @@ public record CommitTables(ComparedSystems systems) {
     public static final String RUN = "peers";
 
     private static final double NANOS_PER_MICRO = 1e3;
+    private static final double NANOS_PER_MILLI = 1e6;
 
     /** Returns the values that the run has for {@code payload} or {@code window}. */
     public List<Integer> values(final String parameter) {
@@ -30,7 +32,7 @@ public record CommitTables(ComparedSystems systems) {
         final Statistic main = window == 1 ? Statistic.P50 : Statistic.THROUGHPUT;
         final TextTable table = new TextTable().left("system")
                 .right(window == 1 ? "p50, µs" : "commits/s").right("relative to Quorate")
-                .right("p99, µs");
+                .right("p99, ms").right("other work, %");
         final PeerSeries all = new PeerSeries(systems.run().series());
         for (final String peer : systems.peers().stream()
                 .sorted(Comparator.comparing(id -> !id.equals(ComparedSystems.OURS))).toList()) {
@@ -42,10 +44,18 @@ public record CommitTables(ComparedSystems systems) {
             row.add(shown(figure, window == 1 ? NANOS_PER_MICRO : 1));
             row.add(ComparedSystems.relative(figure,
                     all.figure(ComparedSystems.OURS, payload, window, main)));
-            row.add(shown(all.figure(peer, payload, window, Statistic.P99), NANOS_PER_MICRO));
+            row.add(shown(all.figure(peer, payload, window, Statistic.P99), NANOS_PER_MILLI));
+            row.add(figure.flatMap(any -> all.fastest(peer, payload, window))
+                    .map(this::otherWork).orElse("-"));
             table.row(row);
         }
         return table;
+    }
+
+    /** Returns the mean share of the processors that neither the nodes nor the client took. */
+    private String otherWork(final Series throughput) {
+        return systems.scores(PeerSeries.OTHERS, throughput.params()).average().stream()
+                .mapToObj(share -> Long.toString(Math.round(100 * share))).findAny().orElse("-");
     }
 
     private static String shown(final Optional<Figure> figure, final double unit) {

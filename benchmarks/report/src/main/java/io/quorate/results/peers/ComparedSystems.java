@@ -61,7 +61,7 @@ public record ComparedSystems(RecordedRun run, List<Map<String, String>> failed,
             case FLOOR -> "Redis";
             case "ratis-deployed" -> "Apache Ratis";
             case "sofajraft-deployed" -> "SOFAJRaft";
-            default -> peer;
+            default -> peer.replaceFirst("^" + OURS + "-(.+)", "Quorate ($1)");
         };
     }
 

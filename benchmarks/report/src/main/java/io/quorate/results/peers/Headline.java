@@ -67,14 +67,25 @@ public record Headline(String title, String run, String durability, double unit,
      */
     public static TextTable table(final List<RecordedRun> runs,
             final Function<RecordedRun, String> link) {
-        final List<ComparedSystems> fair = runs.stream().map(ComparedSystems::new)
-                .filter(each -> each.isFair() && each.peers().contains(ComparedSystems.OURS))
-                .toList();
+        final List<ComparedSystems> fair = fair(runs);
         final TextTable table = new TextTable().left("").right("Quorate").left("best other system")
                 .right("its figure").left("Quorate is").left("also measured");
         ALL.forEach(headline -> headline.leastFavourable(fair).ifPresent(
                 systems -> table.row(headline.row(systems, link.apply(systems.run())))));
         return table;
+    }
+
+    /** Returns the titles of the rows that none of the runs has. */
+    public static List<String> without(final List<RecordedRun> runs) {
+        final List<ComparedSystems> fair = fair(runs);
+        return ALL.stream().filter(headline -> headline.leastFavourable(fair).isEmpty())
+                .map(Headline::title).toList();
+    }
+
+    private static List<ComparedSystems> fair(final List<RecordedRun> runs) {
+        return runs.stream().map(ComparedSystems::new)
+                .filter(each -> each.isFair() && each.peers().contains(ComparedSystems.OURS))
+                .toList();
     }
 
     private Optional<ComparedSystems> leastFavourable(final List<ComparedSystems> runs) {

@@ -42,6 +42,7 @@ final class Checksums {
     /** Throws if a listed file of the run is missing or has changed. */
     static void verify(final Path run) {
         final Path sums = run.resolve(FILE);
+        requirePresent(sums);
         try {
             for (final String line : Files.readAllLines(sums)) {
                 final int gap = line.indexOf("  ");
@@ -56,10 +57,14 @@ final class Checksums {
         }
     }
 
-    private static void verify(final Path file, final String expected) throws IOException {
+    private static void requirePresent(final Path file) {
         if (!Files.exists(file)) {
             throw new ResultsException(file + " is missing from the run; " + Json.REMEDY);
         }
+    }
+
+    private static void verify(final Path file, final String expected) throws IOException {
+        requirePresent(file);
         if (!sha256(file).equals(expected)) {
             throw new ResultsException(file + " has changed since the run wrote it (truncated or"
                     + " edited: its SHA-256 does not match " + FILE + "); " + Json.REMEDY);

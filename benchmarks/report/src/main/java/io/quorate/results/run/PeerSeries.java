@@ -38,6 +38,9 @@ public final class PeerSeries {
     /** JMH's secondary metric with the share of one processor that JIT compilers took. */
     public static final String COMPILERS = "noise.compilers";
 
+    /** JMH's secondary metric with the share of all processors that other work took. */
+    public static final String OTHERS = "noise.others";
+
     public static final String FORMER_FAILOVER = "io.quorate.peers.Failover";
 
     private static final double COMPILING = 0.1;         // of one processor

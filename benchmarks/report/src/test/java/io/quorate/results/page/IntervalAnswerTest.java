@@ -64,6 +64,14 @@ class IntervalAnswerTest {
     }
 
     @Test
+    void theCaptionSaysHowLongEachIntervalWasWatchedAndThatNoWriteWasSynced() {
+        final String caption = answer(0).method();
+
+        assertTrue(caption.contains("counts them for 8 s or more. No write waits for fsync."),
+                caption);
+    }
+
+    @Test
     void failoversOfProcessesAreNotCalledLoadedBecauseTheWritesStopBeforeTheFault() {
         final RunFolder run = RunFolder.create(results,
                 new RunPlan("experiment", List.of("experiment"), Map.of(), 1, List.of()),
