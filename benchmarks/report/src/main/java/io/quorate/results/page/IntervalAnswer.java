@@ -201,7 +201,7 @@ public final class IntervalAnswer {
     private String durability() {
         return run.series().stream().anyMatch(series ->
                 "fsync".equals(Spellings.ofMember(series.params()).get("durability")))
-                        ? "Writes wait for fsync. " : "No write waits for fsync. ";
+                ? "Writes wait for fsync. " : "No write waits for fsync. ";
     }
 
     private String ofProcesses() {
