@@ -104,8 +104,8 @@ final class PageFigures {
             case WorkloadTables.RUN -> workloads(new ComparedSystems(run));
             default -> intervals(run);
         }
-        add("[The run](" + link(run) + "): `" + RunInfo.shellCommand(run.info().commandLine())
-                + "`");
+        add("[The run](" + link(run) + ") on " + run.environment().fact("cpu", "model") + ": `"
+                + RunInfo.shellCommand(run.info().commandLine()) + "`");
     }
 
     private void intervals(final RecordedRun run) {
