@@ -31,7 +31,7 @@ record PeerComparisonPlan(List<PeerKind> kinds, Durability durability, Links lin
     /** About how long a cluster's compilers take to rest, on two cores. */
     private static final double REST_SECONDS = 18;
     /** The same for four processes, whose compilers get only the time that a full load leaves. */
-    private static final double LOADED_REST_SECONDS = 50;
+    private static final double LOADED_REST_SECONDS = 35;
 
     /** Returns the systems that can be measured on this machine with the plan's durability. */
     List<PeerKind> able() {
