@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 /** A node that runs in a JVM of its own, and publishes a {@link NodeStatus} in a file. */
 public class JvmNodeProcess extends ChildProcess implements PeerNodeProcess {
     private final Path file;
+    private final List<String> flags;
     private final IntToLongFunction status;
 
     /**
@@ -19,17 +20,18 @@ public class JvmNodeProcess extends ChildProcess implements PeerNodeProcess {
      */
     public JvmNodeProcess(final PeerConfig config, final int node, final List<String> flags,
             final Class<?> main, final List<String> arguments) {
-        this(config.host(node), beside(config, node, ".status"), node, flags, main, arguments);
+        this(config.host(node), beside(config, node, ".status"), node,
+                Stream.concat(ProcessClusterPlan.hugePageFlags(config.host(node)).stream(),
+                        flags.stream()).toList(), main, arguments);
     }
 
     private JvmNodeProcess(final Host host, final Path file, final int node,
             final List<String> flags, final Class<?> main, final List<String> arguments) {
-        super("node " + node, host, host.java(
-                Stream.concat(ProcessClusterPlan.hugePageFlags(host).stream(), flags.stream())
-                        .toList(), main,
+        super("node " + node, host, host.java(flags, main,
                 Stream.concat(Stream.of(file.toString()), arguments.stream()).toList()),
                 file.resolveSibling("node-" + node + ".log"));
         this.file = file;
+        this.flags = flags;
         status = host.watch(NodeStatus.COUNTERS, () -> NodeStatus.in(file)::get);
     }
 
@@ -47,6 +49,11 @@ public class JvmNodeProcess extends ChildProcess implements PeerNodeProcess {
             System.err.println(error);
             Runtime.getRuntime().halt(1);
         });
+    }
+
+    /** Returns the flags of its JVM, for the end of {@link Peer#describeSettings}. */
+    public final String describeJvm() {
+        return "\n\n# JVM\n" + String.join(" ", flags);
     }
 
     @Override

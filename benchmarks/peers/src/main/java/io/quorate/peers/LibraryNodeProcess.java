@@ -76,9 +76,4 @@ public final class LibraryNodeProcess extends JvmNodeProcess {
             throw new UncheckedIOException("cannot read " + PeerForkStarter.VERSIONS, e);
         }
     }
-
-    /** Returns the flags of the nodes' JVMs, for the end of {@link Peer#describeSettings}. */
-    public static String describeJvm() {
-        return "\n\n# JVM\n" + String.join(" ", FLAGS);
-    }
 }

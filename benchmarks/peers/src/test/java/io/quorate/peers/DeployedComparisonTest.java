@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.benchmarks.process.Host;
+import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.peers.etcd.EtcdPeer;
 import io.quorate.results.Links;
@@ -21,9 +22,11 @@ import io.quorate.results.run.Trial;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -151,7 +154,8 @@ class DeployedComparisonTest extends PeersCommandLine {
     @ParameterizedTest
     @EnumSource(names = {"QUORATE", "ETCD", "ZOOKEEPER"})
     @Tag("long")
-    void aWorkloadHasLatenciesAtALowRateAndNoneAtAnImpossibleOne(final DeployedSystem system) {
+    void aWorkloadHasLatenciesAtALowRateAndNoneAtAnImpossibleOne(final DeployedSystem system)
+            throws IOException {
         assumeInstalled(system);
 
         assertEquals(0, run("peers ycsb --workloads A --forks 1 --records 500 --clients 4"
@@ -163,6 +167,11 @@ class DeployedComparisonTest extends PeersCommandLine {
         assertTrue(rows.getLast().contains("overloaded"), rows.toString());
         assertEquals(system != DeployedSystem.QUORATE,
                 latest().version(system.kind().label()).isPresent());
+        try (Stream<Path> files = Files.list(latest().run().path().resolve("settings"))) {
+            final String settings = Files.readString(files.findFirst().orElseThrow());
+            assertTrue(system == DeployedSystem.ETCD || ProcessClusterPlan
+                    .hugePageFlags(Host.LOOPBACK).stream().allMatch(settings::contains), settings);
+        }
     }
 
     @Test

@@ -107,8 +107,7 @@ public final class AeronMultiProcessPeer
             final Path file = directory.resolve(MemberMain.SETTINGS);
             ConditionWaiter.await("a member's settings",
                     () -> isAlive() && host().call(() -> Files.exists(file)));
-            return host().call(() -> Files.readString(file)) + "\n\n# JVM\n"
-                    + String.join(" ", FLAGS);
+            return host().call(() -> Files.readString(file)) + describeJvm();
         }
     }
 }

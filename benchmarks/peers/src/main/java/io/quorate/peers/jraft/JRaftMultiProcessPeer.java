@@ -40,7 +40,7 @@ public final class JRaftMultiProcessPeer extends MultiProcessPeer<LibraryNodePro
 
     @Override
     public String describeSettings() {
-        return settings + LibraryNodeProcess.describeJvm();
+        return settings + nodes.getFirst().describeJvm();
     }
 
     @Override

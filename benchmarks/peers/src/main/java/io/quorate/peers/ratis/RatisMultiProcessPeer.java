@@ -35,7 +35,7 @@ public final class RatisMultiProcessPeer extends MultiProcessPeer<LibraryNodePro
 
     @Override
     public String describeSettings() {
-        return settings.describe() + LibraryNodeProcess.describeJvm();
+        return settings.describe() + nodes.getFirst().describeJvm();
     }
 
     @Override

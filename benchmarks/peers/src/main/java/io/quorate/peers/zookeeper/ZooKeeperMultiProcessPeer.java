@@ -51,7 +51,7 @@ public final class ZooKeeperMultiProcessPeer extends MultiProcessPeer<JvmNodePro
 
     @Override
     public String describeSettings() {
-        return settings.describe() + "\n# JVM\n" + String.join(" ", FLAGS);
+        return settings.describe() + nodes.getFirst().describeJvm();
     }
 
     @Override
