@@ -104,7 +104,7 @@ final class PageFigures {
             case WorkloadTables.RUN -> workloads(new ComparedSystems(run));
             default -> intervals(run);
         }
-        add("[The run](" + link(run) + ") on " + run.environment().fact("cpu", "model") + ": `"
+        add("[The run](" + link(run) + ") on " + processor(run.environment()) + ": `"
                 + RunInfo.shellCommand(run.info().commandLine()) + "`");
     }
 
@@ -186,8 +186,15 @@ final class PageFigures {
     }
 
     private static String machine(final Environment of) {
-        return of.fact("cpu", "logical_count") + " processors (" + of.fact("cpu", "model")
-                + ") with JDK " + of.fact("jvm", "version");
+        return of.fact("cpu", "logical_count") + " processors (" + processor(of) + ") with JDK "
+                + of.fact("jvm", "version");
+    }
+
+    /** A virtual machine may give only the family as its model, so the speed tells them apart. */
+    private static String processor(final Environment of) {
+        final String megahertz = of.fact("cpu", "nominal_mhz").replaceFirst("\\..*", "");
+        return of.fact("cpu", "model")
+                + (megahertz.equals(Environment.UNKNOWN) ? "" : " at " + megahertz + " MHz");
     }
 
     private void picture(final RecordedRun run, final String id, final String title) {

@@ -29,7 +29,8 @@ record PublishedRuns(Map<String, RecordedRun> byName) {
                 throw file.wrong(name, "names " + folder + ", which is no recorded run; record one"
                         + " with \"quorate publish RUN\"");
             }
-            if (runs.values().stream().anyMatch(other -> other.path().equals(folder))) {
+            final Path last = folder.normalize().getFileName();
+            if (runs.values().stream().anyMatch(other -> other.path().endsWith(last))) {
                 throw file.wrong(name, "names the same run as an earlier line; name each run once");
             }
             final RecordedRun run = RecordedRun.open(folder);

@@ -73,7 +73,7 @@ class PublishCommandTest {
 
     @ParameterizedTest
     @Tag("ci")
-    @CsvSource({"RUN, names the same run as an earlier line", "'', which is no recorded run"})
+    @CsvSource({"./RUN, names the same run as an earlier line", "'', which is no recorded run"})
     void aSecondNameForARunOrAnEmptyOneIsRefused(final String second, final String reason,
             @TempDir final Path home) throws IOException {
         final RunFolder run = newRun(home, "good");

@@ -156,10 +156,9 @@ public final class IntervalAnswer {
                         : ", and commits run at " + Math.round(100 * rate.estimate()
                                 / usual.estimate()) + " % of their rate" + usually))
                 .orElse("");
-        final boolean isShorterCalm = all.subList(0, calm).stream().anyMatch(this::isCalm);
-        return best + " is the shortest here " + (isShorterCalm ? "above all with" : "without")
-                + " a needless election: a failover takes "
-                + FigureFormat.estimate(failover(best).orElseThrow()) + " ms" + cost + ".";
+        return "From " + best + " up, there was no needless election. At " + best.value
+                + ", a failover takes " + FigureFormat.estimate(failover(best).orElseThrow())
+                + " ms" + cost + ".";
     }
 
     private boolean isCalm(final Cell cell) {

@@ -33,7 +33,7 @@ record OverviewPanel(String title, List<Side> sides) {
     private static final String PEER = "peer";
     private static final String LAYOUT = "layout";
     private static final Set<String> ALWAYS_NAMED =
-            Set.of(PEER, "heartbeatMs", "checkIntervalMs", "detector");
+            Set.of(PEER, "heartbeatMs", "checkIntervalMs", "check.interval", "detector");
 
     /** One system, configuration or run. */
     record Side(String name, Series series) {

@@ -50,16 +50,14 @@ class IntervalAnswerTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, check.interval = 2ms is the shortest",
-        "2, check.interval = 10ms is the shortest here without a needless election",
-        "10, check.interval = 50ms is the shortest here above all with a needless election",
-        "50, Even the longest check.interval"})
+    @CsvSource({"0, From check.interval = 2ms up", "2, From check.interval = 10ms up",
+        "10, From check.interval = 50ms up", "50, Even the longest check.interval"})
     void anIntervalIsAdvisedOnlyIfNoLongerOneDeposedAHealthyLeader(final int restlessMs,
             final String advice) {
         final List<String> sentences = answer(restlessMs).sentences();
 
-        assertTrue(sentences.get(0).startsWith("heartbeat = 2ms is the shortest"),
-                sentences.get(0));
+        assertTrue(sentences.get(0).startsWith("From heartbeat = 2ms up, there was no needless"
+                + " election. At 2ms, a failover takes 14.00 ms"), sentences.get(0));
         assertTrue(sentences.get(1).startsWith(advice), sentences.get(1));
     }
 

@@ -72,6 +72,18 @@ class ReportOverviewTest {
     }
 
     @Test
+    void aSideIsNamedByItsCheckIntervalAndNotByTheTimeoutThatFollowsIt() {
+        final Runs runs = new Runs(results);
+        final RunFolder run = runs.start("run");
+        runs.failovers(run, Map.of("check.interval", "5ms", "check.timeout", "6ms"), 3, 5, 40);
+        runs.failovers(run, Map.of("check.interval", "9ms", "check.timeout", "10ms"), 3, 5, 60);
+        run.finish();
+
+        assertEquals(List.of("check.interval=5ms", "check.interval=9ms"),
+                rows(overview(run.path())).stream().map(row -> row.split("\t", -1)[1]).toList());
+    }
+
+    @Test
     void twoRunsOpenWithTheVerdictOfTheirComparison() {
         final Runs runs = new Runs(results);
         final ReportOverview overview =
