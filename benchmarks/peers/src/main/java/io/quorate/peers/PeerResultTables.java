@@ -24,12 +24,12 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.dataformat.toml.TomlMapper;
@@ -189,9 +189,10 @@ record PeerResultTables(PeerComparisonPlan plan, PeerResults results) {
 
     /** Reports forks whose JIT compilers began again after the warm-up. They count all the same. */
     private String compilers() {
-        return PeerSeries.compilersNote(plan.kinds(), PeerKind::toString, kind -> DoubleStream
-                .of(results.costs(PeerSeries.COMPILERS, Map.of("peer", kind.label()))))
-                .map(note -> note + "\n").orElse("");
+        final Map<String, double[]> shares = new LinkedHashMap<>();
+        plan.kinds().forEach(kind -> shares.put(kind.toString(),
+                results.costs(PeerSeries.COMPILERS, Map.of("peer", kind.label()))));
+        return PeerSeries.compilersNote(shares).map(note -> note + "\n").orElse("");
     }
 
     /**

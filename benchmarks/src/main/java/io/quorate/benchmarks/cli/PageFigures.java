@@ -37,7 +37,6 @@ final class PageFigures {
 
     private final PublishedRuns runs;
     private final Path page;
-    private final List<String> paragraphs = new ArrayList<>();
 
     PageFigures(final PublishedRuns runs, final Path page) {
         this.runs = runs;
@@ -68,24 +67,22 @@ final class PageFigures {
     }
 
     private String figures(final String mark) {
-        paragraphs.clear();
-        if (mark.equals("summary")) {
-            summary();
-        } else if (mark.equals("machines")) {
-            machines();
-        } else if (mark.endsWith(" picture")) {
-            intervalsPicture(named(mark.replace(" picture", "")));
-        } else {
-            tables(named(mark));
-        }
-        return paragraphs.stream().map(each -> each + "\n\n").collect(Collectors.joining());
+        final List<String> paragraphs = switch (mark) {
+            case "summary" -> summary();
+            case "machines" -> List.of(machines());
+            default -> mark.endsWith(" picture")
+                    ? intervalsPicture(named(mark.replace(" picture", ""))) : tables(named(mark));
+        };
+        return paragraphs.stream().map(each -> each.strip() + "\n\n").collect(Collectors.joining());
     }
 
-    private void summary() {
-        add(Headline.table(runs.all(), this::link).markdown());
+    private List<String> summary() {
+        final List<String> text = new ArrayList<>();
+        text.add(Headline.table(runs.all(), this::link).markdown());
         runs.all().stream().map(ComparedSystems::new).forEach(systems -> new WorkloadTables(systems)
                 .notSustained().map(note -> (systems.setting("durability").equals("fsync") ? "With"
-                        : "Without") + " `fsync`: " + note).forEach(this::add));
+                        : "Without") + " `fsync`: " + note).forEach(text::add));
+        return text;
     }
 
     private RecordedRun named(final String name) {
@@ -97,21 +94,23 @@ final class PageFigures {
         return runs.byName().get(name);
     }
 
-    private void tables(final RecordedRun run) {
-        switch (run.info().name()) {
+    private List<String> tables(final RecordedRun run) {
+        final List<String> text = new ArrayList<>(switch (run.info().name()) {
             case CommitTables.RUN -> commits(new ComparedSystems(run));
             case FailoverTable.RUN -> failovers(new ComparedSystems(run));
             case WorkloadTables.RUN -> workloads(new ComparedSystems(run));
             default -> intervals(run);
-        }
-        add("[The run](" + link(run) + ") on " + processor(run.environment()) + ": `"
+        });
+        text.add("[The run](" + link(run) + ") on " + processor(run.environment()) + ": `"
                 + RunInfo.shellCommand(run.info().commandLine()) + "`");
+        return text;
     }
 
-    private void intervals(final RecordedRun run) {
-        intervalsPicture(run);
-        add(answer(run).table().markdown());
-        RunNotes.of(run).forEach(note -> add("Note: " + note + "."));
+    private List<String> intervals(final RecordedRun run) {
+        final List<String> text = new ArrayList<>(intervalsPicture(run));
+        text.add(answer(run).table().markdown());
+        RunNotes.of(run).forEach(note -> text.add("Note: " + note + "."));
+        return text;
     }
 
     private IntervalAnswer answer(final RecordedRun run) {
@@ -120,52 +119,55 @@ final class PageFigures {
                 + " quick, experiment --processes, peers, peers failover and peers ycsb"));
     }
 
-    private void intervalsPicture(final RecordedRun run) {
-        picture(run, answer(run).plot().id(), "Election latency, failover time, commit throughput"
-                + " and needless elections, by heartbeat and by check interval");
+    private List<String> intervalsPicture(final RecordedRun run) {
+        return picture(run, answer(run).plot().id(), "Election latency, failover time, commit"
+                + " throughput and needless elections, by heartbeat and by check interval");
     }
 
-    private void commits(final ComparedSystems systems) {
+    private static List<String> commits(final ComparedSystems systems) {
         final CommitTables tables = new CommitTables(systems);
+        final List<String> text = new ArrayList<>();
         for (final int payload : tables.values("payload")) {
             for (final int window : tables.values("window")) {
-                add(String.format(Locale.ROOT, "Commands of %,d bytes, %s:", payload, window == 1
-                        ? "one at a time (lower is better)" : String.format(Locale.ROOT,
-                                "%,d outstanding (more commits are better)", window)));
-                add(tables.table(payload, window).markdown());
+                final String load = window == 1 ? "one at a time (lower is better)" : String.format(
+                        Locale.ROOT, "%,d outstanding (more commits are better)", window);
+                text.add(String.format(Locale.ROOT, "Commands of %,d bytes, %s:", payload, load));
+                text.add(tables.table(payload, window).markdown());
             }
         }
-        notes(systems, systems.compilersNote().stream());
+        return withNotes(text, systems, systems.compilersNote().stream());
     }
 
-    private void failovers(final ComparedSystems systems) {
+    private static List<String> failovers(final ComparedSystems systems) {
         final FailoverTable table = new FailoverTable(systems);
-        add("The median failover in ms (lower is better), from " + table.trials() + " trials in"
-                + " each cell, with a timeout of " + systems.setting("electionTimeoutMs") + " ms:");
-        add(table.medians().markdown());
-        add("The longest failover in ms:");
-        add(table.longest().markdown());
-        notes(systems, table.notes().stream());
+        final String caption = "The median failover in ms (lower is better), from " + table.trials()
+                + " trials in each cell, with a timeout of " + systems.setting("electionTimeoutMs")
+                + " ms:";
+        return withNotes(List.of(caption, table.medians().markdown(), "The longest failover in ms:",
+                table.longest().markdown()), systems, table.notes().stream());
     }
 
-    private void workloads(final ComparedSystems systems) {
+    private List<String> workloads(final ComparedSystems systems) {
         final WorkloadTables tables = new WorkloadTables(systems);
-        add(WorkloadTables.SUSTAINED_CAPTION);
-        add(tables.sustained().markdown());
+        final List<String> text = new ArrayList<>(
+                List.of(WorkloadTables.SUSTAINED_CAPTION, tables.sustained().markdown()));
         tables.workloads().stream().map(workload -> WorkloadPlot.of(tables, workload))
-                .forEach(plot -> picture(systems.run(), plot.id(), plot.title()));
-        notes(systems, tables.notes().stream());
+                .forEach(plot -> text.addAll(picture(systems.run(), plot.id(), plot.title())));
+        return withNotes(text, systems, tables.notes().stream());
     }
 
-    private void notes(final ComparedSystems systems, final Stream<String> notes) {
-        add(Stream.concat(Stream.of(ComparedSystems.describe(systems.setting("durability"))), notes)
-                .collect(Collectors.joining(" ")));
+    private static List<String> withNotes(final List<String> tables, final ComparedSystems systems,
+            final Stream<String> notes) {
+        final List<String> text = new ArrayList<>(tables);
+        text.add(Stream.concat(Stream.of(ComparedSystems.describe(systems.setting("durability"))),
+                notes).collect(Collectors.joining(" ")));
         RunJournal.read(systems.run().path()).failures()
-                .forEach(failure -> add("Note: " + failure.note() + "."));
+                .forEach(failure -> text.add("Note: " + failure.note() + "."));
+        return text;
     }
 
-    private void machines() {
-        add("The runs measured commit " + String.join(" and commit ", runs.commits()) + ", on "
+    private String machines() {
+        return "The runs measured commit " + String.join(" and commit ", runs.commits()) + ", on "
                 + joined(runs.all().stream().flatMap(run -> Stream.concat(
                         Stream.of(run.environment()), run.environment().hosts().stream()))
                         .map(PageFigures::machine), " and on ")
@@ -173,7 +175,7 @@ final class PageFigures {
                         .flatMap(run -> NetworkSetup.statedLinks(run).stream())
                         .map(Links::description), "; ")
                 + ". Versions: " + joined(runs.all().stream().map(ComparedSystems::new)
-                        .flatMap(PageFigures::versions), ", ") + ".");
+                        .flatMap(PageFigures::versions), ", ") + ".";
     }
 
     private static Stream<String> versions(final ComparedSystems systems) {
@@ -197,18 +199,14 @@ final class PageFigures {
                 + (megahertz.equals(Environment.UNKNOWN) ? "" : " at " + megahertz + " MHz");
     }
 
-    private void picture(final RecordedRun run, final String id, final String title) {
-        if (Files.exists(run.path().resolve(id + ".svg"))) {
-            add("![" + title + "](" + link(run) + "/" + id + ".svg)");
-        }
+    /** Returns nothing if the run has no such picture. */
+    private List<String> picture(final RecordedRun run, final String id, final String title) {
+        return Files.exists(run.path().resolve(id + ".svg"))
+                ? List.of("![" + title + "](" + link(run) + "/" + id + ".svg)") : List.of();
     }
 
     private String link(final RecordedRun run) {
         return page.toAbsolutePath().normalize().getParent()
                 .relativize(run.path().toAbsolutePath().normalize()).toString().replace('\\', '/');
-    }
-
-    private void add(final String paragraph) {
-        paragraphs.add(paragraph.strip());
     }
 }

@@ -12,6 +12,7 @@ import io.quorate.results.stats.FigureFormat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,8 +92,10 @@ public record ComparedSystems(RecordedRun run, List<Map<String, String>> failed,
 
     /** Names the systems that were measured while they compiled, if any were. */
     public Optional<String> compilersNote() {
-        return PeerSeries.compilersNote(peers(), ComparedSystems::title,
-                peer -> scores(PeerSeries.COMPILERS, Map.of(PEER, peer)));
+        final Map<String, double[]> shares = new LinkedHashMap<>();
+        peers().forEach(peer -> shares.put(title(peer),
+                scores(PeerSeries.COMPILERS, Map.of(PEER, peer)).toArray()));
+        return PeerSeries.compilersNote(shares);
     }
 
     /** Returns the systems' names on the command line. */

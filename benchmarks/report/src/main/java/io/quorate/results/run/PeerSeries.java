@@ -3,6 +3,7 @@ package io.quorate.results.run;
 import io.quorate.results.stats.FigureFormat;
 import io.quorate.results.stats.Interval;
 import io.quorate.results.stats.SingleValueObservations;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -11,8 +12,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
-import java.util.function.Function;
-import java.util.stream.DoubleStream;
 import java.util.stream.Stream;
 
 /** Finds the figures of each system among the series that {@code quorate peers} has recorded. */
@@ -179,17 +178,16 @@ public final class PeerSeries {
     /**
      * Says how many measurements of each system ran while JIT compilers were at work, if any did.
      *
-     * @param shares returns a system's values of {@link #COMPILERS}
+     * @param shares the values of {@link #COMPILERS}, by the name of their system
      */
-    public static <T> Optional<String> compilersNote(final List<T> systems,
-            final Function<T, String> name, final Function<T, DoubleStream> shares) {
+    public static Optional<String> compilersNote(final Map<String, double[]> shares) {
         final StringJoiner counts = new StringJoiner(", ");
-        for (final T system : systems) {
-            final long busy = shares.apply(system).filter(share -> share > COMPILING).count();
+        shares.forEach((system, all) -> {
+            final long busy = Arrays.stream(all).filter(share -> share > COMPILING).count();
             if (busy > 0) {
-                counts.add(name.apply(system) + " " + busy + " of " + shares.apply(system).count());
+                counts.add(system + " " + busy + " of " + all.length);
             }
-        }
+        });
         return counts.length() == 0 ? Optional.empty() : Optional.of("In some measurements of"
                 + " throughput, the JIT compilers of the nodes and the client took more than "
                 + FigureFormat.percent(COMPILING) + " of a processor: " + counts + ".");
