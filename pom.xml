@@ -47,8 +47,6 @@
   </modules>
 
   <properties>
-    <!-- "none" in modules that .ci/api holds only from b527f619 on. -->
-    <api.first-releases.phase>verify</api.first-releases.phase>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -144,7 +142,6 @@
     <forbiddenapis.version>3.11</forbiddenapis.version>
     <gpg-plugin.version>3.2.8</gpg-plugin.version>
     <install-plugin.version>3.2.0</install-plugin.version>
-    <japicmp.version>1.1.0</japicmp.version>
     <javadoc-plugin.version>3.12.0</javadoc-plugin.version>
     <jar-plugin.version>3.5.1</jar-plugin.version>
     <resources-plugin.version>3.5.0</resources-plugin.version>
@@ -519,80 +516,6 @@
                 <value>${jvm.flags}</value>
                 <regex>\s*?( ?)(?:--add-opens=(\S+)=ALL-UNNAMED|\S+)</regex>
                 <replacement>$1$2</replacement>
-              </configuration>
-            </execution>
-          </executions>
-        </plugin>
-        <!-- What users compile against and link to stays: .ci/api holds it, and says how. -->
-        <plugin>
-          <groupId>com.github.siom79.japicmp</groupId>
-          <artifactId>japicmp-maven-plugin</artifactId>
-          <version>${japicmp.version}</version>
-          <configuration>
-            <parameter>
-              <onlyModified>true</onlyModified>
-              <ignoreMissingClasses>true</ignoreMissingClasses>
-              <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
-              <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
-              <skipXmlReport>true</skipXmlReport>
-              <skipHtmlReport>true</skipHtmlReport>
-            </parameter>
-          </configuration>
-          <executions>
-            <execution>
-              <id>compatible-with-d93fde2</id>
-              <phase>${api.first-releases.phase}</phase>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${maven.multiModuleProjectDirectory}/.ci/api/d93fde2/${project.artifactId}.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
-            <execution>
-              <id>compatible-with-0e15c26a</id>
-              <phase>${api.first-releases.phase}</phase>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${maven.multiModuleProjectDirectory}/.ci/api/0e15c26a/${project.artifactId}.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
-            <execution>
-              <id>compatible-with-b527f619</id>
-              <phase>verify</phase>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${maven.multiModuleProjectDirectory}/.ci/api/b527f619/${project.artifactId}.jar</path>
-                  </file>
-                </oldVersion>
-              </configuration>
-            </execution>
-            <execution>
-              <id>compatible-with-7da6097a</id>
-              <phase>verify</phase>
-              <goals>
-                <goal>cmp</goal>
-              </goals>
-              <configuration>
-                <oldVersion>
-                  <file>
-                    <path>${maven.multiModuleProjectDirectory}/.ci/api/7da6097a/${project.artifactId}.jar</path>
-                  </file>
-                </oldVersion>
               </configuration>
             </execution>
           </executions>

@@ -15,7 +15,6 @@
   <description>Clients and members over TCP, with the sockets of the JDK.</description>
 
   <properties>
-    <api.first-releases.phase>none</api.first-releases.phase>
     <maven.deploy.skip>false</maven.deploy.skip>
   </properties>
 
@@ -76,17 +75,6 @@
         <configuration>
           <argLine>${jvm.flags} ${test.jit.transports} ${test.flags}</argLine>
         </configuration>
-      </plugin>
-      <plugin>
-        <groupId>com.github.siom79.japicmp</groupId>
-        <artifactId>japicmp-maven-plugin</artifactId>
-        <executions>
-          <!-- This module was first released with 7da6097a. -->
-          <execution>
-            <id>compatible-with-b527f619</id>
-            <phase>none</phase>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

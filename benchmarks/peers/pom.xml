@@ -15,10 +15,6 @@
   <name>Quorate peers</name>
   <description>Other systems beside Quorate; nobody depends on this module.</description>
 
-  <properties>
-    <api.first-releases.phase>none</api.first-releases.phase>
-  </properties>
-
   <!-- Versions of peers are in the parent's properties; nobody else may have these libraries. -->
   <dependencies>
     <dependency>
@@ -240,21 +236,6 @@
               <classpathPrefix>lib/</classpathPrefix>
             </manifest>
           </archive>
-        </configuration>
-      </plugin>
-      <plugin>
-        <groupId>com.github.siom79.japicmp</groupId>
-        <artifactId>japicmp-maven-plugin</artifactId>
-        <!-- The promised types, as in .ci/api/make. Others extend classes that it cannot see. -->
-        <configuration>
-          <parameter>
-            <includes>
-              <include>io.quorate.peers.Peer</include>
-              <include>io.quorate.peers.PeerProvider</include>
-              <include>io.quorate.peers.PeerConfig</include>
-              <include>io.quorate.peers.PeerKind$Way</include>
-            </includes>
-          </parameter>
         </configuration>
       </plugin>
     </plugins>

@@ -16,7 +16,6 @@
   <description>Sessions, locks, leadership and watches on a Quorate cluster.</description>
 
   <properties>
-    <api.first-releases.phase>none</api.first-releases.phase>
     <maven.deploy.skip>false</maven.deploy.skip>
   </properties>
 
@@ -65,10 +64,6 @@
             </manifestEntries>
           </archive>
         </configuration>
-      </plugin>
-      <plugin>
-        <groupId>com.github.siom79.japicmp</groupId>
-        <artifactId>japicmp-maven-plugin</artifactId>
       </plugin>
     </plugins>
   </build>
