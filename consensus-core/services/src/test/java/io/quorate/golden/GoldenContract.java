@@ -37,7 +37,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Timeout(300)
 public abstract class GoldenContract {
-    static final List<String> RELEASES = List.of("d93fde2", "0e15c26a", "b527f619", "7da6097a");
+    static final List<String> RELEASES =
+            List.of("d93fde2", "0e15c26a", "b527f619", "7da6097a", "53010455");
 
     @TempDir
     private Path directory;
@@ -172,7 +173,7 @@ public abstract class GoldenContract {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0e15c26a", "b527f619", "7da6097a"})
+    @ValueSource(strings = {"0e15c26a", "b527f619", "7da6097a", "53010455"})
     void whatWasLeftToThePageCacheOpensAfterARestartOfTheHostIfItWasStopped(final String commit)
             throws IOException {
         unpack(commit, "page-cache-stopped");
@@ -229,7 +230,7 @@ public abstract class GoldenContract {
     @ParameterizedTest
     @CsvSource({"d93fde2, page-cache-stopped", "d93fde2, page-cache-killed",
         "0e15c26a, page-cache-killed", "b527f619, page-cache-killed",
-        "7da6097a, page-cache-killed"})
+        "7da6097a, page-cache-killed", "53010455, page-cache-killed"})
     void whatWasLeftToThePageCacheOpensAfterARestartOfTheHostByTheExplicitCommand(
             final String commit, final String state) throws IOException {
         unpack(commit, state);

@@ -43,7 +43,8 @@ class TypedGoldenTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"b527f619, log", "b527f619, snapshot", "7da6097a, log", "7da6097a, snapshot"})
+    @CsvSource({"b527f619, log", "b527f619, snapshot", "7da6097a, log", "7da6097a, snapshot",
+        "53010455, log", "53010455, snapshot"})
     void theStateIsTheSameBeforeAndAfterTheUpgrade(final String commit, final String state)
             throws IOException {
         final String expected = unpack(commit, state);
