@@ -10,6 +10,9 @@ The addresses are TCP ports of members, or a balancer in front of them. Each wri
 exactly once, even if the leader dies meanwhile. The client sends one request at a time, and does
 not support security keys. It needs the address of at least one current member of the cluster, and
 a network that delivers each request and its reply within the response timeout.
+
+The exit codes are those of "quorate client": 4 no such key, 7 another value, 5 no leader answered
+and nothing was done, 8 the write may have been executed, 2 wrong arguments, 1 any other failure.
 """
 import os
 import socket
@@ -32,9 +35,16 @@ TRY_AGAIN = {NOT_LEADER, 4, 5, 7, 13}  # also back pressure, in doubt, stopped a
 GET, PUT, CAS, EXPECTS_NOTHING = 1, 2, 3, 1
 OK, NOT_FOUND, MISMATCH = 0, 1, 2
 
+EXIT_FAILED, EXIT_BAD_INPUT, EXIT_NO_SUCH_KEY = 1, 2, 4
+EXIT_NO_LEADER, EXIT_MISMATCH, EXIT_IN_DOUBT = 5, 7, 8
+
 
 class QuorateError(Exception):
-    """A request has failed. Its message says whether a write may have been executed."""
+    """A request has failed. Its message and its code say whether a write may have been executed."""
+
+    def __init__(self, message, code=EXIT_FAILED):
+        super().__init__(message)
+        self.code = code
 
 
 def _crc_of_byte(value):
@@ -159,7 +169,7 @@ class Client:
     def _call(self, kind, body, level=0):
         """Returns the reply's index and bytes; None if the session had expired before."""
         deadline = time.monotonic() + self.call_timeout
-        is_repeated, problem = False, None
+        is_repeated, problem, code = False, None, EXIT_NO_LEADER
         while time.monotonic() < deadline:
             try:
                 outcome, leader, index, reply = self._ask(kind, body, level)
@@ -170,7 +180,7 @@ class Client:
             if outcome == SESSION_EXPIRED and not is_repeated:
                 return None
             if outcome is not None and outcome not in TRY_AGAIN:
-                problem = f"outcome {outcome} {reply!r}"
+                problem, code = f"outcome {outcome} {reply!r}", EXIT_FAILED
                 break
             if outcome is not None:
                 problem = f"outcome {outcome}"
@@ -179,8 +189,9 @@ class Client:
                 self._disconnect()
                 self.member = leader
             time.sleep(0.02)
-        doubt = "; it may have been executed" if kind == COMMAND and is_repeated else ""
-        raise QuorateError(f"the request failed: {problem}{doubt}")
+        if kind == COMMAND and is_repeated:
+            problem, code = f"{problem}; it may have been executed", EXIT_IN_DOUBT
+        raise QuorateError(f"the request failed: {problem}", code)
 
     def _ask(self, kind, body, level):
         self.is_sent = False
@@ -239,21 +250,28 @@ def count(client, key, times):
     return value
 
 
+def fail(message, code):
+    print(message, file=sys.stderr)
+    sys.exit(code)
+
+
 def main(arguments):
     verbs = {("put", 2): Client.put, ("get", 1): Client.get, ("cas", 3): Client.cas,
              ("count", 2): count}
     verb = verbs.get((arguments[2], len(arguments) - 3)) if len(arguments) > 2 else None
     if not verb:
-        sys.exit(__doc__)
+        fail(__doc__, EXIT_BAD_INPUT)
     client = Client(int(arguments[0]), arguments[1].split(","))
     try:
         result = verb(client, *map(os.fsencode, arguments[3:]))
     except QuorateError as error:
-        sys.exit(str(error))
+        fail(error, error.code)
     finally:
         client.close()
-    if result is False or result is None and verb is Client.get:
-        sys.exit("mismatch" if result is False else "no such key")
+    if result is False:
+        fail("mismatch", EXIT_MISMATCH)
+    if result is None and verb is Client.get:
+        fail("no such key", EXIT_NO_SUCH_KEY)
     sys.stdout.buffer.write((result if isinstance(result, bytes) else b"ok") + b"\n")
 
 

@@ -56,7 +56,7 @@ public final class BackupCommand extends Verb {
                                 : CommandFailureCode.FAILED;
                 out.endAsFailed(failure, e.getMessage());
                 out.note("quorate: " + e.getMessage());
-                return failure.exitCode(isJson);
+                return failure.exitCode();
             }
         }
     }

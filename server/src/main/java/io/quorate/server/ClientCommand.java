@@ -62,11 +62,10 @@ import picocli.CommandLine.ScopeType;
               quorate client get --help
 
             Answers go to standard output. Errors, warnings and progress go to standard error.
-            Exit codes: 0 success; 1 failure; 2 invalid arguments or FILE.
-            With --json or --exit-codes also: 4 no such key; 5 no leader; 6 a member is down;
-            7 the value is not the expected one; 8 the request may or may not have taken effect;
-            9 a lock was lost or was not free; 10 the client's key lacks the required right;
-            11 a member refuses its list of keys.""")
+            Exit codes: 0 success; 1 refused or failed; 2 invalid arguments or FILE; 4 no such key;
+            5 no leader or no answer, and nothing was done; 6 a member is down; 7 the value is not
+            the expected one; 8 the request may or may not have taken effect; 9 a lock was not
+            granted; 10 the client's key lacks the right; 11 a member refuses its list of keys.""")
 public final class ClientCommand extends Verb {
     // Optional for picocli, which would else refuse "quorate client put --help".
     @Parameters(index = "0", arity = "0..1", paramLabel = "FILE", hideParamSyntax = true,
@@ -80,12 +79,8 @@ public final class ClientCommand extends Verb {
     private String timeout;
 
     @Option(names = "--json", scope = ScopeType.INHERIT,
-            description = "Prints the answer as one line of JSON; implies --exit-codes.")
+            description = "Prints the answer as one line of JSON.")
     private boolean isJson;
-
-    @Option(names = "--exit-codes", scope = ScopeType.INHERIT,
-            description = "Uses a separate exit code (4 and above) for each kind of failure.")
-    private boolean hasExitCodes;
 
     @Override
     public Integer call() {
@@ -135,10 +130,5 @@ public final class ClientCommand extends Verb {
     @Internal
     public boolean isJson() {
         return isJson;
-    }
-
-    @Internal
-    public boolean hasDetailedExitCodes() {
-        return isJson || hasExitCodes;
     }
 }

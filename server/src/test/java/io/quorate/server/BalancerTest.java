@@ -61,7 +61,7 @@ class BalancerTest {
     private void run(final Wiring wiring, final int kills) throws IOException {
         assumeTrue(Files.exists(HAPROXY) && Files.exists(PYTHON), "needs haproxy and python3");
         start(wiring);
-        assertEquals("ok\n", python("put", "state", "new"));
+        assertEquals("0 ok\n", python("put", "state", "new"));
         final Process counting = startPython("count", "python", "100000000");
         try (CheckedLoad load = new CheckedLoad(file, 0)) {
             awaitProgress(load, counting);
@@ -77,9 +77,9 @@ class BalancerTest {
             load.end();
         }
 
-        assertEquals("mismatch\n", python("cas", "state", "old", "wrong"));
-        assertEquals("ok\n", python("cas", "state", "new", "used"));
-        assertEquals("used\n", python("get", "state"));
+        assertEquals("7 mismatch\n", python("cas", "state", "old", "wrong"));
+        assertEquals("0 ok\n", python("cas", "state", "new", "used"));
+        assertEquals("0 used\n", python("get", "state"));
         assertEquals("used\n", client("get state").out());
     }
 
@@ -127,8 +127,7 @@ class BalancerTest {
     }
 
     private String python(final String... words) throws IOException {
-        OperatedCluster.awaitEnd(startPython(words));
-        return printed(words[0]);
+        return OperatedCluster.awaitEnd(startPython(words)) + " " + printed(words[0]);
     }
 
     private Process startPython(final String... words) throws IOException {

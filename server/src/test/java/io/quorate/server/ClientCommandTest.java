@@ -88,16 +88,16 @@ class ClientCommandTest {
 
     @Test
     void whatIsPutIsGotAtAnyLevelAndReplacedOnlyByWhoKnowsIt() {
-        assertEquals("1 quorate: there is no such key", client("get first"));
+        assertEquals("4 quorate: there is no such key", client("get first"));
         assertEquals("0 ok", client("put first hello"));
         assertEquals("0 hello", client("get first"));
         assertEquals("0 hello", client("get first --level lease"));
         assertEquals("0 ok", client("cas first hello goodbye"));
-        assertEquals("1 quorate: the value is goodbye", client("cas first hello goodbye"));
-        assertEquals("1 quorate: the value is goodbye", client("cas first other"));
+        assertEquals("7 quorate: the value is goodbye", client("cas first hello goodbye"));
+        assertEquals("7 quorate: the value is goodbye", client("cas first other"));
         assertEquals("0 ok", client("cas second value"));
         assertEquals("0 ok", client("delete first"));
-        assertEquals("1 quorate: there is no such key", client("get first"));
+        assertEquals("4 quorate: there is no such key", client("get first"));
     }
 
     @Test
@@ -116,7 +116,7 @@ class ClientCommandTest {
             assertTrue(lines.get(id).startsWith(id + "       " + cluster.address(id)), status);
         }
         cluster.node(3).close();
-        assertTrue(client("status --timeout 1s").startsWith("1 "), out.toString());
+        assertTrue(client("status --timeout 1s").startsWith("6 "), out.toString());
         assertTrue(out.toString().lines().toList().get(3).endsWith("unreachable"), out.toString());
     }
 
@@ -167,7 +167,7 @@ class ClientCommandTest {
         cluster.node(1).close();
         cluster.node(2).close();
         final String said = client("put key value --timeout 2s");
-        assertTrue(said.startsWith("1 quorate: "), said);
+        assertTrue(said.startsWith("5 quorate: "), said);
         assertEquals(1, said.lines().count(), said);
     }
 

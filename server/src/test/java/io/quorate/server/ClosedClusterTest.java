@@ -165,7 +165,7 @@ class ClosedClusterTest {
                 List.of("shop", "transfer 2", "admin"), List.of("shop", "snapshot", "admin"),
                 List.of("shop", "report " + home.resolve("refused.zip"), "admin"))) {
             final Run run = Run.client(cluster.client(attempt.get(0)),
-                    attempt.get(1) + " --exit-codes --timeout 2m");
+                    attempt.get(1) + " --timeout 2m");
             assertEquals(10, run.code(), run.toString());
             assertTrue(run.err().contains(attempt.get(0) + " needs the right " + attempt.get(2)),
                     run.toString());

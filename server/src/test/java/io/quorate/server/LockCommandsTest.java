@@ -114,7 +114,25 @@ class LockCommandsTest {
         final Path nobody = Files.writeString(directory.resolve("nobody.properties"),
                 "cluster.id = 1\nmember.1 = 127.0.0.1:" + FreePorts.find(1).get(0));
 
-        assertEquals(5, Run.client(nobody, "watch --timeout 1s --exit-codes").code());
+        assertEquals(5, Run.client(nobody, "watch --timeout 1s").code());
+    }
+
+    @Test
+    void aWaiterThatLosesTheClusterDoesNotSayThatTheLockIsTaken(@TempDir final Path other)
+            throws IOException, InterruptedException {
+        final Path own = Run.fileOfOneMember(other);
+        final StringWriter said = new StringWriter();
+        final PrintWriter out = new PrintWriter(said, true);
+        final CompletableFuture<Integer> exitCode;
+        try (RunningMember _ = RunningMember.ofOneGroup(NodeConfig.load(own))) {
+            sessionOfALostOwner(own);
+            exitCode = CompletableFuture.supplyAsync(() -> Main.run(out, out, Run.clientWords(own,
+                    "lock", "held", "--session", "4s", "--", "true")),
+                    task -> new Thread(task).start());
+            Eventually.until("the wait", () -> said.toString().contains("waiting for the lock"));
+        }
+
+        assertEquals(5, exitCode.join(), said.toString());
     }
 
     @Test
@@ -134,6 +152,7 @@ class LockCommandsTest {
         assertEquals(0, Run.client(file, "sessions --timeout 1m --end " + session).code());
 
         assertTrue(holder.join().err().contains("an operator has ended it"), "" + holder.join());
+        assertEquals(8, holder.join().code(), "the command has done a part of its work");
         assertEquals(1, Run.client(file, "sessions --end " + session).code());
     }
 
@@ -154,7 +173,7 @@ class LockCommandsTest {
             Eventually.until("the wait", () -> said.toString().contains("waiting until the owner"));
         }
 
-        assertEquals(1, exitCode.join(), said.toString());
+        assertEquals(8, exitCode.join(), said.toString());
         assertEquals(2, said.toString().lines()
                 .filter(line -> line.contains("steps of this command may have taken effect"))
                 .count(), "in the JSON and on standard error: " + said);

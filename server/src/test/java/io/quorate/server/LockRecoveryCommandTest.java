@@ -55,7 +55,7 @@ class LockRecoveryCommandTest {
 
         try (RunningMember running = RunningMember.ofOneGroup(NodeConfig.load(restored))) {
             assertEquals(0, client(restored, "put key value").code());
-            final Run refused = client(restored, "lock job --wait 0s --exit-codes -- true");
+            final Run refused = client(restored, "lock job --wait 0s -- true");
             assertEquals(9, refused.code(), refused.toString());
             assertTrue(client(restored, "locks").out().contains("grants no lock for another 3"));
 

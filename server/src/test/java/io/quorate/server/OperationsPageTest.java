@@ -147,7 +147,7 @@ class OperationsPageTest {
             }
             load.end();
             assertEquals("hello\n", client("get greeting").out());
-            assertEquals(4, client("get poison --exit-codes").code());
+            assertEquals(4, client("get poison").code());
         } catch (final AssertionError | RuntimeException e) {
             throw new AssertionError(current + ": " + e + OperatedCluster.logsIn(home), e);
         } finally {
@@ -277,8 +277,7 @@ class OperationsPageTest {
     }
 
     private static boolean isShown(final Step step, final Run run) {
-        return run.code() == (step.fails() ? ExitCode.FAILED : ExitCode.OK)
-                && step.shows(run.out(), run.err());
+        return step.fails() == (run.code() != ExitCode.OK) && step.shows(run.out(), run.err());
     }
 
     private static void assertShown(final Step step, final String line, final Run run) {

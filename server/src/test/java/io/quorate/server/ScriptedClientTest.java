@@ -83,9 +83,8 @@ class ScriptedClientTest {
     }
 
     @Test
-    void aMissingKeyPrintsNothingAndHasItsOwnCodeOnRequest() {
-        assertEquals(new Run(1, "", "quorate: there is no such key\n"), client("get none"));
-        assertEquals(4, client("get none --exit-codes").code());
+    void aMissingKeyPrintsNothingAndHasItsOwnCode() {
+        assertEquals(new Run(4, "", "quorate: there is no such key\n"), client("get none"));
     }
 
     @Test
@@ -184,7 +183,7 @@ class ScriptedClientTest {
         final Path absent = Files.writeString(directory.resolve("absent.properties"),
                 "cluster.id = 1\nmember.4 = " + cluster.address(4));
 
-        assertEquals(6, Run.client(absent, "explain --exit-codes --timeout 1s").code());
-        assertEquals(5, Run.client(absent, "get key --exit-codes --timeout 1s").code());
+        assertEquals(6, Run.client(absent, "explain --timeout 1s").code());
+        assertEquals(5, Run.client(absent, "get key --timeout 1s").code());
     }
 }

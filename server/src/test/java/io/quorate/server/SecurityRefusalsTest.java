@@ -107,7 +107,7 @@ class SecurityRefusalsTest {
                 return cluster.sum("security_rejected_frames_total") > before;
             });
         }
-        assertEquals(5, Run.client(file, "put a 1 --exit-codes --timeout 1s").code());
+        assertEquals(5, Run.client(file, "put a 1 --timeout 1s").code());
     }
 
     @Test

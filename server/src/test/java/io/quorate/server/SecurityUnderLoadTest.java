@@ -109,15 +109,14 @@ class SecurityUnderLoadTest {
         for (final String key : List.of("a", "b", "c", "d", "e", "f")) {
             cluster.run("root", "put " + key + " 1");
             final Run refused = Run.client(cluster.client("viewer"),
-                    "put " + key + " 2 --exit-codes --timeout 2m");
+                    "put " + key + " 2 --timeout 2m");
             assertEquals(10, refused.code(), refused.toString());
             assertEquals("1\n", cluster.run("viewer", "get " + key).out());
         }
         final Run transfer =
-                Run.client(cluster.client("viewer"), "transfer 2 --exit-codes --timeout 2m");
+                Run.client(cluster.client("viewer"), "transfer 2 --timeout 2m");
         assertEquals(10, transfer.code(), transfer.toString());
         cluster.change(() -> cluster.withdraw("viewer"), "withdrawn viewer");
-        assertEquals(ExitCode.FAILED,
-                Run.client(cluster.client("viewer"), "get a --timeout 2s").code());
+        assertEquals(5, Run.client(cluster.client("viewer"), "get a --timeout 2s").code());
     }
 }

@@ -60,7 +60,7 @@ class ShardedCommandsTest {
         final String status = client(file(48), "status");
 
         assertTrue(System.nanoTime() - beganNs < Duration.ofSeconds(24).toNanos(), status);
-        assertTrue(status.startsWith("1 ") && status.contains("48 shards: 48 RED"), status);
+        assertTrue(status.startsWith("5 ") && status.contains("48 shards: 48 RED"), status);
     }
 
     @Test
@@ -114,7 +114,8 @@ class ShardedCommandsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, NO_LEADER, NO_LEADER", "true, NO_LEADER, FAILED",
+    @CsvSource({"false, NO_LEADER, NO_LEADER", "true, NO_LEADER, IN_DOUBT",
+        "false, NOT_LOCKED, NOT_LOCKED", "true, NOT_LOCKED, IN_DOUBT",
         "true, MISSING_RIGHT, FAILED", "true, IN_DOUBT, IN_DOUBT",
         "true, MEMBER_DOWN, MEMBER_DOWN"})
     void anExitCodeSaysThatNothingWasDoneOnlyIfNoShardWasChanged(final boolean changesFirstShard,
@@ -137,7 +138,7 @@ class ShardedCommandsTest {
 
     @ParameterizedTest
     @Tag("long")
-    @CsvSource({"transfer, 1", "members demote 3, 1", "members remove 9, 5"})
+    @CsvSource({"transfer, 8", "members demote 3, 8", "members remove 9, 5"})
     void losingTheClusterAfterTheFirstShardExitsWithFiveOnlyIfThatShardWasNotChanged(
             final String verb, final int exitCode) throws IOException {
         final Path file = launchAll(2);
@@ -153,7 +154,7 @@ class ShardedCommandsTest {
         };
 
         assertEquals(exitCode, Main.run(out, out, Run.clientWords(file,
-                (verb + " --exit-codes --timeout 10s").split(" "))), said::toString);
+                (verb + " --timeout 10s").split(" "))), said::toString);
         assertTrue(said.toString().contains("NOT_LEADER")
                 || said.toString().contains("nothing was done"), said::toString);
     }

@@ -209,7 +209,7 @@ class ReferencePagesTest {
                 comments(SERVER.resolve("cli/CommandFailureCode.java"), "([A-Z_]+)\\(");
         assertEquals(CommandFailureCode.values().length, meanings.size(), "each needs Javadoc");
         return table("Code | `error` in JSON | Meaning", Stream.of(CommandFailureCode.values())
-                .map(failure -> List.of(Integer.toString(failure.exitCode(true)),
+                .map(failure -> List.of(Integer.toString(failure.exitCode()),
                         code(ParameterLabels.of(failure)), meanings.get(failure.name()))));
     }
 }

@@ -277,13 +277,13 @@ public final class Session implements AutoCloseable {
 
     private void requireOpen() {
         if (scope.isClosed()) {
-            throw new SessionLostException(lease + " has ended because it was closed");
+            throw new SessionLostException(lease + " has ended because it was closed", false);
         }
         if (!lease.isAlive()) {
             throw new SessionLostException(lease + " has ended because " + lease.endReason()
                     + (lease.equals(scope.sessions.current()) ? ""
                             : "; a leader continues in a new session, which term.session()"
-                                    + " returns"));
+                                    + " returns"), lease.hasTimedOut());
         }
     }
 

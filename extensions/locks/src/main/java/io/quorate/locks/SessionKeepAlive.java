@@ -36,6 +36,7 @@ class SessionKeepAlive {
     private int heldLocks;
     private boolean isAwaitingEnd;
     private boolean hasReportedGrace;
+    private boolean hasTimedOut;
     private String endReason;                            // null until it has ended
 
     private record Moment(long ns, long wallMs) {
@@ -160,6 +161,7 @@ class SessionKeepAlive {
     /** Whether the session is certainly open. Reads the clocks, and ends the lease if it is due. */
     boolean isAlive() {
         if (endReason == null && id != 0 && remainingNs() <= 0) {
+            hasTimedOut = true;
             end("no keep-alive was answered within nine tenths of its timeout of " + opening.ms()
                     + " ms");
         }
@@ -193,6 +195,11 @@ class SessionKeepAlive {
     /** Returns why the lease has ended; null while it has not. */
     String endReason() {
         return endReason;
+    }
+
+    /** Whether the lease has ended because no keep-alive was answered. */
+    boolean hasTimedOut() {
+        return hasTimedOut;
     }
 
     /** Runs {@code listener} once when the lease ends; at once if it has ended already. */

@@ -49,7 +49,7 @@ final class ShardLeadershipTransfers {
             } catch (final CommandFailedException e) {
                 out.print("shard " + shard + ": failed");
                 refused.computeIfAbsent(e.getMessage(), reason -> new ArrayList<>()).add(shard);
-                failure = e.failure();
+                failure = failure == CommandFailureCode.IN_DOUBT ? failure : e.failure();
                 goesOn = !isHopeless.test(e);
             }
         }

@@ -2,6 +2,8 @@ package io.quorate.server.cli;
 
 import io.quorate.client.ClientException;
 import io.quorate.client.MissingRightException;
+import io.quorate.client.NotAllowedException;
+import io.quorate.raft.RefusalReason;
 
 /** A client verb was not done. The message is one sentence: why, and what to do. */
 public final class CommandFailedException extends IllegalStateException {
@@ -28,12 +30,20 @@ public final class CommandFailedException extends IllegalStateException {
 
     /** Creates that exception with another message. */
     public static CommandFailedException of(final ClientException refusal, final String sentence) {
-        return new CommandFailedException(switch (refusal.outcome()) {
-            case NOT_LEADER -> CommandFailureCode.NO_LEADER;
-            case INDETERMINATE -> CommandFailureCode.IN_DOUBT;
-            default -> refusal instanceof MissingRightException ? CommandFailureCode.MISSING_RIGHT
-                    : CommandFailureCode.FAILED;
-        }, sentence, refusal);
+        return new CommandFailedException(codeOf(refusal), sentence, refusal);
+    }
+
+    private static CommandFailureCode codeOf(final ClientException failure) {
+        return switch (failure) {
+            case MissingRightException _ -> CommandFailureCode.MISSING_RIGHT;
+            case NotAllowedException refusal when refusal.reason() == RefusalReason.LOST ->
+                CommandFailureCode.IN_DOUBT;
+            default -> switch (failure.outcome()) {
+                case NOT_LEADER -> CommandFailureCode.NO_LEADER;
+                case INDETERMINATE -> CommandFailureCode.IN_DOUBT;
+                default -> CommandFailureCode.FAILED;
+            };
+        };
     }
 
     public CommandFailureCode failure() {

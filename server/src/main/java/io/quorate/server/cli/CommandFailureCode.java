@@ -4,12 +4,11 @@ import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
 
 /**
- * Why a client verb was not done. JSON has the name as {@code error}. The code of its own is used
- * with {@code --json} or {@code --exit-codes}; without them, each code above 2 becomes 1. Names and
- * codes are stable. The manual's table is generated from the comments of the constants.
+ * Why a client verb was not done. JSON has the name as {@code error}. Names and codes are stable.
+ * The manual's table is generated from the comments of the constants.
  */
 public enum CommandFailureCode {
-    /** The request failed for a reason that has no code of its own. */
+    /** The request was refused, or failed for a reason that has no code of its own. */
     FAILED(ExitCode.FAILED),
     /** The arguments or the configuration file are wrong. Nothing was done. */
     BAD_INPUT(ExitCode.BAD_INPUT),
@@ -21,9 +20,9 @@ public enum CommandFailureCode {
     MEMBER_DOWN(6),
     /** {@code cas} (compare-and-set) found a value other than the expected one. */
     MISMATCH(7),
-    /** The request may or may not have taken effect. */
+    /** The request may or may not have taken effect, or only a part of it has. */
     IN_DOUBT(8),
-    /** A lock was lost, or was not granted in time. */
+    /** A lock was not granted. The program was not started. */
     NOT_LOCKED(9),
     /** The client's key does not have the right that the request needs. Nothing was done. */
     MISSING_RIGHT(10),
@@ -41,7 +40,7 @@ public enum CommandFailureCode {
                 : thrown instanceof BadInputException ? BAD_INPUT : FAILED;
     }
 
-    public int exitCode(final boolean isDetailed) {
-        return isDetailed || this == BAD_INPUT ? code : ExitCode.FAILED;
+    public int exitCode() {
+        return code;
     }
 }

@@ -119,10 +119,10 @@ public final class CommandOutput {
     /** Returns the verb's code for a failure. It never denies a step that has taken effect. */
     public CommandFailureCode codeOf(final Throwable thrown) {
         final CommandFailureCode ofLastStep = CommandFailureCode.of(thrown);
-        return switch (ofLastStep) {
-            case BAD_INPUT, NO_LEADER, MISSING_RIGHT ->          // these say that nothing was done
-                isPartlyDone ? CommandFailureCode.FAILED : ofLastStep;
-            default -> ofLastStep;
+        return !isPartlyDone ? ofLastStep : switch (ofLastStep) {
+            case NO_LEADER, NOT_LOCKED -> CommandFailureCode.IN_DOUBT;
+            case BAD_INPUT, MISSING_RIGHT -> CommandFailureCode.FAILED;
+            default -> ofLastStep;               // the others do not say that nothing was done
         };
     }
 

@@ -56,6 +56,11 @@ public abstract class ClientVerb implements Callable<Integer> {
         return ExitCode.OK;
     }
 
+    /** The exit code after {@link #run} has thrown. */
+    protected int exitCodeOf(final CommandFailureCode failure) {
+        return failure.exitCode();
+    }
+
     @Override
     public final Integer call() {
         final ClientCommand client = client();
@@ -80,7 +85,7 @@ public abstract class ClientVerb implements Callable<Integer> {
             if (deniesEarlierSteps) {
                 out.note(PARTLY_DONE);
             }
-            return failure.exitCode(client.hasDetailedExitCodes());
+            return exitCodeOf(failure);
         }
     }
 

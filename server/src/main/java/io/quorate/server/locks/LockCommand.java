@@ -26,6 +26,10 @@ import picocli.CommandLine.Option;
         After such a kill, a new client reads FILE again to release the lock. If FILE was a pipe,
         the lock is released only when the session times out.
 
+        Exit codes of its own: 9 the lock was not granted, and 5 the cluster did not answer, so the
+        command was not started; 8 the lock was lost after the command had started; 2 and 10 as for
+        all actions; 125 any other failure.
+
         While no command runs, TERM and INT end this process, and HUP and USR1 are ignored.
 
         The host needs /bin/sh, grep, sleep, and setsid or perl. With shards, NAME chooses the shard

@@ -28,6 +28,9 @@ import picocli.CommandLine.Parameters;
 
 /** A verb that runs a command while its session holds a lock, and exits as the command does. */
 abstract class LockHoldingVerb extends ClientVerb {
+    /** Instead of 1, with which most commands fail. env(1) and timeout(1) use this code too. */
+    private static final int OWN_FAILURE = 125;
+
     @Parameters(index = "0", paramLabel = "NAME", description = "The lock's name: any text.")
     String name;
 
@@ -57,8 +60,11 @@ abstract class LockHoldingVerb extends ClientVerb {
         final ClusterAccess shard = cluster.ofKey(name);
         try (ProcessGroupGuard guard = new ProcessGroupGuard(endSessionCommand(shard), out)) {
             exitCode = holdInSession(shard, timeout, guard, out);
-        } catch (final LockLostException | SessionLostException e) {
+        } catch (final LockLostException e) {
             throw new CommandFailedException(CommandFailureCode.NOT_LOCKED, e.getMessage());
+        } catch (final SessionLostException e) {
+            throw new CommandFailedException(e.isUnanswered() ? CommandFailureCode.NO_LEADER
+                    : CommandFailureCode.NOT_LOCKED, e.getMessage());
         } catch (final ClientException e) {
             throw CommandFailedException.of(e);
         } catch (final IllegalArgumentException e) {
@@ -115,5 +121,10 @@ abstract class LockHoldingVerb extends ClientVerb {
     @Override
     protected final int exitCodeWhenDone() {
         return exitCode;
+    }
+
+    @Override
+    protected final int exitCodeOf(final CommandFailureCode failure) {
+        return failure == CommandFailureCode.FAILED ? OWN_FAILURE : failure.exitCode();
     }
 }

@@ -92,7 +92,7 @@ public final class SessionsCommand extends ClientVerb {
         final long beganNs = System.nanoTime();
         for (int polls = 1; admin.exists(ended); polls++) {
             if (wait.compareTo(Duration.ofNanos(System.nanoTime() - beganNs)) < 0) {
-                throw new CommandFailedException(CommandFailureCode.FAILED, "session " + ended
+                throw new CommandFailedException(CommandFailureCode.IN_DOUBT, "session " + ended
                         + " is still ending, although its timeout has passed; look at \"status\","
                         + " or add --force if you know that its owner has stopped");
             }

@@ -24,8 +24,8 @@ import picocli.CommandLine.Command;
         without a leader, it names the member with the most complete log, and, if a majority is
         missing, the recover command for that member.
 
-        Exits with code 1 if there is no leader, a member does not answer, or a member refuses its
-        list of keys. With --json or --exit-codes, these cases have the codes 5, 6 and 11.
+        Exits with code 5 if no member names a leader, with 6 if there is a leader but a member does
+        not answer, and with 11 if a member refuses its list of keys.
 
         The answer of --json has these fields. A value that is not known is null.
           shards      for each shard: shard, health and leader; without a leader also mostComplete,

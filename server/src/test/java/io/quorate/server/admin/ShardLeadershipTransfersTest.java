@@ -53,13 +53,13 @@ class ShardLeadershipTransfersTest {
 
     @ParameterizedTest
     @CsvSource({"IN_DOUBT, NO_LEADER", "NO_LEADER, IN_DOUBT"})
-    void theCommandFailsWithTheCodeOfTheLastFailure(final CommandFailureCode first,
+    void theCommandIsInDoubtIfAnyShardIs(final CommandFailureCode first,
             final CommandFailureCode last) {
         final ShardLeadershipTransfers transfers = new ShardLeadershipTransfers(2, shard -> {
             throw new CommandFailedException(shard == 0 ? first : last, "it failed");
         }, failure -> false);
 
-        assertEquals(last,
+        assertEquals(CommandFailureCode.IN_DOUBT,
                 assertThrows(CommandFailedException.class, () -> transfers.run(text)).failure());
     }
 

@@ -80,7 +80,7 @@ class ClusterStatusTest {
         final CommandFailureCode failure = failureOf(member(1, 0, Loading.NONE),
                 member(2, 0, Loading.NONE));
 
-        assertEquals(List.of(1, 5), List.of(failure.exitCode(false), failure.exitCode(true)));
+        assertEquals(5, failure.exitCode());
     }
 
     @Test
