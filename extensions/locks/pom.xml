@@ -38,6 +38,12 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>core-services</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>quorate-junit</artifactId>
       <version>${project.version}</version>
       <scope>test</scope>

@@ -15,14 +15,11 @@ import io.quorate.port.Durability;
 import io.quorate.port.StorageException;
 import io.quorate.storage.segment.SimulatedHostRestart;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,8 +34,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Timeout(300)
 public abstract class GoldenContract {
-    static final List<String> RELEASES =
-            List.of("d93fde2", "0e15c26a", "b527f619", "7da6097a", "53010455");
+    static final List<String> RELEASES = Golden.RELEASES;
+    static final List<String> WITH_CLEAN_STOPS = Golden.since("0e15c26a");
 
     @TempDir
     private Path directory;
@@ -83,7 +80,7 @@ public abstract class GoldenContract {
 
         assertEquals(1, warnings.size());
         assertTrue(warnings.get(0).contains("does not wait before it grants locks"));
-        assertEquals(4, hardStateVersion());
+        assertEquals(4, Golden.hardStateVersion(directory));
         try (GoldenMember member = GoldenMember.launch(original)) {
             assertEquals(GoldenMember.value(GoldenMember.KEYS), member.get(GoldenMember.KEYS));
             assertEquals(0, member.node().counters().get(NodeCounter.UPGRADED));
@@ -91,19 +88,7 @@ public abstract class GoldenContract {
     }
 
     private void unpack(final String commit, final String state) throws IOException {
-        unpack("/golden/" + commit + "/" + storage + "-" + state + ".zip", directory);
-    }
-
-    static void unpack(final String name, final Path directory) throws IOException {
-        try (InputStream packed = GoldenContract.class.getResourceAsStream(name);
-                ZipInputStream files = new ZipInputStream(packed)) {
-            for (ZipEntry file = files.getNextEntry(); file != null;
-                    file = files.getNextEntry()) {
-                final Path path = directory.resolve(file.getName());
-                Files.createDirectories(path.getParent());
-                Files.copy(files, path);
-            }
-        }
+        Golden.unpack(commit, storage + "-" + state, directory);
     }
 
     private NodeConfig config(final int id, final int listed, final Durability durability) {
@@ -173,7 +158,7 @@ public abstract class GoldenContract {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0e15c26a", "b527f619", "7da6097a", "53010455"})
+    @FieldSource("WITH_CLEAN_STOPS")
     void whatWasLeftToThePageCacheOpensAfterARestartOfTheHostIfItWasStopped(final String commit)
             throws IOException {
         unpack(commit, "page-cache-stopped");
@@ -189,11 +174,11 @@ public abstract class GoldenContract {
         try (GoldenMember member = GoldenMember.launch(config(1, 1, Durability.FSYNC))) {
             member.put(1, 1);
             assertEquals(0, member.node().counters().get(NodeCounter.UPGRADED));
-            assertEquals(4, hardStateVersion());
+            assertEquals(4, Golden.hardStateVersion(directory));
             final CompletableFuture<Void> upgraded = member.node().upgrade();
             member.runUntil(upgraded::isDone);
             upgraded.join();
-            assertEquals(8, hardStateVersion());
+            assertEquals(8, Golden.hardStateVersion(directory));
 
             final long upgradeIndex = member.node().counters().get(NodeCounter.COMMIT_INDEX);
             member.put(1, GoldenMember.KEYS);
@@ -214,25 +199,40 @@ public abstract class GoldenContract {
         unpack(commit, "snapshot");
         try (GoldenMember member = GoldenMember.launch(config(1, 1, Durability.FSYNC))) {
             member.put(1, 1);
-            assertEquals(version, hardStateVersion());
+            assertEquals(version, Golden.hardStateVersion(directory));
             final CompletableFuture<Void> upgraded = member.node().upgrade();
             member.runUntil(upgraded::isDone);
             upgraded.join();
-            assertEquals(8, hardStateVersion());
+            assertEquals(8, Golden.hardStateVersion(directory));
         }
     }
 
-    private int hardStateVersion() throws IOException {
-        return Files.readAllBytes(directory.resolve("member-1/hard-state"))[7];
+    @Test
+    void aClusterThatWasRolledAndNeverUpgradedHasWhatBothReleasesWrote() throws IOException {
+        unpack("53010455", "not-upgraded");
+        assertEquals(7, Golden.hardStateVersion(directory));
+        try (GoldenMember member = GoldenMember.launch(config(1, 1, Durability.FSYNC))) {
+            for (int key = 1; key <= GoldenMember.KEYS + GoldenWriter.LATER_KEYS; key++) {
+                assertEquals(GoldenMember.value(key), member.get(key));
+            }
+            assertEquals(GoldenMember.SESSIONS, member.counter(NodeCounter.SESSIONS));
+        }
     }
 
-    /** Commit d93fde2 left no mark of a clean stop: a stopped member looks like a killed one. */
     @ParameterizedTest
-    @CsvSource({"d93fde2, page-cache-stopped", "d93fde2, page-cache-killed",
-        "0e15c26a, page-cache-killed", "b527f619, page-cache-killed",
-        "7da6097a, page-cache-killed", "53010455, page-cache-killed"})
+    @FieldSource("RELEASES")
     void whatWasLeftToThePageCacheOpensAfterARestartOfTheHostByTheExplicitCommand(
-            final String commit, final String state) throws IOException {
+            final String commit) throws IOException {
+        assertOpensOnlyByTheExplicitCommand(commit, "page-cache-killed");
+    }
+
+    @Test
+    void aStoppedMemberOfTheFirstReleaseLooksLikeAKilledOne() throws IOException {
+        assertOpensOnlyByTheExplicitCommand("d93fde2", "page-cache-stopped");
+    }
+
+    private void assertOpensOnlyByTheExplicitCommand(final String commit, final String state)
+            throws IOException {
         unpack(commit, state);
         SimulatedHostRestart.of(directory.resolve("member-1"));
         final NodeConfig config = config(1, 1, Durability.PAGE_CACHE);

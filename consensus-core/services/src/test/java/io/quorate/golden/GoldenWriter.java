@@ -1,5 +1,6 @@
 package io.quorate.golden;
 
+import io.quorate.kv.KeyValue;
 import io.quorate.node.ChangeAnswer;
 import io.quorate.node.MembershipView;
 import io.quorate.node.NodeConfig;
@@ -16,17 +17,21 @@ import java.util.concurrent.CompletableFuture;
  * keep the format of a build, run {@code .ci/golden COMMIT}.
  */
 public final class GoldenWriter {
+    /** The keys that "not-upgraded" adds: half of them before a snapshot, and half after it. */
+    static final int LATER_KEYS = 20;
+
+    private static final int SESSION_COMMANDS = 20;
     /** Longer than what a leader sends at once: commit d93fde2 takes nothing above a segment. */
     private static final String LONG = "256KiB";
 
     private GoldenWriter() {
     }
 
-    /** Takes the kind of storage, the name of the directory's state, and where it is to lie. */
+    /** Takes a name such as {@code mapped-snapshot}, and a folder. */
     public static void main(final String[] arguments) {
-        final String storage = arguments[0];
-        final String state = arguments[1];
-        final Path directory = Path.of(arguments[2]);
+        final String storage = arguments[0].split("-", 2)[0];
+        final String state = arguments[0].split("-", 2)[1];
+        final Path directory = Path.of(arguments[1]);
         final boolean isPageCache = state.startsWith("page-cache");
         final NodeConfig config = GoldenMember.config(1, 1, storage,
                 isPageCache ? Durability.PAGE_CACHE : Durability.FSYNC,
@@ -36,6 +41,7 @@ public final class GoldenWriter {
         switch (state) {
             case "snapshot" -> writeSnapshot(member);
             case "sessions" -> writeSessions(member);
+            case "not-upgraded" -> addKeys(member);
             case "change" -> beginChange(member, storage, directory);
             default -> member.put(1, GoldenMember.KEYS);
         }
@@ -48,22 +54,31 @@ public final class GoldenWriter {
     /** Most keys are in the snapshot alone: the log before it is dropped. */
     private static void writeSnapshot(final GoldenMember member) {
         member.put(1, GoldenMember.KEYS - 50);
-        takeSnapshot(member.node(), member);
-        member.runUntil(() -> counter(member.node(), NodeCounter.FIRST_INDEX) > 1);
+        member.takeSnapshot();
+        member.runUntil(() -> member.counter(NodeCounter.FIRST_INDEX) > 1);
         member.put(GoldenMember.KEYS - 49, GoldenMember.KEYS);
     }
 
     /** One session is in a snapshot, the other in the log behind it. */
     private static void writeSessions(final GoldenMember member) {
-        member.openSession();
+        useSession(member);
         member.put(1, GoldenMember.KEYS);
-        takeSnapshot(member.node(), member);
-        member.openSession();
+        member.takeSnapshot();
+        useSession(member);
     }
 
-    private static void takeSnapshot(final RaftNode node, final GoldenMember member) {
-        node.takeSnapshot();
-        member.runUntil(() -> counter(node, NodeCounter.SNAPSHOT_INDEX) > 0);
+    /** The reply to the session's last command stays stored. */
+    private static void useSession(final GoldenMember member) {
+        final long session = member.openSession();
+        for (int seq = 1; seq <= SESSION_COMMANDS; seq++) {
+            member.submit(session, seq, KeyValue.put("session", "x"));
+        }
+    }
+
+    private static void addKeys(final GoldenMember member) {
+        member.put(GoldenMember.KEYS + 1, GoldenMember.KEYS + LATER_KEYS / 2);
+        member.takeSnapshot();
+        member.put(GoldenMember.KEYS + LATER_KEYS / 2 + 1, GoldenMember.KEYS + LATER_KEYS);
     }
 
     /** Member 2 is to vote, too: the log ends with the joint configuration, uncommitted. */
@@ -84,8 +99,7 @@ public final class GoldenWriter {
                 first.doWork();
             }
         }
-        while (counter(first, NodeCounter.DURABLE_INDEX) < counter(first,
-                NodeCounter.LAST_INDEX)) {
+        while (member.counter(NodeCounter.DURABLE_INDEX) < member.counter(NodeCounter.LAST_INDEX)) {
             first.doWork();                              // the other one hears nothing of it
         }
     }
@@ -94,9 +108,5 @@ public final class GoldenWriter {
         return members.configuration().member(2) == null
                 ? members.change().add(2, MemberRole.VOTER, "")
                 : members.change().role(2, MemberRole.VOTER);
-    }
-
-    private static long counter(final RaftNode node, final NodeCounter counter) {
-        return node.counters().get(counter);
     }
 }

@@ -22,10 +22,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /** Typed logs and snapshots that releases have written, with the state that they gave them. */
 class TypedGoldenTest {
+    static final List<String> RELEASES = Golden.since("b527f619");
+    static final List<String> WITH_STORED_REFUSALS = Golden.since("7da6097a");
+
+    private static final String TWO_TEXTS =
+            TypedLedger.text("before") + "\n" + TypedLedger.text("after") + "\n";
     private static final TypedLedger.Nested NULLS =
             new TypedLedger.Nested(null, null, null, Optional.empty());
     private static final TypedLedger.Sent ZEROS = new TypedLedger.Sent(0, 0, List.of(), 0, 0);
@@ -38,17 +43,45 @@ class TypedGoldenTest {
     private Path directory;
 
     private String unpack(final String commit, final String state) throws IOException {
-        GoldenContract.unpack("/golden/" + commit + "/typed-" + state + ".zip", directory);
+        Golden.unpack(commit, "typed-" + state, directory);
         return Files.readString(directory.resolve("state.txt"));
     }
 
     @ParameterizedTest
-    @CsvSource({"b527f619, log", "b527f619, snapshot", "7da6097a, log", "7da6097a, snapshot",
-        "53010455, log", "53010455, snapshot"})
-    void theStateIsTheSameBeforeAndAfterTheUpgrade(final String commit, final String state)
-            throws IOException {
-        final String expected = unpack(commit, state);
+    @FieldSource("RELEASES")
+    void aLogGivesTheSameState(final String commit) throws IOException {
+        assertStateThroughAnUpgrade(unpack(commit, "log"));
+    }
 
+    @ParameterizedTest
+    @FieldSource("RELEASES")
+    void aSnapshotAndTheLogBehindItGiveTheSameState(final String commit) throws IOException {
+        assertStateThroughAnUpgrade(unpack(commit, "snapshot"));
+    }
+
+    @Test
+    void aClusterThatWasRolledAndNeverUpgradedHasTheSameState() throws IOException {
+        final String expected = unpack("53010455", "not-upgraded");
+        assertEquals(6, Golden.hardStateVersion(directory));
+        assertTrue(expected.endsWith(TWO_TEXTS), expected);
+        assertStateThroughAnUpgrade(expected);
+    }
+
+    @ParameterizedTest
+    @FieldSource("RELEASES")
+    void foreignBytesInTheLogChangeNothing(final String commit) throws IOException {
+        unpack(commit, "foreign");
+        assertStateThroughAnUpgrade("draft=null\n" + TWO_TEXTS);
+    }
+
+    @ParameterizedTest
+    @FieldSource("WITH_STORED_REFUSALS")
+    void aCommandThatTheLeaderCouldNotDecodeStaysRefused(final String commit) throws IOException {
+        unpack(commit, "unknown");
+        assertStateThroughAnUpgrade("draft=null\n" + TWO_TEXTS);
+    }
+
+    private void assertStateThroughAnUpgrade(final String expected) throws IOException {
         assertEquals(expected, TypedLedger.run(directory, c -> c.untyped().upgrade().join()));
         assertEquals(expected, TypedLedger.run(directory, TypedLedger::takeSnapshot));
         assertEquals(expected, TypedLedger.run(directory, client -> {}));

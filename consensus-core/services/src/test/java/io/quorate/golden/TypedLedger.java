@@ -1,7 +1,10 @@
 package io.quorate.golden;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import io.quorate.Await;
 import io.quorate.client.QuorateClient;
+import io.quorate.kv.KeyValue;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.RaftNode;
 import io.quorate.typed.Codec;
@@ -136,14 +139,46 @@ final class TypedLedger extends TypedStateMachine {
                 .join();
     }
 
-    /** Writes a directory, and the state after a restart. Arguments: log or snapshot; a folder. */
+    /** Sends bytes that no handler gets, between two commands. */
+    private static void sendAsTheyAre(final TypedClient client, final byte[]... foreign) {
+        client.submit(text("before")).join();
+        for (final byte[] bytes : foreign) {
+            client.untyped().submit(bytes).join();
+        }
+        client.submit(text("after")).join();
+    }
+
+    static Texts text(final String text) {
+        return new Texts(text, null, null, null, null, null, null);
+    }
+
+    /** Returns a request of that form for the class with that name, without a field. */
+    private static byte[] request(final int form, final String name) {
+        return ("\301Q" + (char) form + (char) name.length() + name + "\240").getBytes(ISO_8859_1);
+    }
+
+    /** Writes a directory, and the state after a restart. Takes a name and a folder. */
     public static void main(final String[] arguments) throws IOException {
-        final Path directory = Files.createDirectories(Path.of(arguments[1]));
+        final Path directory = Path.of(arguments[1]);
         run(directory, client -> {
-            fill(client);
-            if (arguments[0].equals("snapshot")) {
-                takeSnapshot(client);
-                fill(client);
+            switch (arguments[0]) {
+                // A put, text, a head that is cut short, an unknown form, and a check.
+                case "typed-foreign" -> sendAsTheyAre(client, KeyValue.put("key", "value"),
+                        "Save".getBytes(ISO_8859_1), Arrays.copyOf(request(1, "Save"), 6),
+                        request(9, "Save"), request(2, "Save"));
+                // The leader stores its refusal in place of this command.
+                case "typed-unknown" -> sendAsTheyAre(client, request(1, "Unknown"));
+                case "typed-log" -> fill(client);
+                case "typed-not-upgraded" -> {
+                    client.submit(text("before")).join();
+                    takeSnapshot(client);
+                    client.submit(text("after")).join();
+                }
+                default -> {
+                    fill(client);
+                    takeSnapshot(client);
+                    fill(client);
+                }
             }
         });
         Files.writeString(directory.resolve("state.txt"), run(directory, client -> {}));

@@ -1,2 +1,2 @@
-/** Directories of members as released formats have them, and the test that opens each of them. */
+/** The writers that {@code .ci/golden} runs with a release, and the tests that open their data. */
 package io.quorate.golden;
