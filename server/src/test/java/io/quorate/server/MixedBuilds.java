@@ -62,7 +62,7 @@ final class MixedBuilds implements AutoCloseable {
     /** Returns the folder of the last release. Without it the test is skipped, or fails in CI. */
     static Path lastRelease() {
         final String folder = System.getenv("QUORATE_LAST_RELEASE");
-        final String remedy = "set QUORATE_LAST_RELEASE=$(.ci/released 7da6097a)";
+        final String remedy = "set QUORATE_LAST_RELEASE=$(.ci/released)";
         assertFalse(folder == null && "true".equals(System.getenv("CI")), remedy);
         assumeTrue(folder != null, remedy);
         return Path.of(folder);

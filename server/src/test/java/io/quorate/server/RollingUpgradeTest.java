@@ -11,6 +11,7 @@ import io.quorate.node.ReadLevel;
 import io.quorate.node.UpgradeState;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.server.MixedBuilds.Build;
+import io.quorate.wire.Message;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
@@ -43,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(1200)
 class RollingUpgradeTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final String UPGRADED = "0 the cluster is upgraded";
     /**
      * The log is short, so that a member that was stopped needs a snapshot from the leader. The
      * election timeout is long, because it also limits a transfer of leadership: on a busy host, a
@@ -74,28 +76,40 @@ class RollingUpgradeTest {
         }
     }
 
+    /** An upgrade shuts the release out if, and only if, today's build has a newer wire version. */
     @Test
-    void membersOfTodayReplaceThoseOfTheReleaseUntilTheUpgradeShutsItOut() throws Exception {
+    void membersOfTodayReplaceThoseOfTheReleaseAndAreUpgraded() throws Exception {
         useTransport("aeron-udp");
         startTheRelease();
+        final int released = status(1).formats().newest();
+        final boolean isNewer = Message.NEWEST_VERSION > released;
         restart(1, Build.TODAY);
         lead(1);
         exchange(2, Build.TODAY);
-        assertContains("member 3 at " + builds.address(3) + " runs an old build",
-                builds.client("upgrade"));
+        assertContains(isNewer ? "member 3 at " + builds.address(3) + " runs an old build"
+                : UPGRADED, builds.client("upgrade"));
         exchange(3, Build.TODAY);
-        assertEquals(new Formats(7, 6), status(3).formats());
-        assertEquals("0 the cluster is upgraded", builds.client("upgrade"));
+        assertEquals(new Formats(Message.NEWEST_VERSION, released), status(3).formats());
+
+        assertEquals(UPGRADED, builds.client("upgrade"));
         awaitRounds();
+        final String backup = directory.resolve("backup").toString();
+        assertContains("0 saved", builds.client("backup save " + backup));
+        final String checked = builds.runReleased("backup", "check", backup);
+        if (isNewer) {
+            assertContains("has format", checked);
+            stop(3);
+            assertContains("newer", builds.runReleased("node", file(3, "member3").toString()));
+            start(3, Build.TODAY);
+        } else {
+            assertTrue(checked.startsWith("0 "), checked);
+            exchange(3, Build.RELEASED);
+        }
         endLoads();
 
         requireValuesOnEachMember();
-        assertEquals(new Formats(7, 7), status(3).formats());
-        final Path backup = directory.resolve("backup");
-        assertContains("0 saved", builds.client("backup save " + backup));
-        assertContains("has format 3", builds.runReleased("backup", "check", backup.toString()));
-        stop(3);
-        assertContains("newer", builds.runReleased("node", file(3, "member3").toString()));
+        assertEquals(new Formats(Message.NEWEST_VERSION, Message.NEWEST_VERSION),
+                status(3).formats());
     }
 
     private static void assertContains(final String expected, final String actual) {

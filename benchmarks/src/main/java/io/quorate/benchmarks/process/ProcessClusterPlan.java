@@ -86,12 +86,6 @@ public final class ProcessClusterPlan {
         return this;
     }
 
-    /** Leaves out the members' TCP port, for a release that has none. */
-    public ProcessClusterPlan withoutTcpPort() {
-        common.remove(TCP_OFFSET);
-        return clientTransport(null);
-    }
-
     /** Raises the limits of sessions and connections if that many further clients need it. */
     public ProcessClusterPlan roomFor(final int clients) {
         final String enough = Integer.toString(2 * clients);

@@ -4,7 +4,6 @@ import io.quorate.linux.JitThreadDetector;
 import io.quorate.server.BadInputException;
 import java.io.IOException;
 import java.io.Serializable;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
@@ -75,9 +74,7 @@ public record ProcessCpuTime(long otherNs, long compilerNs) implements Serializa
 
     private static ProcessCpuTime ofThread(final Path thread) {
         try {
-            // Not by JitThreadDetector.cpuNs: this also runs on release b527f619, which lacks it.
-            final long ns = Long.parseLong(
-                    Files.readString(thread.resolve("schedstat")).split(" ", 2)[0]);
+            final long ns = JitThreadDetector.cpuNs(thread);
             return JitThreadDetector.isCompiler(thread) ? new ProcessCpuTime(0, ns)
                     : new ProcessCpuTime(ns, 0);
         } catch (final IOException hasEnded) {

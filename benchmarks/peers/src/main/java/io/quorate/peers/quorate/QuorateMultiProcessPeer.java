@@ -96,7 +96,7 @@ public final class QuorateMultiProcessPeer
                 .clientTransport(config.keepsLog() ? TCP : ProcessClusterPlan.SAME);
         DeployedSystem.QUORATE.timeouts(config).forEach(plan::set);
         variant.settings().forEach(plan::set);
-        return variant == QuorateVariant.RELEASED ? plan.withoutTcpPort() : plan;
+        return plan;
     }
 
     private void onAnswer(final long number, final Outcome outcome, final long index,

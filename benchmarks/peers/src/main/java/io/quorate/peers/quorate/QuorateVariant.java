@@ -24,10 +24,7 @@ public enum QuorateVariant {
     SMALL_PAGES("-small-pages", "-XX:-UseTransparentHugePages"),
     /** The logs lie on XFS, where they are written by system calls, on a loop device. */
     XFS("-xfs", "-Djava.io.tmpdir=" + xfsDirectory()),
-    /**
-     * Members and client are those of the release that {@code QUORATE_LAST_RELEASE} names. They run
-     * their drivers as today's do, which b527f619 does by itself only below four processors.
-     */
+    /** Members and client are those of the release that {@code QUORATE_LAST_RELEASE} names. */
     RELEASED("-released");
 
     private static final String RELEASE = "QUORATE_LAST_RELEASE";
@@ -51,7 +48,6 @@ public enum QuorateVariant {
         return switch (this) {
             case NO_OFFLOAD, KEYS,
                     DRIVER_THREAD -> ParameterPreset.of(suffix.substring(1)).single();
-            case RELEASED -> Map.of("transport.aeron.threading", "invoker");
             default -> Map.of();
         };
     }
@@ -94,7 +90,7 @@ public enum QuorateVariant {
         }
         return this != RELEASED || Files.exists(releasedJars().resolve("quorate-server.jar")) ? ""
                 : RELEASE + " does not point to a release; set it to the output of"
-                        + " \".ci/released COMMIT\"";
+                        + " \".ci/released\"";
     }
 
     /** The release's commit, by which {@code .ci/released} names its folder; else the path. */
