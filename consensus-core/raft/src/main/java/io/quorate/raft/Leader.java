@@ -240,6 +240,7 @@ final class Leader {
             return RoleChangeReason.QUORUM_LOST;
         }
         appendFirstEntries();
+        tracker.updateAwaited();
         clocks.onTime(nowNs);
         readRequests.assignRounds(nowNs);
         final boolean isNewRound = nowNs - heartbeatDueNs >= 0;

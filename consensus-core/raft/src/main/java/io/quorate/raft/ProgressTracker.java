@@ -5,6 +5,7 @@ import io.quorate.wire.MemberProblem;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 
 /**
  * The {@link ReplicationProgress} of every member that a leader replicates to: voters first, then
@@ -23,6 +24,8 @@ final class ProgressTracker {
     private int named;                // the position of the peer that messages name as troubled
     private long removedSinceNs;
     private boolean isDegraded;
+    private long firstIndex;          // of this term
+    private boolean awaitsVoters;     // not all of them have stored that entry yet
     private long sampledNs;
     private long sampledCommit;       // commit index at that time
     private long earlierCommit;       // and at the sample before
@@ -38,6 +41,9 @@ final class ProgressTracker {
         peers = NOBODY;
         update(state.configuration(), 0, nowNs);
         isDegraded = false;
+        firstIndex = state.lastIndex() + 1;
+        awaitsVoters = true;
+        updateAwaited();
         message.heardAll(false);
         nameNextTroubled();
         sampledNs = nowNs;
@@ -129,6 +135,26 @@ final class ProgressTracker {
         nameNextTroubled();
     }
 
+    /** Ends a new leader's wait for its voters once all have stored an entry of its term. */
+    void updateAwaited() {
+        boolean isAnyAwaited = false;
+        for (int i = 0; awaitsVoters && i < peers.length; i++) {
+            isAnyAwaited |= isAwaited(peers[i]);
+        }
+        awaitsVoters = isAnyAwaited;
+    }
+
+    private boolean isAwaited(final ReplicationProgress peer) {
+        return awaitsVoters && state.membership.quorum().includes(peer.slot)
+                && peer.matchIndex() < firstIndex;
+    }
+
+    /** Adds the voters for which a new leader still waits, unless they are named already. */
+    void addAwaited(final Map<Integer, MemberProblem> problems) {
+        Arrays.stream(peers).filter(this::isAwaited).forEach(peer -> problems.putIfAbsent(peer.id,
+                peer.acknowledgedRound() == 0 ? MemberProblem.SILENT : MemberProblem.BEHIND));
+    }
+
     /** Whether every member, even an observer, was answering when the last round began. */
     boolean hasHeardAll() {
         return message.hasHeardAll();
@@ -197,9 +223,12 @@ final class ProgressTracker {
         return id == state.id && isSelfBehind() ? MemberProblem.BEHIND : MemberProblem.NONE;
     }
 
-    /** Whether a voter was silent or behind at the last {@link #updateDegraded}. */
+    /**
+     * Whether a voter was silent or behind at the last {@link #updateDegraded}, or has yet to store
+     * an entry of this term.
+     */
     boolean isDegraded() {
-        return isDegraded;
+        return isDegraded || awaitsVoters;
     }
 
     /**

@@ -19,6 +19,7 @@ public final class UnhealthyMemberTracker {
     // by a member's tag
     private final MemberProblem[] reported = new MemberProblem[AppendEntries.TAGS];
     private final long[] reportedNs = new long[AppendEntries.TAGS];
+    private long reportedTerm;                           // of the leader that reported last
     private boolean isLeaderDegraded;
     private boolean hasLeaderHeardAll;
 
@@ -30,6 +31,7 @@ public final class UnhealthyMemberTracker {
 
     /** Records which member has a problem, according to a leader's message. */
     void onAppendEntries(final AppendEntries message) {
+        reportedTerm = message.term();
         isLeaderDegraded = message.isDegraded();
         hasLeaderHeardAll = message.hasHeardAll();
         if (message.trouble() != MemberProblem.NONE) {
@@ -40,11 +42,12 @@ public final class UnhealthyMemberTracker {
 
     /**
      * Whether a voter has been silent for the shortest election timeout, or has not applied entries
-     * that were committed that long ago. Followers return what their leader reported last.
+     * that were committed that long ago, or has yet to store an entry of the leader's term.
+     * Followers return what their leader reported last.
      */
     public boolean isDegraded() {
-        return state.isStalled
-                || (state.role() == Role.LEADER ? tracker.isDegraded() : isLeaderDegraded);
+        return state.isStalled || (state.role() == Role.LEADER ? tracker.isDegraded()
+                : isLeaderDegraded || reportedTerm != state.term());
     }
 
     /** Whether all members are known to follow the leader, so that none can have been recovered. */
@@ -88,6 +91,9 @@ public final class UnhealthyMemberTracker {
         all.put(state.id, of(state.id));
         state.configuration().members().forEach(member -> all.put(member.id(), of(member.id())));
         all.values().removeIf(trouble -> trouble == MemberProblem.NONE);
+        if (state.role() == Role.LEADER) {
+            tracker.addAwaited(all);
+        }
         return all;
     }
 }

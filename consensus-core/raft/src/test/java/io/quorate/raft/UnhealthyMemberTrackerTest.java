@@ -5,6 +5,7 @@ import static io.quorate.raft.TestMember.TIMEOUT_MAX;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.wire.MemberProblem;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -29,6 +30,39 @@ class UnhealthyMemberTrackerTest {
         cluster.heal();
         cluster.member(5).log.stallDisk(false);
         assertKnown(Map.of(), 1, 2, 3, 4, 5);
+    }
+
+    private void transferToMemberTwo() {
+        cluster.member(1).raft().transfer(2);
+        cluster.runUntil("the first commit of member 2", () -> cluster.leaders().equals(List.of(2))
+                && cluster.member(2).raft().hasCommittedInTerm());
+    }
+
+    private List<Integer> degraded() {
+        return cluster.members.stream().filter(member -> member.raft().troubles().isDegraded())
+                .map(member -> member.id).toList();
+    }
+
+    @Test
+    void aNewLeaderDoesNotCountOnAVoterThatHasNotAnsweredIt() {
+        cluster.isolate(4);
+        transferToMemberTwo();
+
+        assertEquals(List.of(1, 2, 3, 5), degraded());
+        assertEquals(Map.of(4, MemberProblem.SILENT), cluster.member(2).raft().troubles().all());
+        cluster.heal();
+        cluster.run(3 * HEARTBEAT);
+        assertEquals(List.of(), degraded());
+    }
+
+    @Test
+    void aNewLeaderDoesNotCountOnAVoterThatLacksItsLog() {
+        cluster.member(5).log.stallDisk(true);
+        transferToMemberTwo();
+        cluster.run(2 * HEARTBEAT);
+
+        assertEquals(List.of(1, 2, 3, 4, 5), degraded());
+        assertEquals(Map.of(5, MemberProblem.BEHIND), cluster.member(2).raft().troubles().all());
     }
 
     @Test
