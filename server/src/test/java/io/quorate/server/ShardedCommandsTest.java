@@ -160,6 +160,27 @@ class ShardedCommandsTest {
     }
 
     @Test
+    @Tag("ci")
+    void anAdditionStopsWhenARemovalHasOvertakenItBetweenTwoShards() throws IOException {
+        final Path file = launchAll(2);
+        final StringWriter said = new StringWriter();
+        final PrintWriter out = new PrintWriter(said) {
+            @Override
+            public void println(final String line) {
+                super.println(line);
+                if (line.startsWith("shard 0: ")) {
+                    assertEquals(0, Run.client(file, "members remove 4").code());
+                }
+            }
+        };
+
+        assertEquals(1, Main.run(out, out, Run.clientWords(file, "members", "add", "4",
+                "127.0.0.1:" + FreePorts.find(1).get(0), "observer")), said::toString);
+        assertTrue(said.toString().contains("somebody has removed"), said::toString);
+        assertFalse(client(file, "members").contains("observer"));
+    }
+
+    @Test
     @Tag("long")
     void oneMemberTakesAllShardsWhicheverItLeadsAndRefusalsAreSaidOnce() throws IOException {
         final int shards = 6;

@@ -5,13 +5,9 @@ import io.quorate.node.MemberStatus;
 import io.quorate.node.MembershipView;
 import io.quorate.node.Reply;
 import io.quorate.raft.Configuration;
-import io.quorate.raft.MemberRole;
-import io.quorate.raft.MembershipChange.Wanted;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.RefusalReason;
 import io.quorate.raft.Role;
-import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -180,7 +176,9 @@ public final class AdminClient {
      *
      * @param difference makes the wanted members from the present ones
      * @return false if no change was needed; either way the wanted members are committed
-     * @throws IllegalStateException if the change has not ended in time
+     * @throws InDoubtException      if the change has not ended in time, or if it may have taken
+     *                               effect and been undone by somebody else
+     * @throws CancellationException if somebody else has changed the same member meanwhile
      */
     public boolean change(final UnaryOperator<MembershipChange> difference) {
         return change(difference, null);
@@ -192,77 +190,51 @@ public final class AdminClient {
      * loading another shard.
      *
      * @param onRepeat is told of each abort that is repeated; null to repeat none
-     * @throws CancellationException if somebody else has changed the learner meanwhile
      */
     public boolean change(final UnaryOperator<MembershipChange> difference,
             final Consumer<ClientException> onRepeat) {
         final long beganNs = agent.clock.nanoTime();
-        MembershipChange sent = null;
+        ChangeAttempt sent = null;
         boolean isInDoubt = false;               // whether what was sent may have taken effect
-        List<Wanted> learners = List.of();       // that an aborted attempt has left
+        boolean isAborted = false;
         while (true) {
             final Leader leader = survey(CallKind.CHANGE, isInDoubt);
             final MembershipChange present = leader.view.change();
-            learners.forEach(learner -> requireUnchanged(learner, present));
-            final MembershipChange wanted = isInDoubt && haveSameMembers(present, sent) ? present
+            if (sent != null) {
+                sent.requireUndisturbed(present, isAborted);
+            }
+            if (isInDoubt && sent.mayBeUndone(present)) {
+                throw new InDoubtException(CallKind.CHANGE, agent.members);
+            }
+            final MembershipChange wanted = isInDoubt && sent.isCarriedOut(present) ? present
                     : difference.apply(present);
-            if (!wanted.equals(present)) {
-                sent = wanted;
-                try {
-                    watch(CallKind.CHANGE, client.change(wanted), leader,
-                            members -> haveSameMembers(members, wanted));
-                    return true;
-                } catch (final ClientException e) {
-                    final List<Wanted> left = onRepeat == null ? List.of()
-                            : learnersLeftBy(e, present, wanted);
-                    isInDoubt |= !left.isEmpty() || isInterruptedChange(e);
-                    if (left.isEmpty()) {
-                        pauseOrThrow(beganNs, e);
-                    } else {
-                        learners = left;
-                        waitFor(() -> false, agent.responseNs);  // another change gets its turn
-                        pauseOrThrow(beganNs, e);
-                        onRepeat.accept(e);
-                    }
+            if (wanted.equals(present)) {
+                if (leader.view.index() <= leader.status.positions().commit()
+                        && !leader.view.configuration().isJoint()) {
+                    return sent != null;
                 }
-            } else if (leader.view.index() > leader.status.positions().commit()) {
                 pauseOrThrow(beganNs, new InDoubtException(CallKind.CHANGE, agent.members));
-            } else if (leader.view.configuration().isJoint()) {
-                pauseOrThrow(beganNs, new IllegalStateException("the change of members did not"
-                        + " finish in time and is still in progress; see \"members\""));
-            } else {
-                return sent != null;
+                continue;
+            }
+            sent = new ChangeAttempt(present, wanted);
+            try {
+                watch(CallKind.CHANGE, client.change(wanted), leader, sent::isCarriedOut);
+                return true;
+            } catch (final ClientException e) {
+                isAborted = onRepeat != null && sent.addsVoter()
+                        && e instanceof NotAllowedException refusal
+                        && refusal.reason() == RefusalReason.ABORTED;
+                isInDoubt |= isAborted || isInterruptedChange(e);
+                if (isAborted) {
+                    waitFor(() -> false, agent.responseNs);      // another change gets its turn
+                    pauseOrThrow(beganNs, e);
+                    onRepeat.accept(e);
+                } else {
+                    pauseOrThrow(beganNs,
+                            isInDoubt ? new InDoubtException(CallKind.CHANGE, agent.members) : e);
+                }
             }
         }
-    }
-
-    /** Returns the wanted voters that an abort has left as learners; none for other failures. */
-    private static List<Wanted> learnersLeftBy(final ClientException failure,
-            final MembershipChange before, final MembershipChange wanted) {
-        final boolean isAbort = failure instanceof NotAllowedException refusal
-                && refusal.reason() == RefusalReason.ABORTED;
-        return wanted.members().stream()
-                .filter(member -> isAbort && member.role() == MemberRole.VOTER)
-                .filter(voter -> before.members().stream()
-                        .filter(old -> old.id() == voter.id())
-                        .allMatch(old -> old.role() == MemberRole.LEARNER))
-                .toList();
-    }
-
-    /** A repetition must not undo what another operator has done since the abort. */
-    private static void requireUnchanged(final Wanted learner, final MembershipChange present) {
-        if (present.members().stream().noneMatch(member -> member.id() == learner.id()
-                && member.address().equals(learner.address())
-                && member.role() != MemberRole.OBSERVER)) {
-            throw new CancellationException("the addition of member " + learner.id() + " was"
-                    + " aborted, and is not repeated, because somebody has removed, moved or"
-                    + " demoted that member since; see \"members\"");
-        }
-    }
-
-    private static boolean haveSameMembers(final MembershipChange one,
-            final MembershipChange other) {
-        return Set.copyOf(one.members()).equals(Set.copyOf(other.members()));
     }
 
     /**

@@ -25,6 +25,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
@@ -50,6 +51,7 @@ class AdminClientTest {
     private int leader = 3;
     private long term = 1;
     private long commitIndex = 20;
+    private long configurationIndex = 3;
     private int silent;                          // a member that answers nothing; 0 if none
     private Runnable onOrder = () -> {};
     private long nowNs;
@@ -71,7 +73,7 @@ class AdminClientTest {
         } else if (request.endsWith("kind " + ClientRequest.STATUS)) {
             return Reply.of(Outcome.ANSWERED, 0, leader, statusOf(member));
         } else if (request.endsWith("kind " + ClientRequest.MEMBERS)) {
-            return Reply.of(Outcome.ANSWERED, member == 2 ? 20 : member, leader,
+            return Reply.of(Outcome.ANSWERED, member == 2 ? 20 : configurationIndex, leader,
                     (member == leader ? next(logs) : BEFORE).encode().byteArray());
         }
         ordered.add(member);
@@ -136,7 +138,7 @@ class AdminClientTest {
                     memberFour(MemberRole.OBSERVER, "d:1"))));
         };
 
-        assertThrows(IllegalArgumentException.class,
+        assertThrows(CancellationException.class,
                 () -> admin.change(members -> members.add(4, MemberRole.VOTER, "d:1")));
         assertTrue(admin.mayHaveActed());
     }
@@ -253,6 +255,59 @@ class AdminClientTest {
             final String address) {
         assertThrows(CancellationException.class, () -> addAfterAnAbort(memberFour(role, address)));
         assertEquals(List.of(3), ordered);
+    }
+
+    /** The members are as before, so only the index shows that two changes came between. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aChangeInDoubtIsNotRepeatedIfItMayHaveBeenUndone(final boolean isAddition) {
+        answers.addAll(List.of(refusal(RefusalReason.LOST, 1), DONE));
+        onOrder = () -> configurationIndex = 9;
+
+        assertThrows(InDoubtException.class, () -> admin.change(members -> isAddition
+                ? members.add(4, MemberRole.VOTER, "d:1") : members.remove(2), aborts::add));
+        assertEquals(List.of(3), ordered);
+    }
+
+    /** Lets the first order fail, and gives member 4 those roles before and after it. */
+    private void changeMemberFourMeanwhile(final RefusalReason reason, final MemberRole before,
+            final MemberRole after) {
+        final Consumer<MemberRole> become = role -> {
+            logs.clear();
+            logs.add(role == MemberRole.NONE ? BEFORE : Configuration.of(
+                    List.of(BEFORE.member(1), BEFORE.member(2), memberFour(role, "d:1"))));
+            configurationIndex++;
+        };
+        become.accept(before);
+        answers.addAll(List.of(refusal(reason, 3), DONE));
+        onOrder = () -> become.accept(after);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"LOST", "STALE_CONFIGURATION", "CHANGE_IN_FLIGHT"})
+    void anAdditionDoesNotBringBackALearnerThatWasRemovedMeanwhile(final RefusalReason reason) {
+        changeMemberFourMeanwhile(reason, MemberRole.LEARNER, MemberRole.NONE);
+
+        assertThrows(CancellationException.class,
+                () -> admin.change(members -> members.add(4, MemberRole.VOTER, "d:1")));
+        assertEquals(List.of(3), ordered);
+    }
+
+    @Test
+    void anAdditionWhoseLeaderWasLostGoesOnWithItsLearner() {
+        changeMemberFourMeanwhile(RefusalReason.LOST, MemberRole.NONE, MemberRole.LEARNER);
+
+        assertTrue(admin.change(members -> members.add(4, MemberRole.VOTER, "d:1")));
+        assertEquals(List.of(3, 3), ordered);
+    }
+
+    @Test
+    void aRemovalThatHadToWaitForTheAdditionRemovesTheVoter() {
+        changeMemberFourMeanwhile(RefusalReason.STALE_CONFIGURATION, MemberRole.LEARNER,
+                MemberRole.VOTER);
+
+        assertTrue(admin.change(members -> members.remove(4)));
+        assertEquals(List.of(3, 3), ordered);
     }
 
     @Test
@@ -401,6 +456,21 @@ class AdminClientTest {
             assertRefused(real, CallKind.TRANSFER, new byte[Integer.BYTES], -8,
                     "leadership was not transferred: NO_SUCCESSOR");
             assertRefused(real, CallKind.CHANGE, stale.encode(), -4, "STALE_CONFIGURATION, ");
+        }
+    }
+
+    @Test
+    void aRealLeaderRefusesALateCopyOfAnAdditionThatWasUndone() {
+        try (LocalCluster cluster = LocalCluster.launch(1, id -> (at, in, from, length, out) -> 0);
+                QuorateClient real = QuorateClient.of(cluster)) {
+            final AdminClient operator = new AdminClient(real);
+            operator.change(members -> members.priority(1, 2));
+            final MembershipChange addition =
+                    operator.findLeader().change().add(2, MemberRole.OBSERVER, "");
+            real.change(addition).join();
+            assertTrue(operator.change(members -> members.remove(2)));
+
+            assertRefused(real, CallKind.CHANGE, addition.encode(), -4, "STALE_CONFIGURATION, ");
         }
     }
 

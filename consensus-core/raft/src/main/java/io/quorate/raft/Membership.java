@@ -151,12 +151,14 @@ public final class Membership {
 
     /**
      * Whether the members are unchanged since the configuration at {@code index}, ignoring storage
-     * identities.
+     * identities. A change that was undone counts too, or a late request would bring back a member
+     * that was added and removed meanwhile.
      */
     boolean isUnchangedSince(final long index) {
-        return entries.stream().filter(entry -> entry.index() == index).findFirst()
-                .filter(entry -> withoutIdentities(entry.configuration())
-                        .equals(withoutIdentities(current()))).isPresent();
+        final List<Member> members = withoutIdentities(current());
+        return entries.stream()
+                .takeWhile(entry -> withoutIdentities(entry.configuration()).equals(members))
+                .anyMatch(entry -> entry.index() == index);
     }
 
     private static List<Member> withoutIdentities(final Configuration configuration) {

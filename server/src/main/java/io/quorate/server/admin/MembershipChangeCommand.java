@@ -14,6 +14,7 @@ import io.quorate.server.client.ClientVerb;
 import io.quorate.server.client.ClusterAccess;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.function.UnaryOperator;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -42,8 +43,19 @@ abstract class MembershipChangeCommand extends ClientVerb {
 
     /** Returns {@code members} with this command's member in {@code role}. */
     final MembershipChange inRole(final MembershipChange members, final MemberRole role) {
-        return in(members).filter(member -> member.role() == role).isPresent() ? members
-                : members.role(id, role);
+        return hasRole(members, role) ? members : members.role(id, role);
+    }
+
+    final MembershipChange without(final MembershipChange members) {
+        return in(members).isEmpty() ? members : members.remove(id);
+    }
+
+    final boolean hasRole(final MembershipChange members, final MemberRole role) {
+        return in(members).filter(member -> member.role() == role).isPresent();
+    }
+
+    final boolean isAt(final MembershipChange members, final String address) {
+        return in(members).filter(member -> member.address().equals(address)).isPresent();
     }
 
     @Override
@@ -91,7 +103,31 @@ abstract class MembershipChangeCommand extends ClientVerb {
 
     /** Changes the members of one group; returns whether that was needed. */
     boolean change(final ClusterAccess group, final AdminClient admin, final CommandOutput out) {
-        return change(admin, this::wanted, out);
+        return change(admin, members -> {
+            final MembershipChange wanted = wanted(members);
+            if (group.shardNumber() > 0 && !wanted.equals(members)) {
+                requireStillInEffect(group.shard(0));
+            }
+            return wanted;
+        }, out);
+    }
+
+    /**
+     * Throws if another command has undone this one in the first shard. All commands begin there,
+     * so the other one may have passed the remaining shards while it found nothing to do in them.
+     */
+    private void requireStillInEffect(final ClusterAccess firstShard) {
+        if (!isInEffect(firstShard.administer(AdminClient::findLeader).change())) {
+            throw changedByAnother();
+        }
+    }
+
+    /** Whether this command's member has the wanted role and address in {@code members}. */
+    abstract boolean isInEffect(MembershipChange members);
+
+    final CancellationException changedByAnother() {
+        return new CancellationException("the change of member " + id + " is given up, because"
+                + " somebody has removed, moved or changed that member since; see \"members\"");
     }
 
     static boolean change(final AdminClient admin, final UnaryOperator<MembershipChange> wanted,
@@ -132,9 +168,7 @@ abstract class MembershipChangeCommand extends ClientVerb {
             command tries again until the timeout, in each shard. An attempt that is under way may
             finish first. For an existing member, the command can change the priority.
 
-            To give up, stop this command before you run "members remove". Otherwise it may add the
-            member again after a change of leader, or leave it in only some shards. "members" then
-            prints the shards that differ, and "members remove" alone repairs that.
+            To give up, run "members remove", which also makes this command fail.
             """)
     static final class Add extends MembershipChangeCommand {
         @Parameters(index = "1", paramLabel = "HOST:PORT", description = "The member's address.")
@@ -154,16 +188,23 @@ abstract class MembershipChangeCommand extends ClientVerb {
                 throw new BadInputException("'" + observer + "' is not a valid role; use observer,"
                         + " or omit it to add a voter");
             }
-            final MemberRole role = observer == null ? MemberRole.VOTER : MemberRole.OBSERVER;
-            final MembershipChange added = in(members)
-                    .filter(member -> member.role() == role && member.address().equals(address))
-                    .isPresent() ? members : members.add(id, role, address);
+            final MembershipChange added =
+                    isInEffect(members) ? members : members.add(id, role(), address);
             final int wanted = priority != null ? priority
                     : in(members).map(MembershipChange.Wanted::priority)
                             .or(() -> listed.map(Configuration.Member::priority))
                             .orElse(Configuration.DEFAULT_PRIORITY);
             return in(added).orElseThrow().priority() == wanted ? added
                     : added.priority(id, wanted);
+        }
+
+        private MemberRole role() {
+            return observer == null ? MemberRole.VOTER : MemberRole.OBSERVER;
+        }
+
+        @Override
+        boolean isInEffect(final MembershipChange members) {
+            return hasRole(members, role()) && isAt(members, address);
         }
 
         @Override
@@ -180,6 +221,7 @@ abstract class MembershipChangeCommand extends ClientVerb {
             + " what the cluster has forgotten by then.")
     static final class Replace extends MembershipChangeCommand {
         private MembershipChange.Wanted kept;
+        private boolean mayAdd;                  // not if another command has removed it meanwhile
 
         @Override
         boolean change(final ClusterAccess group, final AdminClient admin,
@@ -195,16 +237,22 @@ abstract class MembershipChangeCommand extends ClientVerb {
                             + " cluster or in the file; use \"members add\""));
             final boolean isEmpty = group.askMember(new Peer(id, kept.address()),
                     QuorateClient::status).positions().last() == 0;
-            if (isEmpty) {
-                change(admin, members -> in(members).isEmpty() ? members : members.remove(id), out);
-            }
+            mayAdd = present.isEmpty() || isEmpty && change(admin, this::without, out);
             return super.change(group, admin, out);
         }
 
         @Override
         MembershipChange wanted(final MembershipChange members) {
+            if (in(members).isEmpty() && !mayAdd) {
+                throw changedByAnother();
+            }
             return in(members).isPresent() ? inRole(members, kept.role())
                     : members.add(id, kept.role(), kept.address()).priority(id, kept.priority());
+        }
+
+        @Override
+        boolean isInEffect(final MembershipChange members) {
+            return in(members).isPresent();
         }
 
         @Override
@@ -219,7 +267,12 @@ abstract class MembershipChangeCommand extends ClientVerb {
     static final class Remove extends MembershipChangeCommand {
         @Override
         MembershipChange wanted(final MembershipChange members) {
-            return in(members).isEmpty() ? members : members.remove(id);
+            return without(members);
+        }
+
+        @Override
+        boolean isInEffect(final MembershipChange members) {
+            return in(members).isEmpty();
         }
     }
 
@@ -234,8 +287,12 @@ abstract class MembershipChangeCommand extends ClientVerb {
 
         @Override
         MembershipChange wanted(final MembershipChange members) {
-            return in(members).filter(member -> member.address().equals(address)).isPresent()
-                    ? members : members.move(id, address);
+            return isInEffect(members) ? members : members.move(id, address);
+        }
+
+        @Override
+        boolean isInEffect(final MembershipChange members) {
+            return isAt(members, address);
         }
     }
 
@@ -246,6 +303,11 @@ abstract class MembershipChangeCommand extends ClientVerb {
         MembershipChange wanted(final MembershipChange members) {
             return inRole(members, MemberRole.VOTER);
         }
+
+        @Override
+        boolean isInEffect(final MembershipChange members) {
+            return hasRole(members, MemberRole.VOTER);
+        }
     }
 
     /** {@code members demote}. */
@@ -254,6 +316,11 @@ abstract class MembershipChangeCommand extends ClientVerb {
         @Override
         MembershipChange wanted(final MembershipChange members) {
             return inRole(members, MemberRole.OBSERVER);
+        }
+
+        @Override
+        boolean isInEffect(final MembershipChange members) {
+            return hasRole(members, MemberRole.OBSERVER);
         }
     }
 }
