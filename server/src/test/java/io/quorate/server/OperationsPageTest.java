@@ -4,13 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.client.QuorateClient;
-import io.quorate.kv.KeyValue;
 import io.quorate.server.OperationsPage.Step;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -164,8 +161,8 @@ class OperationsPageTest {
         switch (task) {
             case "Prepare a host for maintenance" -> lead("1");
             case "Skip a command" -> {
-                poisonIndex = putPoison();
                 hosts.running().forEach(hosts::kill);
+                poisonIndex = PoisonedStore.stop(hosts.each().stream().map(hosts::file).toList());
             }
             case "Add a member" -> {
                 editAll("$ a member.4 = delta:9001");
@@ -197,15 +194,6 @@ class OperationsPageTest {
 
     private void lead(final String id) {
         Eventually.until("member " + id + " to lead", () -> client("transfer " + id).code() == 0);
-    }
-
-    /** The store never throws; to members that are killed and replay this entry it is the same. */
-    private long putPoison() {
-        final RemoteCluster cluster = RemoteCluster.of(hosts.file("alpha"));
-        try (QuorateClient client = RemoteCluster
-                .connect(cluster.client().callTimeout(Duration.ofMinutes(1)), cluster.members())) {
-            return client.submit(KeyValue.put("poison", "x")).join().index();
-        }
     }
 
     /** Takes the log of a member once the others have written more, and sees it refused. */

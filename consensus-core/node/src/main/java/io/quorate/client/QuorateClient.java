@@ -371,7 +371,9 @@ public final class QuorateClient implements AutoCloseable {
 
     /**
      * Makes all members skip an entry on which their state machines fail. The members must have
-     * been started with {@code hold-entries}: see docs/operate/repair.md#skip-a-command.
+     * been started with {@code hold-entries}: see docs/operate/repair.md#skip-a-command. It fails
+     * with a {@link NotAllowedException} if a member has ever executed the entry, if none has
+     * failed at it, or if one does not pause before it within the call's timeout.
      *
      * @param index the entry's index, from the members' error message
      * @return a reply whose index is the entry that records the decision

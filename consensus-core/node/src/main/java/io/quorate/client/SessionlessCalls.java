@@ -41,6 +41,7 @@ final class SessionlessCalls {
     private final Channel channel;
     private final boolean retriesOverload;
     private final int readsMax;
+    private final long responseNs;
     private final Deque<Call> dueReads = new ArrayDeque<>();     // the application's own
     private final Deque<Call> due = new ArrayDeque<>();          // all other calls
     private final Long2ObjectHashMap<Call> unanswered = new Long2ObjectHashMap<>();
@@ -56,6 +57,7 @@ final class SessionlessCalls {
             final ClientSettings settings) {
         retriesOverload = settings.retriesOverload();
         readsMax = Math.max(READS_MAX, settings.window());
+        responseNs = settings.responseNs();
         this.request = request;
         this.channel = channel;
     }
@@ -124,6 +126,11 @@ final class SessionlessCalls {
             replyBytes = Math.max(reply.bodyLength(), replyBytes - replyBytes / DECAY);
         }
         if (call.isDone) {
+            return true;
+        }
+        if (outcome == Outcome.BACK_PRESSURED && reply.bodyLength() > 0
+                && call.deadlineNs - call.sentNs < responseNs) {
+            call.done(Outcome.REFUSED, reply);   // another attempt could only hide that reason
             return true;
         }
         final boolean isFailed = outcome == Outcome.OVERLOADED && !retriesOverload;

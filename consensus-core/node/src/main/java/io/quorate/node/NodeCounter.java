@@ -189,7 +189,17 @@ public enum NodeCounter {
     /** Repairs of its damaged log or snapshot that this process has begun or continued. */
     REPAIRS("damage: repairs"),
     /** 1 while it is getting back what a repair has cut off. */
-    REPAIRING("damage: repairing");
+    REPAIRING("damage: repairing"),
+    /** The newest entry that it has ever applied. A restart keeps this and the next four. */
+    FURTHEST_INDEX("any run: applied entry"),
+    /** The term of that entry. */
+    FURTHEST_TERM("any run: applied entry's term"),
+    /** The entry at which its state machine has last failed or hung; 0 if there is none. */
+    FAILED_INDEX("any run: failed entry"),
+    /** The term of that entry. */
+    FAILED_TERM("any run: failed entry's term"),
+    /** 1 if it was a timer that failed there. */
+    FAILED_IN_TIMER("any run: failed in a timer");
 
     private final String label;
 

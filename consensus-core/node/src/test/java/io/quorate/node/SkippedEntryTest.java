@@ -8,12 +8,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.node.config.Settings;
 import io.quorate.port.TimerStateMachine;
 import io.quorate.port.Timers;
+import io.quorate.raft.MemberRole;
+import io.quorate.raft.MembershipChange;
 import io.quorate.session.SessionLimits;
 import io.quorate.storage.memory.MemoryLog;
 import io.quorate.wire.ClientRequest;
+import io.quorate.wire.EntryType;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.AgentTerminationException;
@@ -36,6 +41,7 @@ class SkippedEntryTest {
     private final UnsafeBuffer body = new UnsafeBuffer(new byte[Long.BYTES + 1]);
     private final List<List<Long>> held = new ArrayList<>(List.of(List.of(), List.of(), List.of()));
     private int immune;                          // this member can execute everything
+    private boolean areAllImmune;
     private boolean hasTimers;
     private boolean isTimerHarmless;
     private boolean isSkippingTimers;
@@ -108,7 +114,7 @@ class SkippedEntryTest {
     private InlineCluster open(final SnapshotPolicy policy) {
         cluster = new InlineCluster(3, id -> {
             machines[id - 1] = hasTimers ? new PickyWithTimers(id == immune)
-                    : new Picky(id == immune);
+                    : new Picky(id == immune || areAllImmune);
             return machines[id - 1];
         }, id -> new MemoryLog(1024, 512), 64, policy,
                 id -> new IngressConfig(256, 256, 64 << 10)
@@ -147,7 +153,17 @@ class SkippedEntryTest {
         assertEquals(Outcome.ACCEPTED, submitter.submit(request, body, 0, length));
     }
 
+    /** Asks again while the leader waits for members, as a client does, for five seconds. */
     private Reply ask(final int kind, final long seq, final long value) {
+        final long endNs = cluster.nowNs() + 5_000 * InlineCluster.MS;
+        Reply reply;
+        do {
+            reply = askOnce(kind, seq, value);
+        } while (reply.outcome() == Outcome.BACK_PRESSURED && cluster.nowNs() < endNs);
+        return reply;
+    }
+
+    private Reply askOnce(final int kind, final long seq, final long value) {
         until(() -> cluster.leader() != null);
         final List<Reply> replies = new ArrayList<>();
         final Submitter submitter = cluster.leader().submitter(1);
@@ -287,16 +303,46 @@ class SkippedEntryTest {
             final Reply refused = skip(entry, false);
 
             assertEquals(Outcome.REFUSED, refused.outcome());
-            assertTrue(refused.text().contains("+timers; add --timers only if"), refused.text());
+            assertTrue(refused.text().contains("+timers; add --timers, or"), refused.text());
             assertEquals(entry - 1, all.leader().appliedIndex());
         }
     }
 
-    /** Asks for a skip without timers, and lets the members run until the timer stops them. */
+    private void assertRefused(final String reason, final Reply reply) {
+        assertEquals(Outcome.REFUSED, reply.outcome(), reply::toString);
+        assertTrue(reply.text().contains(reason), reply.text());
+    }
+
+    @Test
+    void timersAreSkippedExactlyIfOneHasFailed() {
+        hasTimers = true;
+        for (final boolean isHarmless : List.of(false, true)) {
+            isTimerHarmless = isHarmless;
+            session = 0;
+            held.replaceAll(any -> List.of());
+            try (InlineCluster _ = open(SnapshotPolicy.OFF)) {
+                final long entry = timerAtCommand();
+                pauseAllAt(entry, Long.toString(entry));
+
+                assertRefused(isHarmless ? "no timer has failed" : "a timer has failed",
+                        skip(entry, isHarmless));
+            }
+        }
+    }
+
+    /** Appends a decision as a leader of an older build does, which asks no member. */
+    private void decideUnchecked(final long entry, final int length) {
+        until(() -> cluster.leader() != null && cluster.leader().raft().hasCommittedInTerm());
+        final UnsafeBuffer decision = new UnsafeBuffer(new byte[Long.BYTES + 1]);
+        decision.putLong(0, entry, LITTLE_ENDIAN);
+        decision.putByte(Long.BYTES, (byte) 1);          // adds the timers to an earlier decision
+        assertTrue(cluster.leader().raft().propose(EntryType.SKIP, decision, 0, length) > 0);
+    }
+
+    /** Skips an entry without timers, and lets the members run until the timer stops them. */
     private void forgetTheTimers(final long entry) {
         pauseAllAt(entry, Long.toString(entry));
-        until(() -> cluster.leader() != null);
-        say(cluster.leader().submitter(1), ClientRequest.SKIP, 0, entry);
+        decideUnchecked(entry, Long.BYTES);
         assertEquals(entry, poisonedEntry(2));
     }
 
@@ -353,7 +399,8 @@ class SkippedEntryTest {
         until(() -> cluster.leader() != null && cluster.node(1).appliedIndex() == entry - 1);
         until(cluster.leader().transfer(1)::isDone);
         assertEquals(1, cluster.id(cluster.leader()));
-        assertEquals(Outcome.ANSWERED, skip(entry, true).outcome());
+        assertRefused("executed entry " + entry + " successfully", skip(entry, true));
+        decideUnchecked(entry, Long.BYTES + 1);
     }
 
     private void assertStopsForTheTimers(final int id, final long entry) {
@@ -433,14 +480,14 @@ class SkippedEntryTest {
     /** By the log it needs the setting too; by a snapshot it never meets the entry. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void aMemberThatStartsLaterHasTheSameState(final boolean isBySnapshot) {
+    void aMemberThatIsRemovedForTheSkipAndAddedLaterHasTheSameState(final boolean isBySnapshot) {
         try (InlineCluster all = open(isBySnapshot ? OFTEN : SnapshotPolicy.OFF)) {
             all.lead();
             all.node(3).onClose();
             final long entry = poison(1);
             startAgain(1, List.of(entry));
             startAgain(2, List.of(entry));
-            until(() -> all.leader() != null && all.leader().appliedIndex() == entry - 1);
+            changeMembers(members -> members.remove(3));
             assertEquals(Outcome.ANSWERED, ask(ClientRequest.SKIP, 0, entry).outcome());
             for (int seq = 5; seq < 60; seq++) {
                 assertEquals(Outcome.COMMITTED, ask(ClientRequest.COMMAND, seq, seq).outcome());
@@ -448,8 +495,95 @@ class SkippedEntryTest {
             }
             assertEquals(isBySnapshot, all.log(all.id(all.leader())).firstIndex() > entry);
             startAgain(3, isBySnapshot ? List.of() : List.of(entry));
+            changeMembers(members -> members.add(3, MemberRole.VOTER, ""));
             assertAllAreAlike();
         }
+    }
+
+    private void changeMembers(final UnaryOperator<MembershipChange> difference) {
+        until(cluster.nowNs() + 1_000 * InlineCluster.MS);
+        final NodeAgent leader = cluster.leader();
+        final CompletableFuture<ChangeAnswer> answer =
+                leader.change(difference.apply(leader.membership().change()));
+        until(answer::isDone);
+        assertTrue(answer.join().isDone(), answer.join()::toString);
+    }
+
+    /** Has a command acknowledged and executed by all members; returns its entry. */
+    private long acknowledge(final long value) {
+        cluster.lead();
+        session = ask(ClientRequest.OPEN_SESSION, 0, 0).index();
+        final long entry = ask(ClientRequest.COMMAND, 1, value).index();
+        until(() -> cluster.nodes.stream().allMatch(node -> node.appliedIndex() >= entry));
+        return entry;
+    }
+
+    @Test
+    void anEntryThatWasExecutedBeforeTheRestartIsRefused() {
+        try (InlineCluster _ = open(SnapshotPolicy.OFF)) {
+            final long entry = acknowledge(7);
+            pauseAllAt(entry, Long.toString(entry));
+            pauseAllAt(entry, Long.toString(entry));
+
+            assertRefused("executed entry " + entry + " successfully", skip(entry, false));
+        }
+    }
+
+    @Test
+    void anEntryThatOnlyANewProgramFailsToReplayIsRefused() {
+        areAllImmune = true;
+        try (InlineCluster _ = open(SnapshotPolicy.OFF)) {
+            final long entry = acknowledge(POISON);
+            areAllImmune = false;
+            List.of(1, 2, 3).forEach(id -> startAgain(id, List.of()));
+            assertEquals(entry, poisonedEntry(2));
+            pauseAllAt(entry, Long.toString(entry));
+
+            assertRefused("executed entry " + entry + " successfully", skip(entry, false));
+        }
+    }
+
+    @Test
+    void membersThatHaveLostTheirRecordsRefuseUntilOneHasFailedAgain() {
+        try (InlineCluster all = open(SnapshotPolicy.OFF)) {
+            final long entry = poison(1);
+            all.nodes.forEach(NodeAgent::onClose);
+            all.counters.replaceAll(lost -> NodeCounters.inMemory());
+            pauseAllAt(entry, Long.toString(entry));
+            assertRefused("no member has a record of failing", skip(entry, false));
+
+            startAgain(2, List.of());
+            poisonedEntry(1);
+            startAgain(2, List.of(entry));
+
+            assertEquals(Outcome.ANSWERED, skip(entry, false).outcome());
+            assertAllAreAlike();
+        }
+    }
+
+    @Test
+    void aMemberThatIsDownOrHasExecutedTheEntryKeepsTheOthersFromSkippingIt() {
+        immune = 3;
+        try (InlineCluster all = open(SnapshotPolicy.OFF)) {
+            final long entry = poisonAllButMemberThree();
+            all.node(3).onClose();
+
+            final Reply postponed = skip(entry, false);
+            assertEquals(Outcome.BACK_PRESSURED, postponed.outcome());
+            assertTrue(postponed.text().contains("member 3 may have executed"), postponed.text());
+
+            startAgain(3, List.of(entry));
+            assertRefused("member 3 executed entry " + entry, skip(entry, false));
+        }
+    }
+
+    /** Lets member 3 execute the entry at which the others have failed, and now pause. */
+    private long poisonAllButMemberThree() {
+        final long entry = poison(2);
+        startAgain(1, List.of(entry));
+        startAgain(2, List.of(entry));
+        until(() -> cluster.node(3).appliedIndex() > entry);
+        return entry;
     }
 
     /** The wrong entry, which stops nobody: a client has sent its commands twice. */
@@ -471,7 +605,7 @@ class SkippedEntryTest {
             }
             until(() -> all.nodes.stream()
                     .allMatch(node -> node.appliedIndex() == repetition - 1));
-            assertEquals(Outcome.ANSWERED, ask(ClientRequest.SKIP, 0, repetition).outcome());
+            decideUnchecked(repetition, Long.BYTES);
             assertAllAreAlike();
             assertEquals(Outcome.COMMITTED, ask(ClientRequest.COMMAND, 4, 8).outcome());
         }
@@ -559,22 +693,8 @@ class SkippedEntryTest {
     void aMemberThatExecutedItStopsAtTheDecisionAndCanSkipItThen() {
         immune = 3;
         try (InlineCluster all = open(SnapshotPolicy.OFF)) {
-            final long entry = poison(2);
-            startAgain(1, List.of(entry));
-            startAgain(2, List.of(entry));
-            startAgain(3, List.of());
-            until(() -> all.node(3).appliedIndex() > entry);
-            while (all.leader() == null || all.leader() == all.node(3)) {
-                if (all.leader() != null) {
-                    final Reply refused = ask(ClientRequest.SKIP, 0, entry);
-                    assertEquals(Outcome.REFUSED, refused.outcome());
-                    assertTrue(refused.text().contains("has already been executed"),
-                            refused.text());
-                    assertTrue(all.node(3).transfer(1).isDone() || all.leader() != null);
-                }
-                all.run(300 * InlineCluster.MS);
-            }
-            assertEquals(Outcome.ANSWERED, ask(ClientRequest.SKIP, 0, entry).outcome());
+            final long entry = poisonAllButMemberThree();
+            decideUnchecked(entry, Long.BYTES);
             until(() -> all.node(3).isStopped());
             assertTrue(all.node(3).failure().getMessage().contains("has executed entry " + entry));
             startAgain(3, List.of(entry));

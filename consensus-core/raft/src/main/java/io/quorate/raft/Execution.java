@@ -1,6 +1,9 @@
 package io.quorate.raft;
 
 import io.quorate.Internal;
+import io.quorate.wire.HeldEntryState;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +31,37 @@ public final class Execution {
         state.isStalled = isStalled;
     }
 
+    /** Reports what this member knows of the next entry to apply. Its leader is told. */
+    public void reportHeld(final HeldEntryState ofNext) {
+        state.heldEntry = ofNext;
+    }
+
+    /**
+     * Returns what this leader knows of each member and that entry, by id. A member that has not
+     * answered lately counts as not paused. Allocates.
+     */
+    public SortedMap<Integer, HeldEntryState> statesOf(final long index) {
+        final SortedMap<Integer, HeldEntryState> states = new TreeMap<>();
+        states.put(state.id, stateOf(index, state.appliedIndex, state.heldEntry));
+        for (final ReplicationProgress peer : raft.leader.tracker.peers()) {
+            if (state.configuration().member(peer.id) != null) {
+                states.put(peer.id, stateOf(index, peer.appliedIndex(),
+                        isHeard(peer) ? peer.heldEntry() : HeldEntryState.NOT_PAUSED));
+            }
+        }
+        return states;
+    }
+
+    private static HeldEntryState stateOf(final long index, final long appliedIndex,
+            final HeldEntryState ofNext) {
+        return appliedIndex >= index ? HeldEntryState.EXECUTED
+                : appliedIndex == index - 1 ? ofNext : HeldEntryState.NOT_PAUSED;
+    }
+
+    private boolean isHeard(final ReplicationProgress peer) {
+        return state.nowNs() - peer.contactNs() < state.config.electionTimeoutNsMin();
+    }
+
     /** Whether this member leads, and hears another voter that has applied that entry. */
     public boolean isAppliedElsewhere(final long index) {
         for (final ReplicationProgress peer : raft.leader.tracker.peers()) {
@@ -40,7 +74,7 @@ public final class Execution {
 
     private boolean hasApplied(final ReplicationProgress peer, final long index) {
         return state.membership.quorum().includes(peer.slot) && peer.appliedIndex() >= index
-                && state.nowNs() - peer.contactNs() < state.config.electionTimeoutNsMin();
+                && isHeard(peer);
     }
 
     /** Starts a transfer to the best voter that has applied that entry; false if it cannot. */

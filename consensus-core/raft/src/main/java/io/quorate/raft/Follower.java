@@ -178,7 +178,7 @@ final class Follower {
                 .identity(state.identity()).receiving(isReceiving)
                 .unfit(state.fitness() != Fitness.FIT || state.isStalled || majority.isMissing()
                         || state.repair.isUnderWay())
-                .restoring(isRestoring.getAsBoolean())
+                .restoring(isRestoring.getAsBoolean()).heldEntry(state.heldEntry)
                 .accepted().stateLimit(state.stateLimits.own())
                 .appliedIndex(state.isStalled ? 0 : state.appliedIndex);   // it can serve nothing
         if (rejectedPrev != NONE) {

@@ -132,7 +132,7 @@ final class Leader {
             peer.matched(reply.matchIndex(), reply.agreedIndex());
         } else {
             peer.accepted(reply.matchIndex(), reply.agreedIndex());
-            peer.onApplied(reply.appliedIndex());
+            peer.onApplied(reply.appliedIndex(), reply.heldEntry());
             state.stateLimits.onReport(peer.id, reply.stateLimit());
         }
     }

@@ -3,6 +3,7 @@ package io.quorate.raft;
 import io.quorate.port.Snapshot;
 import io.quorate.port.Storage;
 import io.quorate.port.VoteStore;
+import io.quorate.wire.HeldEntryState;
 import io.quorate.wire.Message;
 
 /**
@@ -27,6 +28,8 @@ final class RaftState {
     long appliedIndex = -1;
     /** Whether the node's state machine has been in one call for an election timeout. */
     boolean isStalled;
+    /** What the node has reported of the entry after {@link #appliedIndex}. */
+    HeldEntryState heldEntry = HeldEntryState.UNKNOWN;
     /** Replies ignored as their sender has since reopened its storage. */
     long staleReplies;
     /** The entries that were last replaced by a leader's; both 0 if none were. */

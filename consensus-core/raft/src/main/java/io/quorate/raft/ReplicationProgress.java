@@ -2,6 +2,7 @@ package io.quorate.raft;
 
 import io.quorate.port.Snapshot;
 import io.quorate.wire.BatchLimit;
+import io.quorate.wire.HeldEntryState;
 
 /**
  * What a leader knows of one peer's log, and how it sends to that peer:
@@ -57,6 +58,7 @@ final class ReplicationProgress {
     private boolean isUnhealthy;      // as the peer itself reports
     private boolean isRestoring;      // likewise
     private long appliedIndex;        // likewise; -1 if it does not say
+    private HeldEntryState heldEntry; // likewise
 
     ReplicationProgress(final int id, final int slot, final RaftConfig config) {
         this.id = id;
@@ -84,6 +86,7 @@ final class ReplicationProgress {
         isUnhealthy = false;
         isRestoring = false;
         appliedIndex = -1;
+        heldEntry = HeldEntryState.NOT_PAUSED;
         isHeartbeatDue = false;
         delivery.begin();
         becomeProbe(nextIndex);
@@ -363,8 +366,14 @@ final class ReplicationProgress {
         return isRestoring;
     }
 
-    void onApplied(final long index) {
+    void onApplied(final long index, final HeldEntryState ofNext) {
         appliedIndex = index;
+        heldEntry = ofNext;
+    }
+
+    /** What the peer has last said of the entry after its applied index. */
+    HeldEntryState heldEntry() {
+        return heldEntry;
     }
 
     /** The last entry that the peer has stored and applied. Older builds report only the former. */

@@ -27,6 +27,8 @@ public final class AppendReply extends Message {
     private static final int RESTORING = 0x100;
     private static final int HAS_WALL_CLOCK = 0x200;
     private static final int RECEIVING = 0x400;
+    private static final int HELD_SHIFT = 11;
+    private static final int HELD_MASK = 7 << HELD_SHIFT;
     private static final int MATCH_INDEX = 48;
     private static final int AGREED_INDEX = 56;
     private static final int ROUND = 64;
@@ -133,6 +135,17 @@ public final class AppendReply extends Message {
     /** Sets {@link #appliedIndex}; call it after {@link #accepted}. */
     public AppendReply appliedIndex(final long index) {
         putLong(AFTER_APPLIED, index + 1);
+        return this;
+    }
+
+    /** In an acceptance: what the follower knows of the entry after {@link #appliedIndex}. */
+    public HeldEntryState heldEntry() {
+        return HeldEntryState.of((flags() & HELD_MASK) >>> HELD_SHIFT);
+    }
+
+    /** Sets {@link #heldEntry}. */
+    public AppendReply heldEntry(final HeldEntryState state) {
+        putFlags(flags() & ~HELD_MASK | state.code() << HELD_SHIFT);
         return this;
     }
 

@@ -1,6 +1,10 @@
 package io.quorate.server.admin;
 
+import io.quorate.client.NotAllowedException;
 import io.quorate.node.Reply;
+import io.quorate.raft.RefusalReason;
+import io.quorate.server.cli.CommandFailedException;
+import io.quorate.server.cli.CommandFailureCode;
 import io.quorate.server.cli.CommandOutput;
 import io.quorate.server.client.ClientVerb;
 import io.quorate.server.client.ClusterAccess;
@@ -16,29 +20,22 @@ import picocli.CommandLine.Parameters;
         hold-entries = ENTRY to every member's file, and start the members. They elect a leader and
         apply everything before that entry. They answer reads of level local; other requests wait or
         are refused. Then run this command. A client that retries the skipped command gets
-        UNSUPPORTED. A skip cannot be undone.
+        UNSUPPORTED.
+
+        The skip is refused if a member has ever executed the entry successfully, or if none has
+        failed or hung at it. It waits until every member pauses before the entry, and exits with
+        code 6 if one does not in time. Run "members remove" for a member that is gone for good.
 
         If the members' message says that a timer failed, write hold-entries = ENTRY+timers, and
-        add --timers to this command.
-
-        Use +timers only if the message names a timer. If the timers have expired without failing,
-        skipping them stops every member that has executed them. If the other members have gone on
-        with those timers, remove +timers and restart the member that waits.
-
-        At most 256 timers expire at one entry, so you may have to skip the next entry too. The
-        timers of locks, watches and keys still expire, unless the entry was written before the
-        cluster's upgrade from an older build. Then end the sessions of dead lock owners with
-        "sessions --end ID --force", and delete the keys that should have expired.
-
-        If you have skipped an entry without its timers, the members stop again, and this command
-        may end with INDETERMINATE. If their new message names the same entry, add +timers to it. If
-        it names a later one, add that one with +timers; its command is lost too. Then restart the
-        members, and skip that entry with --timers. All members must run this build for that.
+        add --timers to this command. At most 256 timers expire at one entry, so the members may
+        fail at the next entry too. The timers of locks, watches and keys still expire, unless the
+        entry was written before the cluster's upgrade from an older build. Then end the sessions of
+        dead lock owners with "sessions --end ID --force", and delete the keys that should have
+        expired.
 
         Keep the hold-entries line until status shows that every member has a snapshot of a later
-        entry. Without the line, a member stops at the entry again. A member that has already
-        executed the entry stops when it learns of the skip, and logs what to do. With shards,
-        status --json shows each shard's snapshot.
+        entry. Without the line, a member stops at the entry again. With shards, status --json shows
+        each shard's snapshot.
         """)
 public final class SkipEntryCommand extends ClientVerb {
     @Parameters(paramLabel = "ENTRY", description = "The index in the members' error message.")
@@ -54,10 +51,22 @@ public final class SkipEntryCommand extends ClientVerb {
     @Override
     protected void run(final ClusterAccess cluster, final CommandOutput out) {
         cluster.requireShard(shard);
-        final Reply reply = cluster.shard(shard).askLeader(client ->
-                withTimers ? client.skipWithTimers(entry) : client.skip(entry));
+        final Reply reply = skip(cluster.shard(shard));
         out.print("entry " + entry + " is skipped by every member; " + reply.text());
         out.set("entry", entry);
         out.set("shard", shard);
+    }
+
+    private Reply skip(final ClusterAccess group) {
+        try {
+            return group.askLeader(client ->
+                    withTimers ? client.skipWithTimers(entry) : client.skip(entry));
+        } catch (final CommandFailedException e) {
+            throw e.call() instanceof NotAllowedException refusal
+                    && refusal.reason() == RefusalReason.BACK_PRESSURED
+                            ? new CommandFailedException(CommandFailureCode.MEMBER_DOWN,
+                                    e.getMessage())
+                            : e;
+        }
     }
 }

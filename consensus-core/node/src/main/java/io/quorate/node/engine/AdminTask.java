@@ -393,6 +393,21 @@ abstract class AdminTask<T> {
                 complete(OutgoingReply.of(Outcome.BACK_PRESSURED));
                 return;
             }
+            final SkipEvidence evidence =
+                    new SkipEvidence(index, raft.execution().statesOf(index));
+            if (held.isDecided(index, withTimers)) {     // a leader that replays has not met it yet
+                complete(OutgoingReply.of(Outcome.ANSWERED, 0, "agreed before"));
+            } else if (evidence.reasonToWait() != null) {
+                complete(OutgoingReply.of(Outcome.BACK_PRESSURED,
+                        RefusalReason.BACK_PRESSURED.code(), evidence.reasonToWait()));
+            } else if (evidence.refusal(withTimers) != null) {
+                fail(evidence.refusal(withTimers));
+            } else {
+                propose(held);
+            }
+        }
+
+        private void propose(final EntriesAwaitingSkip held) {
             final UnsafeBuffer payload =
                     new UnsafeBuffer(new byte[Long.BYTES + (withTimers ? 1 : 0)]);
             payload.putLong(0, index, LITTLE_ENDIAN);
@@ -414,14 +429,12 @@ abstract class AdminTask<T> {
             if (index <= pending.answeredIndex() || index < log.firstIndex()) {
                 return "entry " + index + " has already been executed" + HOLD_THE_RIGHT_ENTRY;
             }
-            // After a restart, an entry that is not executed yet may have been acknowledged before.
             if (!held.isHeld(index)) {
                 return "entry " + index + " is not in the leader's hold-entries"
                         + HOLD_THE_RIGHT_ENTRY;
             }
             if (!withTimers && held.isHeldWithTimers(index)) {
-                return "the leader's hold-entries has " + index + "+timers; add --timers only if"
-                        + " the members' error message names a timer at that entry; otherwise"
+                return "the leader's hold-entries has " + index + "+timers; add --timers, or"
                         + " remove +timers from hold-entries and restart the members";
             }
             // Unless a timer fails, other members have already let the timers expire.

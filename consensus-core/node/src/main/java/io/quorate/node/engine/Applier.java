@@ -1,5 +1,6 @@
 package io.quorate.node.engine;
 
+import io.quorate.node.ApplyException;
 import io.quorate.port.BatchListener;
 import io.quorate.port.HistoryListener;
 import io.quorate.port.LogStorage;
@@ -14,6 +15,7 @@ import io.quorate.session.SessionTable;
 import io.quorate.wire.CommandRun;
 import io.quorate.wire.EntryFrame;
 import io.quorate.wire.EntryType;
+import io.quorate.wire.HeldEntryState;
 import io.quorate.wire.SessionEntry;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -42,6 +44,7 @@ final class Applier {
     private final MembershipNotifier members;
     private final HistoryStarter histories;
     private final BatchListener batches;                 // null if the state machine has none
+    private final ExecutionRecord record;
     private final UnsafeBuffer run = new UnsafeBuffer(0, 0);
     private long beganNs;
     private boolean isTicked;            // else the clock is read after each entry
@@ -50,6 +53,7 @@ final class Applier {
     private int next;                    // offset of the next command in that frame
     private long limit = Long.MAX_VALUE; // the entry after it is held
     private long appliedIndex;
+    private long appliedTerm;            // of the frame that was read last
     private long appliedBytes;
     private long restoredIndex;
     private long leaderTerm;             // of the last leader's first entry that is applied
@@ -69,6 +73,7 @@ final class Applier {
         clock = node.clocks().monotonic();
         budgetNs = node.config().heartbeatNs() / BUDGETS_PER_HEARTBEAT;
         executor = new EntryExecutor(log, stateMachine, parts, node.limits(), raft.upgrade());
+        record = new ExecutionRecord(node.counters().values(), raft.term());
         appliedIndex = log.firstIndex() - 1;
         executor.limitReplies(appliedIndex);
     }
@@ -111,7 +116,13 @@ final class Applier {
         long tookNs = 0;
         while (goesOn && appliedIndex < last && tookNs < budgetNs) {
             log.read(appliedIndex + 1, last, RUN_BYTES, run);
-            goesOn = applyRun();
+            try {
+                goesOn = applyRun();
+            } catch (final ApplyException e) {
+                record.onFailure(e.index(), appliedTerm, e.isOfTimer());
+                recordProgress(false);
+                throw e;
+            }
             tookNs = clock.nanoTime() - beganNs;
         }
         pace.onBatch(appliedIndex - before, tookNs);
@@ -126,6 +137,7 @@ final class Applier {
         boolean goesOn = true;
         while (goesOn && at < run.capacity() && appliedIndex < limit) {
             final int count = EntryFrame.count(run, at);
+            appliedTerm = EntryFrame.term(run, at);
             at += count == 1 ? applyEntry(at) : applyCommands(at, count);
             goesOn = !(isAwaited && nth == 0) && !isOverdue();
         }
@@ -156,7 +168,6 @@ final class Applier {
 
     /** Applies an entry that has a frame of its own; returns the frame's length. */
     private int applyEntry(final int at) {
-        final long term = EntryFrame.term(run, at);
         final int type = EntryFrame.type(run, at);
         final int payload = at + EntryFrame.HEADER_LENGTH;
         final int length = EntryFrame.payloadLength(run, at);
@@ -164,14 +175,14 @@ final class Applier {
         appliedIndex++;
         appliedBytes += frameLength;
         if (type == EntryType.NO_OP) {
-            leaderTerm = term;
+            leaderTerm = appliedTerm;
         } else if (type == EntryType.CONFIGURATION) {
-            histories.onConfiguration(appliedIndex, term,
+            histories.onConfiguration(appliedIndex, appliedTerm,
                     Configuration.decode(run, payload, length));
             members.onConfiguration(run, payload, length);
         }
         executor.execute(appliedIndex, type, run, payload, length);
-        pending.applied(appliedIndex, term, executor.reply);
+        pending.applied(appliedIndex, appliedTerm, executor.reply);
         return frameLength;
     }
 
@@ -180,7 +191,6 @@ final class Applier {
      * length once all are applied, and 0 before.
      */
     private int applyCommands(final int at, final int count) {
-        final long term = EntryFrame.term(run, at);
         final boolean isOfSession = EntryFrame.type(run, at) == EntryType.SESSION_COMMAND;
         final int payload = at + EntryFrame.HEADER_LENGTH;
         int place = nth > 0 ? at + next
@@ -196,7 +206,7 @@ final class Applier {
             } else {
                 executor.executeWithoutSession(index, run, command, length);
             }
-            pending.applied(index, term, executor.reply);
+            pending.applied(index, appliedTerm, executor.reply);
             place += CommandRun.lengthOf(length);
         } while (++nth < count && appliedIndex < limit && !isOverdue());
         if (nth < count) {
@@ -218,6 +228,28 @@ final class Applier {
     /** Whether the next entry is committed, and waits for the decision to skip it. */
     boolean isPaused(final long commitIndex) {
         return appliedIndex < commitIndex && !isBehind(commitIndex);
+    }
+
+    /** Returns what became of the next entry in all runs, if it waits to be skipped. */
+    HeldEntryState stateOfNext(final long commitIndex) {
+        final long index = appliedIndex + 1;
+        if (!isPaused(commitIndex) || index < log.firstIndex()) {
+            return HeldEntryState.NOT_PAUSED;
+        }
+        log.read(index, index, 1, run);
+        return record.stateOf(index, EntryFrame.term(run, 0));
+    }
+
+    /**
+     * Notes in the counters how far the state machine is.
+     *
+     * @param isStalled whether it hangs in a call, which counts as a failure unless it returns
+     */
+    void recordProgress(final boolean isStalled) {
+        record.onApplied(finishedIndex(), appliedTerm);
+        if (isStalled && appliedIndex > finishedIndex()) {
+            record.onFailure(appliedIndex, appliedTerm, loan.isIn(Loan.Call.TIMER));
+        }
     }
 
     /** Returns the held entries, with the decisions about them up to {@code commitIndex}. */

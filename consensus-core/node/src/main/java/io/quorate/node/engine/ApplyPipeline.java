@@ -92,6 +92,7 @@ final class ApplyPipeline {
             work += requests.date.checkDate(nowNs, applier.appliedIndex());
             work += requests.timeEntries.proposeIfDue(applier.appliedIndex());
         }
+        raft.execution().reportHeld(applier.stateOfNext(raft.commitIndex()));
         requests.room.onApplied(applier.appliedIndex(), snapshots.isRestoring());
         return work;
     }

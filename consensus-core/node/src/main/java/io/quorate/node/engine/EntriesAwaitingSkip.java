@@ -65,7 +65,7 @@ final class EntriesAwaitingSkip {
         for (final long index : held) {
             if (index > appliedIndex && index <= commitIndex) {
                 readDecisions(index, commitIndex);
-                if (!(isHeldWithTimers(index) ? decidedWithTimers : decided).contains(index)) {
+                if (!isDecided(index, isHeldWithTimers(index))) {
                     return index - 1;
                 }
             }
@@ -105,6 +105,11 @@ final class EntriesAwaitingSkip {
 
     boolean isHeldWithTimers(final long index) {
         return heldWithTimers.contains(index);
+    }
+
+    /** Whether the decisions that {@link #limit} has read skip all that is asked for. */
+    boolean isDecided(final long index, final boolean withTimers) {
+        return (withTimers ? decidedWithTimers : decided).contains(index);
     }
 
     /** Whether the decisions that {@link #limit} has read skip the entry, but not its timers. */

@@ -13,6 +13,8 @@ import java.lang.System.Logger.Level;
 import java.lang.System.Logger;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
@@ -25,6 +27,11 @@ import org.agrona.concurrent.status.CountersReader;
  * see them in shared memory, once {@link #publish} has copied them at the end of the duty cycle.
  */
 public final class CounterValues {
+    /** The counters that outlast a restart. */
+    public static final List<NodeCounter> LASTING = List.of(NodeCounter.FURTHEST_INDEX,
+            NodeCounter.FURTHEST_TERM, NodeCounter.FAILED_INDEX, NodeCounter.FAILED_TERM,
+            NodeCounter.FAILED_IN_TIMER);
+
     private static final NodeCounter[] ALL = NodeCounter.values();
     private static final Role[] ROLES = Role.values();
 
@@ -123,11 +130,15 @@ public final class CounterValues {
     }
 
     /**
-     * Moves the shared counters to a file in that directory, as soon as it can be created.
+     * Moves the shared counters to a file in that directory, as soon as it can be created. Those
+     * that outlast a restart get their values from the file that it replaces.
      *
      * @param isLockNeeded whether storage has not locked the directory
      */
     public void keepInFile(final Path directory, final boolean isLockNeeded) {
+        final Map<String, Long> earlier = CountersFile.valuesOfLastRun(directory);
+        LASTING.forEach(counter -> set(counter, earlier.getOrDefault(counter.label(), 0L)));
+        publish();
         maker = new CountersFileCreator(directory, ALL.length, isLockNeeded);
         moveToFile();
     }

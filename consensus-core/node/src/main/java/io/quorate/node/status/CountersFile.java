@@ -15,6 +15,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.Map;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
@@ -132,6 +134,25 @@ final class CountersFile {
         } catch (final IOException e) {
             throw new ConfigException(path + " cannot be read (" + FileErrorMessages.describe(e)
                     + "); specify the directory of a running member", e);
+        }
+    }
+
+    /**
+     * Returns the values that the last run has left in that directory, by label; none if the file
+     * is missing or damaged. It maps nothing, so the file can be replaced at once.
+     */
+    static Map<String, Long> valuesOfLastRun(final Path directory) {
+        final Path path = directory.resolve(NAME);
+        final Map<String, Long> values = new HashMap<>();
+        try {
+            final byte[] bytes = Files.readAllBytes(path);
+            final UnsafeBuffer file = new UnsafeBuffer(
+                    BufferUtil.allocateDirectAligned(bytes.length, BitUtil.CACHE_LINE_LENGTH));
+            file.putBytes(0, bytes);
+            readerOf(path, file).forEach((value, id, label) -> values.put(label, value));
+            return values;
+        } catch (final IOException | RuntimeException noneOrDamaged) {
+            return Map.of();
         }
     }
 

@@ -1,0 +1,69 @@
+package io.quorate.node.engine;
+
+import static io.quorate.wire.HeldEntryState.EXECUTED;
+import static io.quorate.wire.HeldEntryState.TIMER_FAILED;
+import static io.quorate.wire.HeldEntryState.UNTRIED;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.quorate.node.NodeCounters;
+import io.quorate.wire.HeldEntryState;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a member's directory says about the entries that earlier runs have executed. */
+class ExecutionRecordTest {
+    @TempDir
+    private Path directory;
+
+    @BeforeEach
+    void failAtEntryTen() {
+        try (NodeCounters counters = NodeCounters.of(directory)) {
+            final ExecutionRecord record = new ExecutionRecord(counters.values(), 3);
+            record.onApplied(9, 3);
+            record.onFailure(10, 3, true);
+            counters.publish();
+        }
+    }
+
+    /** Starts a run that replays a little, and asks about entries 9 to 11 of that term. */
+    private List<HeldEntryState> statesAfterRestart(final long currentTerm, final long term) {
+        try (NodeCounters counters = NodeCounters.of(directory)) {
+            final ExecutionRecord record = new ExecutionRecord(counters.values(), currentTerm);
+            record.onApplied(2, 1);
+            counters.publish();
+            return List.of(record.stateOf(9, term), record.stateOf(10, term),
+                    record.stateOf(11, term));
+        }
+    }
+
+    @Test
+    void itOutlastsSeveralRestarts() {
+        assertEquals(List.of(EXECUTED, TIMER_FAILED, UNTRIED), statesAfterRestart(3, 3));
+        assertEquals(List.of(EXECUTED, TIMER_FAILED, UNTRIED), statesAfterRestart(4, 3));
+    }
+
+    @Test
+    void itSaysNothingOfANewHistoryThatUsesTheIndexesAgain() {
+        assertEquals(List.of(UNTRIED, UNTRIED, UNTRIED), statesAfterRestart(9000, 9000));
+    }
+
+    @Test
+    void itSaysNothingOfANewStorageInTheSameDirectory() {
+        assertEquals(List.of(UNTRIED, UNTRIED, UNTRIED), statesAfterRestart(0, 3));
+    }
+
+    @Test
+    void aDamagedFileIsNoRecordAndNoObstacle(@TempDir final Path other) throws IOException {
+        final byte[] file = Files.readAllBytes(directory.resolve("counters.dat"));
+        Arrays.fill(file, 68, file.length, (byte) 0x7F);
+        directory = Files.write(other.resolve("counters.dat"), file).getParent();
+
+        assertEquals(List.of(UNTRIED, UNTRIED, UNTRIED), statesAfterRestart(3, 3));
+    }
+}
