@@ -24,6 +24,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The verbs of locks and watches, with a member in this JVM. */
@@ -110,6 +112,17 @@ class LockCommandsTest {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "only /proc shows the other groups")
+    void theLockIsKeptForWorkInAnotherProcessGroup() {
+        final Path done = directory.resolve("done in a group");
+
+        assertEquals(0, run("lock", "timeout 60 sh -c 'sleep 1; touch \"" + done + "\"' &"
+                + " sleep 0.3").code());
+
+        assertTrue(Files.exists(done));
+    }
+
+    @Test
     void aWatchThatReachesNoMemberFailsAfterItsTimeout() throws IOException {
         final Path nobody = Files.writeString(directory.resolve("nobody.properties"),
                 "cluster.id = 1\nmember.1 = 127.0.0.1:" + FreePorts.find(1).get(0));
@@ -189,13 +202,14 @@ class LockCommandsTest {
         }
     }
 
-    /** Its worker is an orphan, and notes which other workers ran when it began. */
+    /** Its workers are orphans, one in a group of its own. It notes which others still ran. */
     private static Process owner(final String name) {
         return OperatedCluster.process(directory.resolve(name + ".log"), "client", file.toString(),
                 "lead", "pool", "--session", "1m", "--timeout", "1m", "--", "sh", "-c", """
                         cd "$1"
                         for p in $(cat workers); do grep -v ') [ZX]' /proc/$p/stat; done > overlaps
                         (sleep 300 & echo $! >> workers)
+                        (timeout 300 sleep 300 & echo $! >> workers)
                         echo working; sleep 300; echo never
                         """, "sh", directory.toString());
     }

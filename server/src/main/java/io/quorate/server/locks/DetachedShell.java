@@ -27,8 +27,8 @@ final class DetachedShell {
         final List<String> words = new ArrayList<>(findTool("setsid").map(List::of)
                 .or(() -> findTool("perl")
                         .map(perl -> List.of(perl, "-MPOSIX", "-e", "setsid; exec @ARGV")))
-                .orElseThrow(() -> new BadInputException("cannot run the command in its own process"
-                        + " group; install setsid, which is part of util-linux, or perl")));
+                .orElseThrow(() -> new BadInputException("cannot run the command in its own POSIX"
+                        + " session; install setsid, which is part of util-linux, or perl")));
         words.addAll(List.of(SHELL, "-c", script));
         return new ProcessBuilder(words);
     }

@@ -42,7 +42,7 @@ final class ForwardedSignals implements AutoCloseable {
             }
         });
         on("USR1", () -> tell("USR1"));
-        on("WINCH", () -> command.signalGroup("WINCH"));
+        on("WINCH", () -> command.signalJob("WINCH"));
         on("TSTP", () -> out.note("cannot suspend, because the session would time out; press Ctrl-C"
                 + " to stop the command"));
     }

@@ -11,8 +11,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Starts a user's command in a process group of its own, with this process's standard streams.
- * The command waits at a gate, which is a file, until the guard knows its group. So no kill of
+ * Starts a user's command in a POSIX session of its own, with this process's standard streams.
+ * The command waits at a gate, which is a file, until the guard knows its id. So no kill of
  * this process leaves it running unguarded.
  */
 final class GuardedCommandStarter {
@@ -32,7 +32,7 @@ final class GuardedCommandStarter {
         this.lock = lock;
     }
 
-    Process start(final long token, final ProcessGroupGuard guard) {
+    Process start(final long token, final JobGuard guard) {
         if (RawArguments.isText(words.get(0)) && DetachedShell.find(words.get(0)).isEmpty()) {
             throw new BadInputException("cannot run '" + words.get(0) + "': there is no such"
                     + " program, or it is not executable; check the command after --");
@@ -47,7 +47,7 @@ final class GuardedCommandStarter {
         command.environment().put("QUORATE_TOKEN", Long.toString(token));
         try {
             final Process process = command.start();
-            guard.setGroup(process.pid());
+            guard.setJob(process.pid());
             return process;
         } catch (final IOException e) {
             throw new BadInputException(e.getMessage() + "; check the command after --", e);

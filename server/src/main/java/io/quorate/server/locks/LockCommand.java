@@ -18,10 +18,11 @@ import picocli.CommandLine.Option;
         customSynopsis = "quorate client FILE lock NAME [OPTION...] -- COMMAND...",
         description = """
 
-        Waits for the lock, first come, first served, and exits with the command's code. The command
-        runs in a process group of its own, and the lock is kept until that group is empty. TERM and
-        INT go to the group, HUP and USR1 to the command alone. If the lock is lost, the group gets
-        TERM and soon KILL. If this process is killed, the group is killed before the lock moves on.
+        Waits for the lock, first come, first served, and exits with the command's code. The lock is
+        kept until the job has ended, which is the command and all processes that it starts, unless
+        they call setsid. TERM and INT go to the job, HUP and USR1 to the command alone. If the lock
+        is lost, the job gets TERM and soon KILL. If this process is killed, the job is killed
+        before the lock moves on.
 
         After such a kill, a new client reads FILE again to release the lock. If FILE was a pipe,
         the lock is released only when the session times out.

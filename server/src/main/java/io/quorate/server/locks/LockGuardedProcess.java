@@ -9,25 +9,25 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A user's command that must not outlive its lock. Its work is its whole process group, so a run
- * lasts until that is empty. Nothing is killed while the lock is held.
+ * A user's command that must not outlive its lock. A run lasts until its whole job has ended; see
+ * {@link JobGuard}. Nothing is killed while the lock is held.
  */
 final class LockGuardedProcess {
     /** From TERM to KILL: half of the tenth by which the owner gives up before the cluster. */
     private static final int GRACES_PER_TIMEOUT = 20;
-    /** What the rest of the group gets to end by itself, as the reader of a pipe does. */
+    /** What the rest of the job gets to end by itself, as the reader of a pipe does. */
     private static final long LINGER_NS = TimeUnit.SECONDS.toNanos(1);
     private static final long POLL_NS_MIN = TimeUnit.MILLISECONDS.toNanos(5);
     private static final long POLL_NS_MAX = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final GuardedCommandStarter starter;
-    private final ProcessGroupGuard guard;
+    private final JobGuard guard;
     private final CommandOutput out;
-    private Process process;                             // null unless its group runs
+    private Process process;                             // null unless its job runs
     private boolean hasGotTerm;
     private boolean isAskedToStop;
 
-    LockGuardedProcess(final GuardedCommandStarter starter, final ProcessGroupGuard guard,
+    LockGuardedProcess(final GuardedCommandStarter starter, final JobGuard guard,
             final CommandOutput out) {
         this.starter = starter;
         this.guard = guard;
@@ -35,7 +35,7 @@ final class LockGuardedProcess {
     }
 
     /**
-     * Runs the command until its group is empty, and returns its exit code. Ends the group if
+     * Runs the command until its job has ended, and returns its exit code. Ends the job if
      * {@code lost} completes or the thread is interrupted.
      *
      * @throws InterruptedException unless the user had asked the command to stop anyway
@@ -49,16 +49,16 @@ final class LockGuardedProcess {
             latchOf(CompletableFuture.anyOf(started.onExit(), lost)).await();
             isEmpty = awaitRest(lost);
         } catch (final InterruptedException e) {
-            endGroup(started, grace);
+            endJob(started, grace);
             isEmpty = true;
             if (!isAskedToStop()) {
                 throw e;
             }
         } finally {
             if (!isEmpty) {
-                endGroup(started, grace);
+                endJob(started, grace);
             }
-            forgetGroup();
+            forgetJob();
         }
         return started.exitValue();
     }
@@ -78,7 +78,7 @@ final class LockGuardedProcess {
         final CountDownLatch onLoss = latchOf(lost);
         final long beganNs = System.nanoTime();
         boolean hasExplained = false;
-        while (!lost.isDone() && guard.isGroupRunning()) {
+        while (!lost.isDone() && guard.isJobRunning()) {
             final long waitedNs = System.nanoTime() - beganNs;
             if (waitedNs > LINGER_NS) {
                 onLingering(hasExplained);
@@ -104,8 +104,8 @@ final class LockGuardedProcess {
             terminateOnce();
         }
         if (!hasExplained) {
-            out.noteWithoutBlocking("the command has ended, but other processes of its group "
-                    + process.pid() + " still run; "
+            out.noteWithoutBlocking("the command has ended, but processes that it started still run"
+                    + " (see \"ps -s " + process.pid() + "\"); "
                     + (hasGotTerm ? "they were sent TERM, and " : "")
                     + "the lock is kept until they end");
         }
@@ -114,49 +114,49 @@ final class LockGuardedProcess {
     private synchronized void terminateOnce() {
         if (!hasGotTerm) {
             hasGotTerm = true;
-            guard.signalGroup("TERM");
+            guard.signalJob("TERM");
         }
     }
 
-    private void endGroup(final Process started, final Duration grace) {
+    private void endJob(final Process started, final Duration grace) {
         final long beganNs = System.nanoTime();
         terminateOnce();
         boolean hasExplained = false;
-        while (started.isAlive() || guard.isGroupRunning()) {
+        while (started.isAlive() || guard.isJobRunning()) {
             final long waitedNs = System.nanoTime() - beganNs;
             if (waitedNs > grace.toNanos()) {
-                guard.signalGroup("KILL");
+                guard.signalJob("KILL");
             }
             if (waitedNs > grace.toNanos() + LINGER_NS && !hasExplained) {
                 hasExplained = true;
-                out.noteWithoutBlocking("the lock is lost, but processes of group " + started.pid()
-                        + " have survived KILL, perhaps because they belong to another user; stop"
-                        + " them yourself");
+                out.noteWithoutBlocking("the lock is lost, but processes of the command have"
+                        + " survived KILL, perhaps because they belong to another user; stop them"
+                        + " yourself (see \"ps -s " + started.pid() + "\")");
             }
             Uninterrupted.run(() -> LockSupport.parkNanos(pollNs(waitedNs)));
         }
     }
 
-    private synchronized void forgetGroup() {
+    private synchronized void forgetJob() {
         process = null;
-        guard.setGroup(0);
+        guard.setJob(0);
     }
 
     private synchronized boolean isAskedToStop() {
         return isAskedToStop;
     }
 
-    /** Sends the group a signal that ends work, and starts no more; false if nothing runs. */
+    /** Sends the job a signal that ends work, and starts no more; false if nothing runs. */
     synchronized boolean stop(final String signal) {
         isAskedToStop = true;
         hasGotTerm |= signal.equals("TERM");
-        return signalGroup(signal);
+        return signalJob(signal);
     }
 
-    /** Sends the group a signal; returns false if nothing runs. */
-    synchronized boolean signalGroup(final String signal) {
+    /** Sends the job a signal; returns false if nothing runs. */
+    synchronized boolean signalJob(final String signal) {
         if (process != null) {
-            guard.signalGroup(signal);
+            guard.signalJob(signal);
         }
         return process != null;
     }

@@ -58,7 +58,7 @@ abstract class LockHoldingVerb extends ClientVerb {
     protected final void run(final ClusterAccess cluster, final CommandOutput out) {
         final Duration timeout = Durations.parse(sessionTimeout);
         final ClusterAccess shard = cluster.ofKey(name);
-        try (ProcessGroupGuard guard = new ProcessGroupGuard(endSessionCommand(shard), out)) {
+        try (JobGuard guard = new JobGuard(endSessionCommand(shard), out)) {
             exitCode = holdInSession(shard, timeout, guard, out);
         } catch (final LockLostException e) {
             throw new CommandFailedException(CommandFailureCode.NOT_LOCKED, e.getMessage());
@@ -75,7 +75,7 @@ abstract class LockHoldingVerb extends ClientVerb {
 
     /** The session has no listener, because the end of this process is not the end of the work. */
     private int holdInSession(final ClusterAccess shard, final Duration timeout,
-            final ProcessGroupGuard guard, final CommandOutput out) {
+            final JobGuard guard, final CommandOutput out) {
         final LockGuardedProcess child = new LockGuardedProcess(
                 new GuardedCommandStarter(command, name), guard, out);
         final ForwardedSignals signals = new ForwardedSignals(child, Thread.currentThread(), out);

@@ -32,7 +32,7 @@ class LockGuardedProcessTest {
         final GuardedCommandStarter starter = new GuardedCommandStarter(Stream.of("sh", "-c",
                 "trap '' TERM; sleep 3000 &").map(BinaryArgument::new).toList(), "job");
 
-        try (ProcessGroupGuard guard = new ProcessGroupGuard(List.of("true"), out)) {
+        try (JobGuard guard = new JobGuard(List.of("true"), out)) {
             assertEquals(0, new LockGuardedProcess(starter, guard, out)
                     .run(1, Duration.ofSeconds(1), lost));
         } finally {

@@ -15,11 +15,14 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /**
- * A shell that signals and observes the process group of a guarded command. It outlives a kill of
- * this process: then it kills the group, waits until that is empty, and only then ends the session.
- * If the shell itself is killed, another takes its place. Any thread may call it.
+ * A shell that signals and observes a job, which is all processes in the POSIX session of a guarded
+ * command. Its process group would not do, because timeout(1) and shells make groups of their own.
+ *
+ * <p>The shell outlives a kill of this process: then it kills the job, waits until that has ended,
+ * and only then ends the lock's session. If the shell itself is killed, another takes its place.
+ * Any thread may call it.
  */
-final class ProcessGroupGuard implements AutoCloseable {
+final class JobGuard implements AutoCloseable {
     private static final long RETRY_NS = TimeUnit.MILLISECONDS.toNanos(200);
 
     private final ProcessBuilder builder = DetachedShell.of("eval \"$GUARD\"")
@@ -27,13 +30,13 @@ final class ProcessGroupGuard implements AutoCloseable {
     private final CommandOutput out;
     private Process shell;
     private long session;                                // these two are 0 while there is none
-    private long group;
+    private long job;
     private boolean isClosed;
 
     /** {@code endSession} is a command line; a session's id is appended to its last word. */
-    ProcessGroupGuard(final List<String> endSession, final CommandOutput out) {
+    JobGuard(final List<String> endSession, final CommandOutput out) {
         this.out = out;
-        try (InputStream script = getClass().getResourceAsStream("group-guard.sh")) {
+        try (InputStream script = getClass().getResourceAsStream("job-guard.sh")) {
             // Not as arguments, or "pkill -f quorate" would hit the guard too.
             builder.environment().put("GUARD",
                     new String(script.readAllBytes(), StandardCharsets.UTF_8));
@@ -61,22 +64,22 @@ final class ProcessGroupGuard implements AutoCloseable {
         ask("note");
     }
 
-    /** Sets the group, which the command leads; 0 once it is empty. */
-    synchronized void setGroup(final long id) {
-        group = id;
+    /** Sets the job by its command's process id; 0 once it has ended. */
+    synchronized void setJob(final long id) {
+        job = id;
         ask("note");
     }
 
-    void signalGroup(final String signal) {
-        ask("group:" + signal);
+    void signalJob(final String signal) {
+        ask("job:" + signal);
     }
 
     void signalCommand(final String signal) {
         ask("command:" + signal);
     }
 
-    /** Whether a process of the group has not ended yet. */
-    boolean isGroupRunning() {
+    /** Whether a process of the job has not ended yet. */
+    boolean isJobRunning() {
         return ask("runs");
     }
 
@@ -100,7 +103,7 @@ final class ProcessGroupGuard implements AutoCloseable {
     }
 
     private boolean exchange(final String order) throws IOException {
-        shell.outputWriter().append(order + " " + session + " " + group + "\n").flush();
+        shell.outputWriter().append(order + " " + session + " " + job + "\n").flush();
         final String answer = shell.inputReader().readLine();
         if (answer == null) {
             throw new IOException("the guard process has exited");
@@ -108,12 +111,12 @@ final class ProcessGroupGuard implements AutoCloseable {
         return answer.equals("yes");
     }
 
-    /** Dismisses the guard. If a group is still set, it acts as after a kill. */
+    /** Dismisses the guard. If a job is still set, it acts as after a kill. */
     @Override
     public synchronized void close() {
         isClosed = true;
         try (Writer orders = shell.outputWriter()) {
-            orders.write(group == 0 ? "leave\n" : "");
+            orders.write(job == 0 ? "leave\n" : "");
         } catch (final IOException wasKilled) {
             // it is gone already
         }
