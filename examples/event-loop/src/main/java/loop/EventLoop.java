@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeConfigBuilder;
+import io.quorate.node.Outcome;
 import io.quorate.node.RaftNode;
 import io.quorate.node.Reply;
 import io.quorate.node.Threading;
@@ -35,6 +36,11 @@ public final class EventLoop {
     }
 
     private void onReply(QuorateClient client, Reply reply) {
+        if (reply.outcome() != Outcome.COMMITTED) {      // a handler gets the failures too
+            System.err.println("a command has ended as " + reply.outcome());
+            answers = COMMANDS;
+            return;
+        }
         last = reply.text();
         if (++answers < COMMANDS) {
             client.submit("add one".getBytes(UTF_8), next -> onReply(client, next));

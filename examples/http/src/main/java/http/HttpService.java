@@ -4,14 +4,18 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.quorate.client.ClientException;
+import io.quorate.client.InDoubtException;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
-import io.quorate.kv.KeyValueMachine;
+import io.quorate.kv.KeyValueStore;
 import io.quorate.node.ClusterConfig;
 import io.quorate.node.ClusterHealth;
 import io.quorate.node.NodeConfig;
+import io.quorate.node.Outcome;
 import io.quorate.node.RaftNode;
 import io.quorate.node.ReadLevel;
+import io.quorate.node.Reply;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -39,22 +43,30 @@ public final class HttpService {
             switch (exchange.getRequestMethod()) {
                 case "PUT" -> {
                     byte[] value = exchange.getRequestBody().readAllBytes();
-                    client.submit(KeyValue.put(key, value)).join();
-                    answer(exchange, 200, new byte[0]);
+                    answer(exchange, client.submit(KeyValue.put(key, value)).join());
                 }
-                case "GET" -> {
-                    byte[] query = KeyValue.get(key);
-                    byte[] reply = client.read(ReadLevel.LINEARIZABLE, query).join().bytes();
-                    if (KeyValue.status(reply) == KeyValue.Status.OK) {
-                        answer(exchange, 200, KeyValue.value(reply));
-                    } else {
-                        answer(exchange, 404, new byte[0]);
-                    }
-                }
+                case "GET" ->
+                    answer(exchange, client.read(ReadLevel.LINEARIZABLE, KeyValue.get(key)).join());
                 default -> answer(exchange, 405, new byte[0]);
             }
-        } catch (CompletionException e) {        // no leader for too long, or overloaded
-            answer(exchange, 503, e.getCause().getMessage().getBytes(UTF_8));
+        } catch (CompletionException e) {
+            int status = switch (e.getCause()) {
+                case InDoubtException _ -> 504;  // the value may or may not have been written
+                case ClientException refusal when refusal.outcome() == Outcome.TOO_LARGE -> 413;
+                default -> 503;                  // nothing was done: no leader, or overloaded
+            };
+            answer(exchange, status, e.getCause().getMessage().getBytes(UTF_8));
+        }
+    }
+
+    /** A request that was executed can still have failed: only the store's reply says so. */
+    private static void answer(HttpExchange exchange, Reply reply) throws IOException {
+        KeyValue.Status status = KeyValue.status(reply.bytes());
+        byte[] value = KeyValue.value(reply.bytes());
+        switch (status) {
+            case OK -> answer(exchange, 200, value == null ? new byte[0] : value);
+            case NOT_FOUND -> answer(exchange, 404, new byte[0]);
+            default -> answer(exchange, 500, ("the store replied " + status).getBytes(UTF_8));
         }
     }
 
@@ -74,7 +86,7 @@ public final class HttpService {
                 .storage("chronicle");
         NodeConfig config = cluster.node(Integer.parseInt(args[0]))
                 .directory(Path.of("data", args[0])).bootstrap(true).build();
-        RaftNode node = RaftNode.launch(config, new KeyValueMachine());
+        RaftNode node = RaftNode.launch(config, new KeyValueStore());
         QuorateClient client = QuorateClient.connect(cluster);
         HttpService service = new HttpService(node, client);
         HttpServer server = HttpServer.create(

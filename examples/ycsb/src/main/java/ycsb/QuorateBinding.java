@@ -43,11 +43,11 @@ public final class QuorateBinding extends DB {
     @Override
     public Status read(final String table, final String key, final Set<String> fields,
             final Map<String, ByteIterator> result) {
-        final byte[] record = get(key(table, key));
-        if (record == null) {
-            return Status.NOT_FOUND;
+        final byte[] reply = get(key(table, key));
+        if (status(reply) != Status.OK) {
+            return status(reply);
         }
-        decode(record).forEach((field, value) -> {
+        decode(KeyValue.value(reply)).forEach((field, value) -> {
             if (fields == null || fields.contains(field)) {
                 result.put(field, new ByteArrayByteIterator(value));
             }
@@ -65,16 +65,14 @@ public final class QuorateBinding extends DB {
     public Status update(final String table, final String key,
             final Map<String, ByteIterator> values) {
         final Map<String, byte[]> changes = bytes(values);
-        for (byte[] old = get(key(table, key)); old != null;) {
+        byte[] reply = get(key(table, key));
+        while (KeyValue.value(reply) != null) {          // a mismatch brings the newer record
+            final byte[] old = KeyValue.value(reply);
             final Map<String, byte[]> record = decode(old);
             record.putAll(changes);
-            final byte[] reply = submit(KeyValue.cas(key(table, key), old, encode(record)));
-            if (KeyValue.status(reply) != KeyValue.Status.MISMATCH) {
-                return status(reply);
-            }
-            old = KeyValue.value(reply);
+            reply = submit(KeyValue.cas(key(table, key), old, encode(record)));
         }
-        return Status.NOT_FOUND;
+        return status(reply);
     }
 
     @Override
@@ -90,8 +88,7 @@ public final class QuorateBinding extends DB {
     }
 
     private byte[] get(final byte[] key) {
-        return KeyValue.value(
-                client.read(ReadLevel.LINEARIZABLE, KeyValue.get(key)).join().bytes());
+        return client.read(ReadLevel.LINEARIZABLE, KeyValue.get(key)).join().bytes();
     }
 
     private byte[] submit(final byte[] command) {
