@@ -27,7 +27,8 @@ RECORD = struct.Struct("<iiqqii")
 STORE_COMMAND = struct.Struct("<BBHii")
 CLIENT_REQUEST, CLIENT_REPLIES, REPLIES_START = 10, 14, 48
 
-OPEN_SESSION, COMMAND, READ, CLOSE_SESSION = 1, 2, 3, 5
+OPEN_SESSION, COMMAND, READ, CLOSE_SESSION, STATUS = 1, 2, 3, 5, 6
+STORE_IN_STATUS, NO_STORE = 94, 1
 LINEARIZABLE = 1
 COMMITTED, NOT_LEADER, SESSION_EXPIRED, ANSWERED = 2, 3, 8, 12
 TRY_AGAIN = {NOT_LEADER, 4, 5, 7, 13}  # also back pressure, in doubt, stopped and overloaded
@@ -153,6 +154,8 @@ class Client:
         while True:
             # An expired session could not say whether a repeated write was executed.
             if not self.session or time.monotonic() - self.written_at > self.session_timeout / 3:
+                if self._call(STATUS, b"")[1][STORE_IN_STATUS] == NO_STORE:
+                    raise QuorateError("this cluster has no key-value store", EXIT_BAD_INPUT)
                 self.session, limits = self._call(OPEN_SESSION, b"")
                 self.seq, self.session_timeout = 0, struct.unpack_from("<q", limits)[0] / 1000
             self.written_at = time.monotonic()

@@ -129,7 +129,7 @@ class BackupUnderLoadTest {
 
     private static int leader(final OperatedCluster cluster) {
         return new ClusterAccess(cluster.clientFile(), Duration.ofMinutes(1))
-                .ask(client -> client.read(ReadLevel.LINEARIZABLE, KeyValue.get("count")))
+                .askStore(client -> client.read(ReadLevel.LINEARIZABLE, KeyValue.get("count")))
                 .leaderId();
     }
 

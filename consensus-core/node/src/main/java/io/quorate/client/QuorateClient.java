@@ -16,6 +16,7 @@ import io.quorate.node.RaftNode;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
 import io.quorate.node.status.ExtendedStatusCodec;
+import io.quorate.port.BuiltInServices;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.RefusalReason;
@@ -203,6 +204,13 @@ public final class QuorateClient implements AutoCloseable {
     public CompletableFuture<MemberStatus> status() {
         return agent.future(CallKind.STATUS, 0, NOTHING)
                 .thenApply(reply -> MemberStatus.of(reply.bytes()));
+    }
+
+    /** Asks the member that this client talks to what its state machine serves. */
+    @Internal
+    public CompletableFuture<BuiltInServices> services() {
+        return agent.future(CallKind.STATUS, 0, NOTHING)
+                .thenApply(reply -> MemberStatus.servicesIn(reply.bytes()));
     }
 
     /**

@@ -3,6 +3,8 @@ package io.quorate.node;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.Internal;
+import io.quorate.port.BuiltInServices.Support;
+import io.quorate.port.BuiltInServices;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.Role;
 import io.quorate.wire.Message;
@@ -29,6 +31,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *  |   last term   |the term before|
  *  +---------------+---------------+ 192
  * </pre>
+ * The last two bytes of {@code formats} say whether the state machine has the store and locks.
  *
  * @param id        the member
  * @param role      its role
@@ -148,6 +151,8 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
     private static final int UPGRADED = 88;
     private static final int NEWEST_FORMAT = 92;         // a byte each; 0 up to version 5
     private static final int FORMAT_IN_EFFECT = 93;
+    private static final int STORE = 94;                 // a byte each; 0 if it does not say
+    private static final int LOCKS = 95;
     private static final int STATE = 96;
     private static final int VERSION = 144;
     private static final int VERSION_BYTES = 32;
@@ -183,6 +188,24 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
         target.putStringWithoutLengthAscii(VERSION, version, 0, VERSION_BYTES);
         target.putLong(LAST_TERM, counters.get(NodeCounter.LAST_TERM), LITTLE_ENDIAN);
         target.putLong(TERM_BEFORE_LAST, counters.get(NodeCounter.TERM_BEFORE_LAST), LITTLE_ENDIAN);
+    }
+
+    /** Adds what the member's state machine serves to an encoded status. */
+    @SuppressWarnings("EnumOrdinal")
+    @Internal
+    public static void writeServices(final byte[] status, final BuiltInServices services) {
+        status[STORE] = (byte) services.store().ordinal();
+        status[LOCKS] = (byte) services.locks().ordinal();
+    }
+
+    /** Reads what the member's state machine serves from an encoded status. */
+    @Internal
+    public static BuiltInServices servicesIn(final byte[] status) {
+        return new BuiltInServices(supportAt(status, STORE), supportAt(status, LOCKS));
+    }
+
+    private static Support supportAt(final byte[] status, final int at) {
+        return at < status.length ? Support.values()[status[at]] : Support.UNKNOWN;
     }
 
     private static void putLongs(final MutableDirectBuffer target, final int at,

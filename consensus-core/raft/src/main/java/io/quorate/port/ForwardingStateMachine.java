@@ -1,5 +1,6 @@
 package io.quorate.port;
 
+import io.quorate.port.BuiltInServices.Support;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -75,6 +76,9 @@ public abstract class ForwardingStateMachine implements StateMachine {
      */
     @Override
     public <T> T ability(final Class<T> type) {
+        if (type == BuiltInServices.class && changesCommands()) {
+            return type.cast(new BuiltInServices(Support.UNKNOWN, Support.UNKNOWN));
+        }
         return type.isInstance(this) ? type.cast(this) : machine.ability(type);
     }
 }

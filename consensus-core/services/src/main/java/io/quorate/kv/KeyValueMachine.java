@@ -4,6 +4,7 @@ import static io.quorate.kv.KeyValue.REPLY_HEAD;
 import static io.quorate.kv.KeyValue.answer;
 
 import io.quorate.kv.KeyValue.Status;
+import io.quorate.port.BuiltInServices;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
 import org.agrona.BitUtil;
@@ -114,6 +115,12 @@ public final class KeyValueMachine implements StateMachine {
         reply.putByte(1, (byte) 1);
         table.copyValue(slot, reply, REPLY_HEAD, length);
         return REPLY_HEAD + length;
+    }
+
+    @Override
+    public <T> T ability(final Class<T> type) {
+        return type == BuiltInServices.class ? type.cast(BuiltInServices.STORE)
+                : StateMachine.super.ability(type);
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.quorate.kv;
 
 import io.quorate.Internal;
 import io.quorate.kv.KeyValue.Status;
+import io.quorate.port.BuiltInServices;
 import io.quorate.port.CloseableStateMachine;
 import io.quorate.port.GrowingStateMachine;
 import io.quorate.port.SnapshotSink;
@@ -142,6 +143,12 @@ public final class KeyValueStore
         reply.putByte(1, (byte) 1);
         table.values().copy(key.value, key.valueLength, reply, KeyValue.REPLY_HEAD);
         return KeyValue.REPLY_HEAD + key.valueLength;
+    }
+
+    @Override
+    public <T> T ability(final Class<T> type) {
+        return type == BuiltInServices.class ? type.cast(BuiltInServices.STORE)
+                : StateMachine.super.ability(type);
     }
 
     @Override

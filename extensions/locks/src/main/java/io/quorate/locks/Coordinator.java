@@ -15,6 +15,7 @@ import io.quorate.locks.state.CoordinatorTables;
 import io.quorate.locks.state.SessionOwnerMonitor;
 import io.quorate.node.LaunchListener;
 import io.quorate.node.RaftNode;
+import io.quorate.port.BuiltInServices;
 import io.quorate.port.CloseableStateMachine;
 import io.quorate.port.CommandValidator;
 import io.quorate.port.ForwardingStateMachine;
@@ -272,6 +273,10 @@ public final class Coordinator extends ForwardingStateMachine
 
     @Override
     public <T> T ability(final Class<T> type) {
+        if (type == BuiltInServices.class) {     // the own store takes only requests of a Store
+            return type.cast(new BuiltInServices(BuiltInServices.of(machine).store(),
+                    BuiltInServices.Support.YES));
+        }
         if (type == HistoryAwareStateMachine.class) {
             return type.cast((HistoryAwareStateMachine) tables::useHistory);
         }

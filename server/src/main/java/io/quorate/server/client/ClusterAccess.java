@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -173,12 +174,12 @@ public final class ClusterAccess {
     }
 
     /**
-     * Makes one or several calls through a client that is closed afterwards.
+     * Makes calls to the key-value store, through a client that is closed afterwards.
      *
      * @throws IllegalStateException if the call has failed
      */
-    public <T> T ask(final Function<QuorateClient, CompletableFuture<T>> question) {
-        return ask(connect(), question);
+    public <T> T askStore(final Function<QuorateClient, CompletableFuture<T>> question) {
+        return ask(connectToStore(), question);
     }
 
     /** Makes a call that only the leader accepts, even if the file does not list the leader. */
@@ -305,6 +306,31 @@ public final class ClusterAccess {
      */
     public QuorateClient connect() {
         return connectThrough(cluster.members());
+    }
+
+    /**
+     * Connects as {@link #connect()} does, for requests to the key-value store.
+     *
+     * @throws BadInputException if this shard has none
+     */
+    public QuorateClient connectToStore() {
+        return connectChecked(ServiceCheck::requireStore);
+    }
+
+    /** The same for locks and watches. */
+    public QuorateClient connectToLocks() {
+        return connectChecked(ServiceCheck::requireLocks);
+    }
+
+    private QuorateClient connectChecked(final Consumer<QuorateClient> check) {
+        final QuorateClient client = connect();
+        try {
+            check.accept(client);
+            return client;
+        } catch (final RuntimeException e) {
+            client.close();
+            throw e;
+        }
     }
 
     /** A client that starts with those members, and learns of the others. */

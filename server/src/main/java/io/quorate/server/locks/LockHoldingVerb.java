@@ -80,7 +80,7 @@ abstract class LockHoldingVerb extends ClientVerb {
                 new GuardedCommandStarter(command, name), guard, out);
         final ForwardedSignals signals = new ForwardedSignals(child, Thread.currentThread(), out);
         try (signals;
-                QuorateClient client = shard.connect();
+                QuorateClient client = shard.connectToLocks();
                 Session session = Session.builder(client, owner == null ? usualOwner() : owner)
                         .timeout(timeout).withoutListener().onOpened(guard::setSession).open()) {
             return hold(client, session, child, out);

@@ -35,7 +35,7 @@ public final class LockRecoveryCommand extends ClientVerb {
     @Override
     protected void run(final ClusterAccess cluster, final CommandOutput out) {
         cluster.eachShard(out, shard -> {
-            try (QuorateClient client = shard.connect()) {
+            try (QuorateClient client = shard.connectToLocks()) {
                 return run(LockRecovery.of(client), shard.shardNumber(), out);
             } catch (final ClientException e) {
                 throw CommandFailedException.of(e);

@@ -69,7 +69,7 @@ public final class SessionsCommand extends ClientVerb {
     }
 
     static <T> T ask(final ClusterAccess shard, final Function<LockAdmin, T> question) {
-        try (QuorateClient client = shard.connect()) {
+        try (QuorateClient client = shard.connectToLocks()) {
             return question.apply(LockAdmin.of(client));
         } catch (final ClientException e) {
             throw CommandFailedException.of(e);

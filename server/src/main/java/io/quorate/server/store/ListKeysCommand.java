@@ -61,7 +61,7 @@ public final class ListKeysCommand extends StoreVerb {
         final List<QuorateClient> shards = new ArrayList<>();
         try {
             for (int shard = 0; shard < cluster.shards(); shard++) {
-                shards.add(cluster.shard(shard).connect(cluster.members(0)));
+                shards.add(cluster.shard(shard).connectToStore());
             }
             forEachKey(shards,
                     client().isJson() ? keys::add : key -> out.print(Printable.line(key)));
@@ -120,9 +120,8 @@ public final class ListKeysCommand extends StoreVerb {
                 case OK -> KeyPage.of(reply);
                 case TOO_LONG -> throw new IllegalStateException("the next key is too long for a"
                         + " reply; raise max-reply in the members' files");
-                default -> throw new IllegalStateException("the member cannot list keys: it runs an"
-                        + " old build, or a state machine other than the store of \"quorate"
-                        + " node\"");
+                default -> throw new IllegalStateException("the members run a KeyValueMachine,"
+                        + " which cannot list keys; only a KeyValueStore can");
             };
         }
     }

@@ -32,7 +32,7 @@ public abstract class SingleKeyCommand extends StoreVerb {
     @Override
     protected final void run(final ClusterAccess cluster, final CommandOutput out) {
         final byte[] key = bytesOf(keyArgument);
-        final byte[] reply = cluster.ofKey(key).ask(client -> send(client, key)).bytes();
+        final byte[] reply = cluster.ofKey(key).askStore(client -> send(client, key)).bytes();
         out.setBytes("key", key);
         final KeyValue.Status status = KeyValue.status(reply);
         final byte[] value = KeyValue.value(reply);

@@ -72,7 +72,7 @@ public final class WatchCommand extends StoreVerb {
         final Deque<AutoCloseable> open = new ArrayDeque<>();
         try {
             for (int shard = 0; shard < cluster.shards(); shard++) {
-                final QuorateClient client = cluster.shard(shard).connect();
+                final QuorateClient client = cluster.shard(shard).connectToLocks();
                 open.push(client);
                 open.push(Store.of(client).watch(leadingText(prefix), from,
                         new Printer(out, prefix, shard, cluster.shards() > 1)));

@@ -20,6 +20,7 @@ import io.quorate.node.engine.AdminTask.MembershipChangeTask;
 import io.quorate.node.engine.AdminTask.SkipEntryTask;
 import io.quorate.node.engine.AdminTask.UpgradeTask;
 import io.quorate.node.status.ExtendedStatusCodec;
+import io.quorate.port.BuiltInServices;
 import io.quorate.port.LogStorage;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
@@ -62,6 +63,7 @@ final class AdminRequestHandler {
     private final AdminMailbox mailbox = new AdminMailbox();
     private final PeerAddresses addresses;
     private final BackupRequestHandler backups;
+    private final BuiltInServices services;
     private long cycleNs;
 
     AdminRequestHandler(final NodeDescription node, final Raft raft,
@@ -72,6 +74,7 @@ final class AdminRequestHandler {
         log = node.storage().log();
         applier = apply.applier;
         counters = node.counters();
+        services = BuiltInServices.of(node.stateMachine());
         snapshots = apply.snapshots;
         cycleNs = nowNs;
         this.raft = raft;
@@ -197,6 +200,7 @@ final class AdminRequestHandler {
         final Configuration.Member member = raft.configuration().member(self);
         MemberStatus.write(new UnsafeBuffer(status), self,
                 member == null ? MemberRole.NONE : member.before(), counters, VERSION);
+        MemberStatus.writeServices(status, services);
         return OutgoingReply.of(Outcome.ANSWERED, counters.get(NodeCounter.APPLIED_INDEX), status);
     }
 
