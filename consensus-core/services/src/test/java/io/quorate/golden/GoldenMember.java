@@ -97,7 +97,7 @@ public final class GoldenMember implements AutoCloseable {
         return node().counters().get(counter);
     }
 
-    /** Runs the member while another thread calls it. The client is left open, as in a crash. */
+    /** Runs the member while another thread calls it, and returns the result of those calls. */
     public <T> T serve(final Function<QuorateClient, T> calls) {
         if (client == null) {
             client = QuorateClient.builder(CLUSTER).connect(Map.of(1, node()));

@@ -37,7 +37,8 @@ class LocksGoldenTest {
 
     private void unpack(final String commit, final String state) throws IOException {
         Golden.unpack(commit, "locks-" + state, folder);
-        final String[] numbers = Files.readString(folder.resolve(LocksWriter.NUMBERS)).split(" ");
+        final String[] numbers =
+                Files.readString(folder.resolve(LocksWriter.NUMBERS)).split(" ", 2);
         token = Long.parseLong(numbers[0]);
         version = Long.parseLong(numbers[1]);
     }

@@ -56,7 +56,7 @@ final class LocksWriter {
         final Session bob = open(client, "bob");
         final long token = lock(ada).token();
         final long last = lastIndex(client);
-        CompletableFuture.runAsync(() -> lock(bob), task -> new Thread(task).start());
+        var _ = CompletableFuture.runAsync(() -> lock(bob), task -> new Thread(task).start());
         Await.until("the second claim", () -> lastIndex(client) > last);
         ada.put("of-ada", "ephemeral");
         store.put("for-a-year", "expiring", Duration.ofDays(365));
