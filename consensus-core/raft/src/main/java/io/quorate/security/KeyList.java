@@ -51,7 +51,7 @@ public final class KeyList {
         int number = 0;
         for (final String line : text.lines().toList()) {
             number++;
-            final String content = line.split("#", 2)[0].strip();
+            final String content = contentOf(line);
             try {
                 if (!content.isEmpty()) {
                     list.add(TrustedKey.parse(content));
@@ -63,6 +63,11 @@ public final class KeyList {
             }
         }
         return list;
+    }
+
+    /** Returns a line without its comment. */
+    static String contentOf(final String line) {
+        return line.split("#", 2)[0].strip();
     }
 
     /**

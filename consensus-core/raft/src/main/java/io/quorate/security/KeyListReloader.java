@@ -4,11 +4,15 @@ import io.quorate.ThreadJoiner;
 import java.lang.System.Logger.Level;
 import java.lang.System.Logger;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The list of keys that is in force, and its replacement. While a member or a client uses a list
@@ -134,8 +138,7 @@ final class KeyListReloader {
         try {
             file.poll();
             if (!file.isInForce() && (isAtOnce || file.isFinished(list))) {
-                adopt(file.toString(), file.list());
-                file.onAdopted();
+                adoptFile();
             }
             if (file.isInForce()) {
                 refusal = null;
@@ -144,8 +147,24 @@ final class KeyListReloader {
             if (!e.getMessage().equals(refusal)) {
                 refusal = e.getMessage();
                 refusals = refusals + 1;
-                LOGGER.log(Level.WARNING, "the old list of keys stays in force: " + refusal);
+                LOGGER.log(Level.WARNING, "the new list of keys is refused: " + refusal);
             }
+        }
+    }
+
+    /** Adopts the file's list. One that is refused still withdraws the clients that it lacks. */
+    private void adoptFile() {
+        try {
+            adopt(file.toString(), file.list());
+            file.onAdopted();
+        } catch (final KeyException e) {
+            final KeyList kept = file.withoutWithdrawnClients(list);
+            if (kept.keys().size() < list.keys().size()) {
+                LOGGER.log(Level.INFO, file + " has withdrawn " + namesOnlyIn(list, kept));
+                list = kept;
+                file.onPartlyAdopted();
+            }
+            throw e;
         }
     }
 
@@ -202,10 +221,46 @@ final class KeyListReloader {
             if (unchangedPolls >= SLOW_WRITER_POLLS) {
                 return true;
             }
-            final KeyList next = list();
-            final long missing =
-                    current.keys().stream().filter(key -> next.find(key.key()) == null).count();
-            return missing <= (hasGrown ? 0 : 1) || !next.hasMembers();      // refused in any case
+            final Set<String> words = words();
+            final long missing = current.keys().stream()
+                    .filter(key -> !words.contains(key.key().toString())).count();
+            return missing <= (hasGrown ? 0 : 1) || !namesMember();          // refused in any case
+        }
+
+        /**
+         * Returns {@code current} without the clients whose lines are gone, or give a lower right.
+         * A text without any member is no list of keys, and withdraws nothing.
+         */
+        KeyList withoutWithdrawnClients(final KeyList current) {
+            if (!namesMember()) {
+                return current;
+            }
+            final Set<String> words = words();
+            final Map<PeerKey, Right> rights = new HashMap<>();
+            validLines().forEach(line -> rights.put(line.key(), line.right()));
+            return KeyList.of(current.keys().stream().filter(key -> key.right() == Right.MEMBER
+                    || words.contains(key.key().toString())
+                            && rights.getOrDefault(key.key(), key.right()).includes(key.right()))
+                    .toList());
+        }
+
+        private boolean namesMember() {
+            return validLines().anyMatch(line -> line.right() == Right.MEMBER);
+        }
+
+        private Set<String> words() {
+            return text.lines().flatMap(line -> Stream.of(KeyList.contentOf(line).split("\\s+")))
+                    .collect(Collectors.toSet());
+        }
+
+        private Stream<TrustedKey> validLines() {
+            return text.lines().map(KeyList::contentOf).flatMap(line -> {
+                try {
+                    return Stream.of(TrustedKey.parse(line));
+                } catch (final KeyException invalid) {
+                    return Stream.empty();
+                }
+            });
         }
 
         boolean isInForce() {
@@ -214,6 +269,10 @@ final class KeyListReloader {
 
         void onAdopted() {
             textInForce = text;
+        }
+
+        void onPartlyAdopted() {
+            textInForce = null;
         }
 
         @Override

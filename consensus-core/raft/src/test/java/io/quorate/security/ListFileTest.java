@@ -67,6 +67,36 @@ class ListFileTest {
         assertNull(current.refusal());
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', false", "# KEY shop write, false", "KEY shop read, false",
+        "KEY shop wirte, true", "KEY shop admin, true"})
+    void anInvalidLineDoesNotStopTheWithdrawalOfAClient(final String line, final boolean isKept)
+            throws IOException {
+        final KeyList old = KeyList.of(MEMBER, SHOP, MILL);
+        final KeyListReloader current = new KeyListReloader(write(old));
+        write(KeyList.of(MEMBER, MILL) + "oops\n" + line.replace("KEY", SHOP.key().toString()));
+        poll(current, 3);
+
+        assertTrue(current.refusal().contains("line 3"), current.refusal());
+        assertEquals(isKept ? old.keys() : List.of(MEMBER, MILL), current.list().keys());
+
+        write(old);
+        poll(current, 2);
+        assertEquals(old.keys(), current.list().keys());
+    }
+
+    @Test
+    void anInvalidListWithdrawsNoMemberAndNoClientWhileItIsHalfWritten() throws IOException {
+        final TrustedKey beta = TrustedKey.member(OwnKey.generate().publicKey(), "beta", 2);
+        final KeyListReloader current = new KeyListReloader(write(KeyList.of(MEMBER, beta, SHOP)));
+        write(MEMBER + "\nx25519:cut");
+        poll(current, KeyListFile.SLOW_WRITER_POLLS);
+        assertEquals(List.of(MEMBER, beta, SHOP), current.list().keys());
+
+        poll(current, 1);
+        assertEquals(List.of(MEMBER, beta), current.list().keys());
+    }
+
     @Test
     void aDeletedFileWithdrawsNoKey() throws IOException {
         final KeyListReloader current = new KeyListReloader(write(KeyList.of(MEMBER, SHOP)));
@@ -85,15 +115,15 @@ class ListFileTest {
         final AtomicReference<String> objection = new AtomicReference<>("comes too early");
         final Runnable end = keyring.watch((current, next) -> objection.get());
         try {
-            write(MEMBER);
+            write(KeyList.of(MEMBER, MILL));
             assertEquals(directory.resolve("keys") + " comes too early",
                     Await.found("the refusal", () -> keyring.refusal()
                             .filter(text -> text.endsWith("early")).orElse(null)));
-            assertTrue(keyring.list().contains(SHOP));
+            assertEquals(List.of(MEMBER), keyring.list().keys());
 
             objection.set(null);
             Await.until("the new list", () -> keyring.refusal().isEmpty());
-            assertFalse(keyring.list().contains(SHOP));
+            assertEquals(List.of(MEMBER, MILL), keyring.list().keys());
         } finally {
             end.run();
         }
