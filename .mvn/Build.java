@@ -69,7 +69,7 @@ public final class Build {
 
     private static Build of(final File home, final String verb) {
         return switch (verb) {
-            case "node", "client", "status", "members", "recover", "backup", "keygen" ->
+            case "init", "node", "client", "status", "members", "recover", "backup", "keygen" ->
                 new Build(home, "server", "quorate-server.jar", "io.quorate.server.Main",
                         "examples");                     // the server's archive has them too
             case "peers" -> new Build(home, "benchmarks/peers", "quorate-peers.jar",

@@ -4,8 +4,7 @@
 #
 # In the root of the source repository, use -f server/deploy/Dockerfile instead.
 #
-# This runs the member on the host alpha, with a copy of conf/member.properties in /etc/quorate.
-# Set metrics.address = 0.0.0.0:8001 in that file.
+# This runs the member on the host alpha, with its folder from "quorate init" in /etc/quorate:
 #
 #   docker run -d --name quorate --hostname alpha --restart unless-stopped --stop-timeout 600 \
 #       -p 9001:9001/udp -p 9001:9001/tcp -p 10001:10001 -p 8001:8001 --shm-size 1g \
@@ -31,6 +30,10 @@ RUN if [ -f pom.xml ]; then \
 FROM eclipse-temurin:25-jre
 WORKDIR /opt/quorate
 COPY --from=build /build/image ./
+
+# The default seccomp filters of Docker and Kubernetes allow these calls, which speed up a failover.
+# The option is in the file of flags, so that a container's own JDK_JAVA_OPTIONS do not replace it.
+RUN printf '\n%s\n' -Dquorate.allowed-system-calls=close_range,setpriority >> lib/jvm.flags
 
 # Creates the class archive, so that members and clients start faster.
 RUN /opt/quorate/bin/quorate --prepare

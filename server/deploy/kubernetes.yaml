@@ -1,14 +1,7 @@
 # Runs three members of Quorate as a StatefulSet. Set "image" below to the image that you have built
-# with the Dockerfile in this directory, and then run:
-#
-#   kubectl apply -f deploy/kubernetes.yaml
-#   kubectl exec quorate-0 -- /opt/quorate/bin/quorate status /etc/quorate/cluster.properties
-#
-# Once status shows three healthy members, add join = true below and apply the file again.
-# Without keys, anyone who reaches the members' ports can read and write.
-#
-# docs/operate/install.md shows how to turn on keys, connect clients, restart the pods, replace
-# a lost volume and change the number of members. Do not use kubectl scale for that.
+# with the Dockerfile in this directory. Each member's settings and keys come from "quorate init",
+# in a Secret. docs/operate/install.md#kubernetes has the commands, and shows how to connect clients,
+# restart the pods, replace a lost volume and change the members. Do not use kubectl scale for that.
 #
 # A pod gets its address late, and gets a new one after each update. So each member has a Service
 # with the same name as its pod, whose address exists first and never changes. Inside the pod itself,
@@ -17,46 +10,6 @@
 # A Kubernetes node can forget its UDP flows. For example, kube-proxy before version 1.32 makes it
 # do so at every restart. The members then reconnect from new ports within seconds.
 
-apiVersion: v1
-kind: ConfigMap
-metadata:
-  name: quorate
-  labels:
-    app.kubernetes.io/name: quorate
-data:
-  # The settings of all members. Each adds its own member.id. See docs/reference/settings.md.
-  cluster.properties: |
-    cluster.id = 1
-    member.1 = quorate-0:9001
-    member.2 = quorate-1:9001
-    member.3 = quorate-2:9001
-
-    # A subdirectory, because a new member needs an empty one and a volume may hold lost+found.
-    directory = /var/lib/quorate/member
-
-    # Add join = true after the first start of the cluster.
-    bootstrap = true
-
-    # Uncomment the next line after you have created the Secret quorate-keys.
-    # security = required
-
-    durability = fsync
-    heartbeat = 50ms
-    election-timeout = 500ms..1s
-
-    # Members notice a killed process at once. This uses TCP port 9001.
-    detector.link = tcp
-
-    # Clients connect to TCP port 10001. "kubectl port-forward" reaches it through localhost.
-    transport.tcp.port-offset = 1000
-    transport.tcp.listen = 0.0.0.0
-
-    # The probes, and /metrics for Prometheus.
-    metrics.address = 0.0.0.0:8001
-
-    # Pod networks usually have a smaller MTU than an Ethernet.
-    transport.aeron.mtu = 1344B
----
 # The StatefulSet's own Service. The next three reach one member each, even before it is ready.
 apiVersion: v1
 kind: Service
@@ -215,15 +168,8 @@ spec:
           command: [sh, -euc]
           args:
             - |
-              file=/tmp/member.properties
               id=$((${POD_NAME##*-} + 1))
-              echo "member.id = $id" > $file
-              if [ -e /etc/quorate-keys/keys ]; then
-                echo "security.key = /etc/quorate-keys/member$id.key" >> $file
-                echo "security.keys = /etc/quorate-keys/keys" >> $file
-              fi
-              cat /etc/quorate/cluster.properties >> $file
-              exec /opt/quorate/bin/quorate node $file
+              exec /opt/quorate/bin/quorate node /etc/quorate/member-$id/member.properties
           ports:
             - name: members
               containerPort: 9001
@@ -271,26 +217,33 @@ spec:
             capabilities:
               drop: [ALL]
           volumeMounts:
-            - name: cluster
-              mountPath: /etc/quorate
-              readOnly: true
             # Do not use subPath, because such a mount never receives a changed list of keys.
-            - name: keys
-              mountPath: /etc/quorate-keys
+            - name: member-1
+              mountPath: /etc/quorate/member-1
+              readOnly: true
+            - name: member-2
+              mountPath: /etc/quorate/member-2
+              readOnly: true
+            - name: member-3
+              mountPath: /etc/quorate/member-3
               readOnly: true
             - name: member
               mountPath: /var/lib/quorate
             - name: shm
               mountPath: /dev/shm
       volumes:
-        - name: cluster
-          configMap:
-            name: quorate
-        - name: keys
+        # Mode 288 is 0440, readable through fsGroup. A member refuses a key with the default, 0644.
+        - name: member-1
           secret:
-            secretName: quorate-keys
-            optional: true
-            # Mode 0440, readable through fsGroup. A member refuses a key with the default, 0644.
+            secretName: quorate-member-1
+            defaultMode: 288
+        - name: member-2
+          secret:
+            secretName: quorate-member-2
+            defaultMode: 288
+        - name: member-3
+          secret:
+            secretName: quorate-member-3
             defaultMode: 288
         # For Aeron's buffers; see docs/operate/plan.md. A container gets only 64 MiB by
         # default, and with less than 512 MiB free the member would use /tmp instead.

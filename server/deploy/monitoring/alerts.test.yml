@@ -98,18 +98,6 @@ tests:
         exp_samples:
           - {labels: '{alertname="QuorateKeyListRefused",instance="m1"}', value: 1}
 
-  - name: keys are unused
-    interval: 1m
-    input_series:
-      - {series: 'quorate_security_keys_unused{job="quorate",instance="m1",group="cluster 1",member="1"}', values: '0x9 1x50'}
-    promql_expr_test:
-      - expr: *firing
-        eval_time: 10m
-      - expr: *firing
-        eval_time: 11m
-        exp_samples:
-          - {labels: '{alertname="QuorateKeysUnused",instance="m1"}', value: 1}
-
   - name: a member hangs
     interval: 1m
     input_series:

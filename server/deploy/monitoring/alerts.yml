@@ -108,16 +108,7 @@ groups:
           severity: warning
         annotations:
           summary: 'Member {{ $labels.member }} of {{ $labels.group }} has refused its new list of keys'
-          description: 'Removed keys still work, and new ones do not. "quorate client FILE status" says why. Correct the list before you restart the member.'
-
-      - alert: QuorateKeysUnused
-        expr: quorate_security_keys_unused == 1
-        for: 1m
-        labels:
-          severity: warning
-        annotations:
-          summary: 'Member {{ $labels.member }} of {{ $labels.group }} has keys, but nothing is protected'
-          description: 'Its file has no "security" line. See docs/operate/security.md.'
+          description: 'New keys do not work, and removed keys of members still do. "quorate client FILE status" says why. Correct the list before you restart the member.'
 
       - alert: QuorateDiskNearlyFull
         expr: quorate_disk_free_bytes / quorate_disk_size_bytes < 0.1

@@ -1,5 +1,6 @@
 package counter;
 
+import io.quorate.client.QuorateClient;
 import io.quorate.node.ClusterConfig;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.RaftNode;
@@ -13,7 +14,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.concurrent.CompletionException;
 
-/** One member of a cluster that counts. Arguments: its number, then the address of each member. */
+/** A cluster that counts. Arguments: a member's number or "found", then each member's address. */
 public final class Counter extends TypedStateMachine {
     record Add(long amount) implements Command<Long> {}
 
@@ -38,8 +39,14 @@ public final class Counter extends TypedStateMachine {
 
     public static void main(String[] args) throws InterruptedException {
         ClusterConfig cluster = ClusterConfig.of(1, Arrays.copyOfRange(args, 1, args.length));
-        NodeConfig config = cluster.node(Integer.parseInt(args[0]))
-                .directory(Path.of("data", args[0])).bootstrap(true).build();
+        if (args[0].equals("found")) {
+            try (QuorateClient client = QuorateClient.connect(cluster)) {
+                client.found().join();
+            }
+            return;
+        }
+        NodeConfig config =
+                cluster.node(Integer.parseInt(args[0])).directory(Path.of("data", args[0])).build();
         try (RaftNode node = RaftNode.launch(config, new Counter());
                 TypedClient client = TypedClient.connect(cluster, Codec.records())) {
             while (node.isRunning()) {

@@ -50,7 +50,7 @@ public final class EventLoop {
     public static void main(String[] args) {
         Map<Integer, RaftNode> nodes = new HashMap<>();
         for (int id = 1; id <= 3; id++) {
-            NodeConfigBuilder config = NodeConfig.builder().cluster(3).self(id).bootstrap(true)
+            NodeConfigBuilder config = NodeConfig.builder().cluster(3).self(id)
                     .storage("memory", Durability.MEMORY).transport("loopback")
                     .threading(Threading.INLINE).member(1, "").member(2, "").member(3, "");
             long[] count = new long[1];

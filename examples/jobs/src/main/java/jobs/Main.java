@@ -1,5 +1,6 @@
 package jobs;
 
+import io.quorate.client.QuorateClient;
 import io.quorate.node.ClusterConfig;
 import io.quorate.node.RaftNode;
 import io.quorate.typed.Codec;
@@ -22,6 +23,7 @@ import jobs.Jobs.Take;
  * A member, a producer or a worker of the queue.
  * <pre>
  *   java -jar target/jobs.jar member ID   ADDRESS...     runs until it is stopped
+ *   java -jar target/jobs.jar found       ADDRESS...     once, when all members run
  *   java -jar target/jobs.jar put    TEXT ADDRESS...
  *   java -jar target/jobs.jar fill   N    ADDRESS...     puts N jobs, and then indexes all
  *   java -jar target/jobs.jar search REGEX ADDRESS...
@@ -32,12 +34,18 @@ public final class Main {
     private static final long LEASE_MS = 30_000;
 
     public static void main(String[] args) {
+        if (args.length > 1 && args[0].equals("found")) {
+            try (QuorateClient client = QuorateClient.connect(cluster(args, 1))) {
+                client.found().join();
+            }
+            return;
+        }
         if (args.length < 3 || !args[0].matches("member|put|fill|search|work")) {
-            System.err.println("usage: jobs.jar (member ID | put TEXT | fill N | search REGEX"
-                    + " | work NAME) ADDRESS...");
+            System.err.println("usage: jobs.jar (member ID | found | put TEXT | fill N"
+                    + " | search REGEX | work NAME) ADDRESS...");
             System.exit(2);
         }
-        ClusterConfig cluster = ClusterConfig.of(5, Arrays.copyOfRange(args, 2, args.length));
+        ClusterConfig cluster = cluster(args, 2);
         if (args[0].equals("member")) {
             runMember(cluster, Integer.parseInt(args[1]));
             return;
@@ -50,6 +58,10 @@ public final class Main {
                 default -> work(client, args[1]);
             }
         }
+    }
+
+    private static ClusterConfig cluster(String[] args, int firstAddress) {
+        return ClusterConfig.of(5, Arrays.copyOfRange(args, firstAddress, args.length));
     }
 
     private static void fill(TypedClient client, int jobs) {
@@ -65,8 +77,7 @@ public final class Main {
 
     private static void runMember(ClusterConfig cluster, int id) {
         Path home = Path.of("data", Integer.toString(id));
-        RaftNode node = RaftNode.launch(
-                cluster.node(id).directory(home.resolve("raft")).bootstrap(true).build(),
+        RaftNode node = RaftNode.launch(cluster.node(id).directory(home.resolve("raft")).build(),
                 new JobQueue(home.resolve("jobs")));
         Runtime.getRuntime().addShutdownHook(new Thread(node::close));   // closes the database, too
     }

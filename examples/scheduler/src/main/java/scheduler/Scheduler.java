@@ -15,7 +15,7 @@ import java.util.Arrays;
 
 /**
  * One of several copies of a service, of which one runs a job each second. Each copy is a member of
- * the cluster, too. Arguments: its number, then the address of each copy.
+ * the cluster, too. Arguments: its number or "found", then the address of each copy.
  */
 public final class Scheduler {
     private static final long PERIOD_MS = 1_000;
@@ -23,11 +23,16 @@ public final class Scheduler {
     private Scheduler() {}
 
     public static void main(String[] arguments) throws InterruptedException {
-        int id = Integer.parseInt(arguments[0]);
         ClusterConfig cluster =
                 ClusterConfig.of(7, Arrays.copyOfRange(arguments, 1, arguments.length));
-        NodeConfig config =
-                cluster.node(id).directory(Path.of("data", "copy-" + id)).bootstrap(true).build();
+        if (arguments[0].equals("found")) {
+            try (QuorateClient client = QuorateClient.connect(cluster)) {
+                client.found().join();
+            }
+            return;
+        }
+        int id = Integer.parseInt(arguments[0]);
+        NodeConfig config = cluster.node(id).directory(Path.of("data", "copy-" + id)).build();
         try (RaftNode node = RaftNode.launch(config, Coordinator.create());
                 QuorateClient client = QuorateClient.builder(cluster)
                         .callTimeout(Duration.ofHours(1))        // the others may start later

@@ -16,7 +16,7 @@ import java.util.Map;
 /** Counts the views of pages in 12 shards, and goes on when one of three members has left. */
 public final class PageViews {
     private static NodeConfig config(int member) {
-        NodeConfigBuilder config = NodeConfig.builder().cluster(4).self(member).bootstrap(true)
+        NodeConfigBuilder config = NodeConfig.builder().cluster(4).self(member)
                 .storage("memory", Durability.MEMORY).transport("loopback").set("shards", "12");
         return config.member(1, "").member(2, "").member(3, "").build();
     }

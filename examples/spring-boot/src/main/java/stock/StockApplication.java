@@ -7,6 +7,7 @@ import io.quorate.node.RaftNode;
 import io.quorate.typed.Codec;
 import io.quorate.typed.TypedClient;
 import java.nio.file.Path;
+import java.util.concurrent.CompletionException;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
@@ -26,10 +27,18 @@ public class StockApplication {
     @Bean
     RaftNode node(ClusterConfig cluster, @Value("${quorate.member}") int id,
             @Value("${quorate.directory}") String directory,
-            @Value("${quorate.bootstrap}") boolean isBootstrap) {
-        return RaftNode.launch(
-                cluster.node(id).directory(Path.of(directory)).bootstrap(isBootstrap).build(),
+            @Value("${quorate.found:false}") boolean isFounding) {
+        RaftNode node = RaftNode.launch(cluster.node(id).directory(Path.of(directory)).build(),
                 new Stock());
+        try {
+            if (isFounding) {
+                node.found().join();             // fails if the cluster exists
+            }
+            return node;
+        } catch (CompletionException e) {
+            node.close();
+            throw e;
+        }
     }
 
     @Bean

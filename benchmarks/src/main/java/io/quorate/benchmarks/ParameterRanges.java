@@ -157,8 +157,8 @@ public final class ParameterRanges {
         require(is("window", "1"), "window", "1 with clients, which have one request each");
         require(settings().getOrDefault("security", "off").equals("off")
                 || "accepted".equals(settings().get("security.clients")), "clients",
-                "0 with security, because these clients have no keys; to let only the members use"
-                        + " keys, add security.clients=accepted");
+                "0 with security, because these clients have no keys; set security=off, or to let"
+                        + " only the members use keys, security.clients=accepted");
         require(NetworkFiles.of(params).client().isEmpty(), "clients",
                 "0 on a network that gives the client a site, because these connect directly");
     }

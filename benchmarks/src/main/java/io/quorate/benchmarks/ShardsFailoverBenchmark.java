@@ -54,7 +54,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 @Warmup(iterations = 2)
 @Measurement(iterations = 7)
 @Measures(members = Members.PROCESSES, traits = Trait.STOPS_LEADER, trialSeconds = 12,
-        settings = "priority.hold=1s")
+        settings = {"durability=page-cache", "priority.hold=1s"})
 public class ShardsFailoverBenchmark {
     private static final int MEMBERS = 3;
     private static final byte[] WRITE = KeyValue.put("key", "value");

@@ -17,8 +17,8 @@ import picocli.CommandLine;
 
 /** Runs one member of a cluster, or asks a running cluster: the command line of the server. */
 @Command(name = "quorate",
-        subcommands = {NodeCommand.class, ClientCommand.class, RecoverCommand.class,
-    BackupCommand.class, KeygenCommand.class},
+        subcommands = {InitCommand.class, NodeCommand.class, ClientCommand.class,
+    RecoverCommand.class, BackupCommand.class, KeygenCommand.class},
         header = "A replicated key-value store, built on the Quorate Raft core.",
         synopsisHeading = "%nUsage: ",
         customSynopsis = "quorate VERB ...",
@@ -29,6 +29,7 @@ import picocli.CommandLine;
         footer = """
 
                 Examples:
+                  quorate init alpha:9001 beta:9001 gamma:9001
                   quorate node FILE                 runs one member of a cluster
                   quorate client FILE put KEY VALUE
                   quorate status FILE               short for: quorate client FILE status

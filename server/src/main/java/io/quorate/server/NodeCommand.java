@@ -7,13 +7,17 @@ import io.quorate.node.ClusterConfig;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.ProcessReport;
+import io.quorate.node.RaftNode;
+import io.quorate.node.Recovery;
 import io.quorate.node.Threading;
 import io.quorate.node.config.ConfigFileReader;
+import io.quorate.node.config.MemberDirectory;
 import io.quorate.node.config.Settings;
 import io.quorate.port.StorageException;
 import io.quorate.port.TransportException;
 import io.quorate.server.cli.RedactedSettings;
 import io.quorate.server.monitoring.MonitoringServer;
+import io.quorate.shard.ShardConfig;
 import io.quorate.warmup.ElectionWarmup;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,7 +27,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code quorate node}: runs one member in this process until a signal stops it. */
@@ -39,19 +45,18 @@ import picocli.CommandLine.Parameters;
         cleanly: a leader transfers leadership first, and no accepted command is lost. SIGHUP is
         ignored.
 
+        A member with an empty directory waits, without a vote, until you found the cluster with
+        "quorate client FILE found", or until "members add" or "members replace" takes it in.
+
         Exit codes: 0 stopped by a signal; 1 failure; 2 the member refuses FILE or its data
         directory; 3 the member cannot listen on its address.
         """,
         footer = """
 
-        Example FILE for the first of three members; its first start creates the directory:
+        "quorate init" writes the files of a cluster. This is a FILE for a standalone member:
           cluster.id = 7
-          member.id  = 1
           member.1   = 127.0.0.1:9001
-          member.2   = 127.0.0.1:9002
-          member.3   = 127.0.0.1:9003
-          directory  = /var/lib/quorate/1
-          bootstrap  = true""")
+          directory  = /var/lib/quorate/1""")
 public final class NodeCommand extends Verb {
     private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final long IDLE_NS = TimeUnit.MICROSECONDS.toNanos(50);
@@ -61,6 +66,10 @@ public final class NodeCommand extends Verb {
 
     @Parameters(index = "0", paramLabel = "FILE", description = "The member's configuration.")
     private Path file;
+
+    @Option(names = "--found", description = "Founds a cluster of this member alone. It is for the"
+            + " first start, and is refused if the directory has data.")
+    private boolean isFounding;
 
     private NodeLog log;
     private String shown = "";
@@ -88,6 +97,9 @@ public final class NodeCommand extends Verb {
         final NodeConfig config;
         try {
             config = ClusterConfig.loadNode(file);
+            if (isFounding) {
+                requireSoleAndEmpty(config);
+            }
         } catch (final ConfigException | StorageException e) {
             throw new BadInputException(e.getMessage(), e);
         }
@@ -113,6 +125,21 @@ public final class NodeCommand extends Verb {
         }
     }
 
+    private void requireSoleAndEmpty(final NodeConfig config) {
+        if (config.members().size() > 1) {
+            throw new BadInputException("--found is for a single member, but " + file + " lists "
+                    + config.members().size() + "; start each of them without it, and then run"
+                    + " \"quorate client " + file + " found\"");
+        }
+        MemberDirectory.requireShards(config.disk().directory(), config.shards());
+        if (IntStream.range(0, config.shards()).mapToObj(shard -> ShardConfig.of(config, shard))
+                .anyMatch(group -> group.disk().holdsMember()
+                        && Recovery.inspect(group).lastIndex() > 0)) {
+            throw new BadInputException(config.disk().directory() + " has data, so its cluster is"
+                    + " founded already; start the member without --found");
+        }
+    }
+
     /** Runs the member until it stops, and returns it closed. */
     private RunningMember runOnce(final NodeConfig config,
             final Optional<MonitoringServer> monitoring, final boolean isMemberThere,
@@ -121,9 +148,20 @@ public final class NodeCommand extends Verb {
         try (node) {
             monitoring.ifPresent(server -> server.watch(config, node.groups()));
             tellDirectory(config, isMemberThere);
+            if (isFounding && config.raft().waitsForOrder()) {
+                isFounding = false;
+                node.groups().forEach(this::found);
+            }
             watch(node, config, signal);
         }
         return node;
+    }
+
+    private void found(final RaftNode group) {
+        var _ = group.found().exceptionally(refusal -> {
+            log.info(refusal.getMessage());
+            return null;
+        });
     }
 
     private static boolean isDamage(final Throwable failure) {
@@ -173,7 +211,7 @@ public final class NodeCommand extends Verb {
         if (!config.disk().storage().equals("memory")) {
             log.info("directory " + config.disk().directory().toAbsolutePath().normalize() + ": "
                     + (isMemberThere ? "found this member's files"
-                            : "found no member's files, so starting as a new member"));
+                            : "found no member's files, so this member starts empty"));
         }
     }
 

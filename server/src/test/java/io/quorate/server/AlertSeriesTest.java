@@ -2,7 +2,6 @@ package io.quorate.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,19 +55,6 @@ class AlertSeriesTest {
 
             cluster.listAllBut(1, "m2|m3");
             awaitValuesOf("a list of keys is refused", cluster);
-        }
-    }
-
-    @Test
-    void unusedKeysShowInMetricsAndStatus() throws IOException {
-        try (MonitoredKeyedCluster cluster = new MonitoredKeyedCluster(home, 1, "")) {
-            awaitValuesOf("keys are unused", cluster);
-            Eventually.until("a leader", () -> cluster.sum("leading") == 1);
-
-            final Run status = Run.client(cluster.file("read"), "status --json --timeout 1m");
-            assertEquals(0, status.code(), status.toString());
-            assertTrue(status.err().contains("member 1 does not use its keys"), status.err());
-            assertTrue(status.out().contains("\"listRefused\":null,\"keysUnused\":true"));
         }
     }
 

@@ -59,6 +59,7 @@ class ExamplesTest {
         final List<RaftNode> nodes = configs.stream()
                 .map(config -> RaftNode.launch(config, new KeyValueMachine())).toList();
         try (QuorateClient client = connect(configs.get(0))) {
+            nodes.getFirst().found().join();
             client.submit(KeyValue.put("greeting", "hello")).join();
             IntStream.range(0, 3).filter(i -> nodes.get(i).leaderId() == i + 1).findFirst()
                     .ifPresent(i -> nodes.get(i).close());
@@ -73,7 +74,7 @@ class ExamplesTest {
         final NodeConfig config = load("standalone.properties", FreePorts.find(1));
         try (RaftNode node = RaftNode.launch(config, new KeyValueMachine());
                 QuorateClient client = connect(config)) {
-            assertTrue(node.isRunning());
+            node.found().join();
             assertEquals(KeyValue.Status.OK, KeyValue.status(
                     client.submit(KeyValue.put("greeting", "hello")).join().bytes()));
         }

@@ -138,6 +138,7 @@ class KilledShardLeadersTest {
         for (int member = 1; member <= MEMBERS; member++) {
             launch(member);
         }
+        assertEquals(0, Run.client(file(1), "found --timeout 2m").code());
         return ShardedClient.connect(NodeConfig.loadCluster(file(1)), settings -> settings
                 .responseTimeout(Duration.ofMillis(500))
                 .deadTimeout(Duration.ofMillis(500), Duration.ofSeconds(2)));

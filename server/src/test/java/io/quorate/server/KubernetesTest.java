@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.ContainerPort;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.Quantity;
+import io.fabric8.kubernetes.api.model.SecretVolumeSource;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.ServiceSpec;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -19,11 +19,14 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
+import io.quorate.linux.SeccompCallCheck;
+import io.quorate.node.ClusterConfig;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.config.ConfigFileReader;
 import io.quorate.node.config.Settings;
 import io.quorate.security.Keyring;
+import io.quorate.security.SecurityMode;
 import java.io.IOException;
 import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
@@ -50,7 +53,6 @@ import tools.jackson.databind.ObjectMapper;
 @Timeout(60)
 class KubernetesTest {
     private static final Path DEPLOY = Path.of("deploy");
-    private static final String FILE = "cluster.properties";
 
     @TempDir
     Path temp;
@@ -68,6 +70,7 @@ class KubernetesTest {
         pod = set.getSpec().getTemplate().getSpec();
         assertEquals(1, pod.getContainers().size());
         node = pod.getContainers().get(0);
+        OperationsPage.init(nameOf(0), temp.resolve("cluster"));
     }
 
     @ParameterizedTest
@@ -77,7 +80,7 @@ class KubernetesTest {
         "mountPath:, path:",
         "sizeLimit:, sizelimit:",
         "maxUnavailable:, maxUnvailable:",
-        "data:, date:",
+        "secretName:, secretname:",
         "replicas: 3, replicas: three",
         "replicas: 3, replicas: '\"3\"'",
         "serviceName:, replicas:",
@@ -98,7 +101,7 @@ class KubernetesTest {
         final List<String> names = IntStream.range(0, replicas).mapToObj(this::nameOf).toList();
 
         for (int ordinal = 0; ordinal < replicas; ordinal++) {
-            final NodeConfig config = NodeConfig.load(started(ordinal).file());
+            final NodeConfig config = ClusterConfig.loadNode(started(ordinal).file());
 
             assertEquals(ordinal + 1, config.memberId());
             assertEquals(names, config.members().stream().map(member -> hostOf(member.address()))
@@ -136,15 +139,8 @@ class KubernetesTest {
     }
 
     @Test
-    void aClientNeedsOnlyWhatTheMembersShare() throws IOException {
-        final Path file = Files.writeString(temp.resolve(FILE), shared());
-
-        assertEquals(set.getSpec().getReplicas(), NodeConfig.loadCluster(file).members().size());
-    }
-
-    @Test
     @Tag("ci")
-    void aNodeIsStartedAsTheImageStartsItWithTheFileThatWasWritten() throws Exception {
+    void aNodeIsStartedAsTheImageStartsIt() throws Exception {
         final Start start = started(1);
         final List<String> words = new ArrayList<>(entryPoint());
         words.addAll(List.of("node", start.file().toString()));
@@ -237,6 +233,12 @@ class KubernetesTest {
     }
 
     @Test
+    void theImageAllowsTheCallsOfTheFastFailoverWhateverOptionsAPodSets() throws IOException {
+        assertTrue(Files.readString(DEPLOY.resolve("Dockerfile")).contains(
+                "-D" + SeccompCallCheck.PROPERTY + "=close_range,setpriority >> lib/jvm.flags"));
+    }
+
+    @Test
     void itIsTheUserOfTheImageAndNotRoot() throws IOException {
         final String user = pod.getSecurityContext().getRunAsUser() + ":"
                 + pod.getSecurityContext().getRunAsGroup();
@@ -249,23 +251,23 @@ class KubernetesTest {
 
     @Test
     @Tag("ci")
-    void eachPodUsesItsKeyFromTheSecretAndDoesNotStartWithoutIt() throws Exception {
-        manifest = new Manifest(text.replace("# security = required", "security = required"));
-        assertThrows(ConfigException.class, () -> NodeConfig.load(started(0).file()));
-        final int mode = pod.getVolumes().stream().filter(volume -> volume.getName().equals("keys"))
-                .findFirst().orElseThrow().getSecret().getDefaultMode();
-
+    void eachPodUsesItsKeyFromItsSecret() throws Exception {
         for (int id = 1; id <= 3; id++) {
-            final Path key = temp.resolve("member" + id + ".key");
-            Files.writeString(temp.resolve("keys"),
-                    Run.of("keygen", key.toString(), "member", "" + id).out());
+            final String name = "member-" + id;
+            final SecretVolumeSource secret = pod.getVolumes().stream()
+                    .filter(volume -> volume.getName().equals(name)).findFirst().orElseThrow()
+                    .getSecret();
+            assertEquals("quorate-" + name, secret.getSecretName());
+            assertEquals("/etc/quorate/" + name, mount(name).getMountPath());
             final Path file = started(id - 1).file();
+            final Path key = file.resolveSibling("member.key");
             Files.setPosixFilePermissions(key, PosixFilePermissions.fromString("rw-r--r--"));
             assertTrue(assertThrows(ConfigException.class, () -> NodeConfig.load(file)).getMessage()
-                    .contains("defaultMode: 0" + Integer.toOctalString(mode)));
+                    .contains("defaultMode: 0" + Integer.toOctalString(secret.getDefaultMode())));
 
-            Files.setAttribute(key, "unix:mode", mode);
+            Files.setAttribute(key, "unix:mode", secret.getDefaultMode());
             final Keyring keys = NodeConfig.load(file).keyring();
+            assertEquals(SecurityMode.REQUIRED, keys.clients());
             assertEquals(id, keys.list().find(keys.own().publicKey()).memberId());
         }
     }
@@ -279,12 +281,9 @@ class KubernetesTest {
     private Start started(final int ordinal) throws Exception {
         final Path bin = Files.createDirectories(temp.resolve("bin"));
         command(bin, "quorate", "printf '%s\\n' /opt/quorate/bin/quorate \"$@\"");
-        Files.writeString(temp.resolve(FILE), shared());
         final String script = String.join("\n", node.getArgs())
                 .replace("/opt/quorate/bin/", bin + "/")
-                .replace(mount("cluster").getMountPath() + "/", temp + "/")
-                .replace(mount("keys").getMountPath() + "/", temp + "/")
-                .replace("/tmp/member", temp + "/member-" + ordinal);
+                .replace("/etc/quorate/", temp + "/cluster/");
         final List<String> words = new ArrayList<>(node.getCommand());
         words.add(script);
         final ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
@@ -304,10 +303,6 @@ class KubernetesTest {
             throws IOException {
         final Path file = Files.writeString(bin.resolve(name), "#!/bin/sh\n" + body + "\n");
         assertTrue(file.toFile().setExecutable(true));
-    }
-
-    private String shared() {
-        return manifest.the(ConfigMap.class).getData().get(FILE);
     }
 
     private int portOfMembers() throws Exception {

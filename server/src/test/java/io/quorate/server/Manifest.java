@@ -1,6 +1,5 @@
 package io.quorate.server;
 
-import io.fabric8.kubernetes.api.model.ConfigMap;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.Service;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
@@ -21,7 +20,6 @@ import tools.jackson.dataformat.yaml.YAMLMapper;
 /** A manifest of Kubernetes, read more strictly than its own server does. */
 final class Manifest {
     private static final Map<String, Class<? extends HasMetadata>> KINDS = Map.of(
-            "v1 ConfigMap", ConfigMap.class,
             "v1 Service", Service.class,
             "apps/v1 StatefulSet", StatefulSet.class,
             "policy/v1 PodDisruptionBudget", PodDisruptionBudget.class);

@@ -14,6 +14,7 @@ import java.nio.channels.NetworkChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
@@ -65,7 +66,7 @@ class NodeCommandTest {
                 durability = page-cache
                 bootstrap = true
                 directory =\s""" + data + " # ours\n";
-        for (final String found : List.of("found no member's files, so starting as a new member",
+        for (final String found : List.of("found no member's files, so this member starts empty",
                 "found this member's files")) {
             final Process node = start(settings);
             try (BufferedReader out = node.inputReader()) {
@@ -75,6 +76,31 @@ class NodeCommandTest {
             } finally {
                 node.destroyForcibly();
             }
+        }
+    }
+
+    @Test
+    void onlyTheFirstStartFoundsTheClusterEvenIfTheMemberHasWaitedBefore() throws Exception {
+        final String settings = STANDALONE.replace("memory", "mapped")
+                + "segment = 2MiB\ndirectory = ${here}/data\n";
+        runUntil("instead, or restore a backup", settings);
+        runUntil("leader of term 1", settings, "--found");
+
+        final Process again = start(settings, "--found");
+        assertTrue(readUntil(again.inputReader(), "start the member without --found"));
+        assertEquals(2, again.waitFor());
+        runUntil("leader of term 2", settings);
+    }
+
+    private void runUntil(final String end, final String settings, final String... options)
+            throws Exception {
+        final Process node = start(settings, options);
+        try (BufferedReader out = node.inputReader()) {
+            assertTrue(readUntil(out, end), end);
+            node.toHandle().destroy();
+            assertEquals(0, node.waitFor());
+        } finally {
+            node.destroyForcibly();
         }
     }
 
@@ -154,9 +180,10 @@ class NodeCommandTest {
         return line != null;
     }
 
-    private Process start(final String settings) throws IOException {
+    private Process start(final String settings, final String... options) throws IOException {
         final Path file = Files.writeString(directory.resolve("node.properties"), settings);
-        return new ProcessBuilder(Run.command(List.of(), "node", file.toString()))
-                .redirectErrorStream(true).start();
+        final List<String> words = new ArrayList<>(Run.command(List.of(), "node", file.toString()));
+        words.addAll(List.of(options));
+        return new ProcessBuilder(words).redirectErrorStream(true).start();
     }
 }

@@ -1,5 +1,7 @@
 package io.quorate.server;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -68,6 +70,16 @@ final class OperationsPage {
         }
         LAST.forEach(task -> tasks.put(task, Objects.requireNonNull(tasks.remove(task), task)));
         return tasks;
+    }
+
+    /** Runs the {@code init} of install.md whose first member is on that host. */
+    static void init(final String firstHost, final Path folder) throws IOException {
+        final String command = Files.readString(FOLDER.resolve("install.md")).replace("\\\n", "")
+                .lines().filter(line -> line.startsWith("quorate init " + firstHost)).findFirst()
+                .orElseThrow();
+        final Run run = Run.of(Stream.concat(Stream.of(command.split(" +")).skip(1),
+                Stream.of("--into", folder.toString())).toArray(String[]::new));
+        assertEquals(0, run.code(), run.toString());
     }
 
     /** All pages for operators. */

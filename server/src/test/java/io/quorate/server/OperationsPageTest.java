@@ -38,10 +38,10 @@ class OperationsPageTest {
             + "(put|transfer|snapshot|upgrade|skip|report|backup save|members \\w+)) ?.*");
     /** A line that waits a minute for members to start, by its option or by the verb's default. */
     private static final Pattern WAITS_A_MINUTE = Pattern.compile(
-            "(.*) --timeout 1m|(quorate client \\S+ (?:found|members (?:add|move|replace) .*))");
+            "(.*) --timeout 1m|(quorate client \\S+ (?:found.*|members (?:add|move|replace) .*))");
     private static final Pattern SHELL_BLOCK = Pattern.compile("(?s)```sh\n(.*?)```");
     private static final Pattern COMMAND =
-            Pattern.compile("quorate ((?:node|client|recover|backup|keygen) [^;>\n]+)");
+            Pattern.compile("quorate ((?:node|client|recover|backup|keygen) [^;>|\n]+)");
     private static final int KILL_WITHIN_MS = 120;
     private static final int STEPS = 12;
 
@@ -122,6 +122,7 @@ class OperationsPageTest {
         final Map<String, List<Step>> tasks = new LinkedHashMap<>();
         tasks.put(FOUND, null);                          // comes first, as it needs empty members
         tasks.putAll(OperationsPage.tasks());
+        tasks.get(FIRST_START).removeIf(step -> step.command().endsWith(" found"));
         isKilling = true;
         run(tasks);
     }
@@ -166,6 +167,7 @@ class OperationsPageTest {
             }
             case "Add a member" -> {
                 editAll("$ a member.4 = delta:9001");
+                hosts.addKeyOfDelta();
                 edit("delta", "scp alpha:/etc/quorate/member.properties ."
                         + " && sed -i 's/^member.id.*/member.id = 4/' member.properties");
             }

@@ -208,10 +208,11 @@ class OperatorCommandsTest {
         launch(2, 3);
         launch(3, 3);
         final Path file = file(1, 2, 3);
-        awaitStatus(file, "to found a cluster without member 1, run \"quorate client FILE found\"");
+        awaitStatus(file, "start member 1, or check why there is no answer");
         assertEquals(0, nodes.get(2).leaderId() + nodes.get(3).leaderId());
 
-        assertSays("0 founded", "WARNING: member 1 did not answer", client(file, "found"));
+        assertSays("6 ", "members [1] do not answer", client(file, "found --timeout 1s"));
+        assertSays("0 ", "founded", client(file, "found --without 1"));
         assertSays("0 ", "ok", client(file, "put key value --timeout 1m"));
         assertSays("1 ", "has a log, so the cluster exists already", client(file, "found"));
         launch(1, 3);

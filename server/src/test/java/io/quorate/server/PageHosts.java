@@ -5,11 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Quorate;
+import io.quorate.node.ClusterConfig;
 import io.quorate.node.FreePorts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -27,7 +28,6 @@ import java.util.stream.Stream;
  */
 final class PageHosts implements AutoCloseable {
     private static final List<String> NAMES = List.of("alpha", "beta", "gamma", "delta", "epsilon");
-    private static final Path TEMPLATE = Path.of("src", "dist", "conf", "member.properties");
     private static final String FILE = "member.properties";
     private static final String FOR_A_BUSY_HOST = """
             storage = mapped
@@ -40,22 +40,32 @@ final class PageHosts implements AutoCloseable {
             Pattern.compile("(?:([a-z]+):)?(/etc/quorate|/var/lib/quorate)");
 
     private final Path home;
-    private final long clusterId = ThreadLocalRandom.current().nextLong(1, 1L << 42);
+    private final long clusterId;
     private final List<Integer> ports = FreePorts.find(2 * NAMES.size());
     private final Set<String> enabled = new HashSet<>(NAMES.subList(0, 3));
     private final Map<String, Process> processes = new HashMap<>();
 
-    /** Installs the archive's file on the first three hosts. */
+    /** Installs the folders of the page's {@code init} on the first three hosts. */
     PageHosts(final Path home) throws IOException {
         this.home = home;
         for (final String host : NAMES) {
             Files.createDirectories(etc(host));
             Files.createDirectories(directory(host).getParent());
         }
+        OperationsPage.init("alpha", home.resolve("cluster"));
         for (final String host : enabled) {
-            Files.writeString(etc(host).resolve(FILE), Files.readString(TEMPLATE)
-                    .replace("member.id = 1", "member.id = " + (NAMES.indexOf(host) + 1)));
+            Files.move(home.resolve("cluster", "member-" + (NAMES.indexOf(host) + 1)), etc(host),
+                    StandardCopyOption.REPLACE_EXISTING);
         }
+        clusterId = ClusterConfig.loadNode(etc("alpha").resolve(FILE)).clusterId();
+    }
+
+    /** Gives member 4 on delta a key, and adds it to all lists. */
+    void addKeyOfDelta() {
+        final String line = Run.of("keygen", etc("delta").resolve("member.key").toString(),
+                "member", "4", "--name", "member4").out().strip();
+        each().forEach(host -> assertEquals(0, type(host, "echo " + line + " >> keys").code()));
+        assertEquals(0, type("delta", "scp alpha:/etc/quorate/keys .").code());
     }
 
     private Path etc(final String host) {
@@ -115,7 +125,7 @@ final class PageHosts implements AutoCloseable {
             final String text = Files.readString(etc(host).resolve(FILE));
             return Files.writeString(Files.createTempFile(home, host, ".properties"),
                     withLocalAddresses(withLocalPaths(host, text))
-                            .replace("cluster.id = 1", "cluster.id = " + clusterId)
+                            .replace("${here}", etc(host).toString())
                             + FOR_A_BUSY_HOST);
         } catch (final IOException e) {
             throw new UncheckedIOException(e);

@@ -11,18 +11,38 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The unit for systemd and the line for Docker, held against the file that they start. */
 class ServiceFilesTest {
     private static final Path DEPLOY = Path.of("deploy");
-    private static final Path FILE = Path.of("src", "dist", "conf", "member.properties");
 
-    private final NodeConfig config = ClusterConfig.loadNode(FILE);
-    private final Path volume = config.disk().directory().getParent();
+    private Path member;
+    private NodeConfig config;
+    private Path volume;
+
+    @BeforeEach
+    void initAsTheGuideDoes(@TempDir final Path home) throws IOException {
+        OperationsPage.init("alpha", home.resolve("cluster"));
+        member = home.resolve("cluster/member-1/member.properties");
+        config = ClusterConfig.loadNode(member);
+        volume = config.disk().directory().getParent();
+    }
+
+    @Test
+    void theAnnotatedFileHasTheSettingsOfInit() {
+        final Map<String, String> annotated =
+                ConfigFileReader.lines(Path.of("src", "dist", "conf", "member.properties"));
+        annotated.put("cluster.id", Long.toString(config.clusterId()));
+
+        assertEquals(ConfigFileReader.lines(member), annotated);
+    }
 
     @Test
     void systemdKeepsTheDirectoryAndRestartsAfterAllButARefusal() throws IOException {
@@ -30,7 +50,7 @@ class ServiceFilesTest {
 
         assertTrue(unit.containsAll(List.of(
                 "StateDirectory=" + Path.of("/var/lib").relativize(volume),
-                "ExecStart=/opt/quorate/bin/quorate node /etc/quorate/" + FILE.getFileName(),
+                "ExecStart=/opt/quorate/bin/quorate node /etc/quorate/" + member.getFileName(),
                 "Restart=on-failure", "RestartPreventExitStatus=" + ExitCode.BAD_INPUT)));
     }
 
@@ -41,8 +61,8 @@ class ServiceFilesTest {
         final String text = Files.readString(Path.of(file))
                 .replaceAll("(?s).*(docker run .*?member\\.properties).*", "$1");
         final String[] own = config.members().get(config.memberId() - 1).address().split(":", 2);
-        final String metrics = ConfigFileReader.value(FILE, Settings.METRICS_ADDRESS).orElseThrow()
-                .split(":", 2)[1];
+        final String metrics = ConfigFileReader.value(member, Settings.METRICS_ADDRESS)
+                .orElseThrow().split(":", 2)[1];
 
         assertEquals(List.of(), Stream.of("--hostname " + own[0], ":" + own[1] + "/udp",
                 ":" + own[1] + "/tcp", "-p " + metrics + ":" + metrics, "-v quorate:" + volume,

@@ -74,7 +74,8 @@ class TunnelToEmptyMembersTest {
         launch(2, "", 1, 2, 3);
         final Path tunnel = tunnelTo(2, "");
 
-        Eventually.until("the founding", () -> Run.client(tunnel, "found").code() == ExitCode.OK);
+        Eventually.until("the founding",
+                () -> Run.client(tunnel, "found --without 3").code() == ExitCode.OK);
         assertSucceeds(tunnel, "put greeting hello");
     }
 

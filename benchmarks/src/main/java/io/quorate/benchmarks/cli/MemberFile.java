@@ -41,6 +41,9 @@ final class MemberFile {
         final List<String> voters = members(settings, false);
         final int observers = members(settings, true).size();
         renumberPriorities(settings, voters);
+        if (settings.containsKey("security.key")) {
+            settings.putIfAbsent("security", "required");
+        }
         final List<String> leftOut = settings.keySet().stream()
                 .filter(key -> MemberSettings.whyNever(key).isPresent()).toList();
         settings.keySet().removeAll(leftOut);

@@ -7,6 +7,7 @@ import io.quorate.server.BadInputException;
 import io.quorate.server.ClientCommand;
 import io.quorate.server.CommandRunner;
 import io.quorate.server.ExitCode;
+import io.quorate.server.InitCommand;
 import io.quorate.server.KeygenCommand;
 import io.quorate.server.NodeCommand;
 import io.quorate.server.RecoverCommand;
@@ -52,6 +53,7 @@ import picocli.CommandLine;
           peers        Compares Quorate with other systems in one run.
           scenario     Injects faults into a cluster, and shows what its clients see.
           doctor       Checks this host for problems that disturb measurements.
+          init         Writes the settings and keys of a new cluster.
           keygen       Creates a private key, and prints its line for the list of trusted keys.
           backup       Checks or restores a backup.
           recover      Recovers from damaged data or a lost majority, as a last resort.""")
@@ -82,7 +84,7 @@ public final class Quorate {
             ExperimentCommand.class,
             GateCommand.class, PublishCommand.class, RecoverCommand.class, ListCommand.class,
             SimCommand.class, DoctorCommand.class, ClientHistoryCommand.class, EndureCommand.class,
-            ScenarioCommand.class, KeygenCommand.class, BackupCommand.class);
+            ScenarioCommand.class, InitCommand.class, KeygenCommand.class, BackupCommand.class);
     private static final List<Class<? extends Verb>> VERBS =
             Stream.concat(FIRST_VERBS.stream(), MORE_VERBS.stream()).toList();
     /** Verbs that the launcher hands to other jars. */

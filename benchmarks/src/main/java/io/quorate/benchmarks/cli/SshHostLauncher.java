@@ -33,7 +33,8 @@ public final class SshHostLauncher {
     /** Returns the parameters that the hosts imply, unless others are given. */
     static Map<String, String> defaults(final int hosts) {
         return hosts == 0 ? Map.of()
-                : Map.of(Links.KEY, Links.SSH.label(), NODES, Integer.toString(hosts));
+                : Map.of(Links.KEY, Links.SSH.label(), NODES, Integer.toString(hosts),
+                        "security", "required");
     }
 
     /**

@@ -35,7 +35,8 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 @BenchmarkQuestion("How many commands a second does a cluster of separate processes commit?")
 @Warmup(iterations = 15, time = 2)
 @Measures(members = Members.PROCESSES, traits = Trait.COUNTS_PER_CALL,
-        histogram = "deployed-commit", ranges = "clients=0..25000")
+        histogram = "deployed-commit", settings = "durability=page-cache",
+        ranges = "clients=0..25000")
 public class DeployedCommitsBenchmark extends CommitBenchmarkBase {
     @Param({"3"})
     public int nodes;

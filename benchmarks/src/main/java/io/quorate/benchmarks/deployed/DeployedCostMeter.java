@@ -71,8 +71,8 @@ public final class DeployedCostMeter {
      */
     public static SortedMap<String, Long> systemCalls(final Links links,
             final Consumer<String> progress) {
-        try (ProcessCluster cluster =
-                new ProcessCluster(ProcessClusterPlan.ofExamples(MEMBERS).links(links))) {
+        try (ProcessCluster cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(MEMBERS)
+                .links(links).set("durability", "page-cache"))) {
             final DeployedCostMeter meter = new DeployedCostMeter(cluster, links, progress);
             meter.run(1, "", meter::countOneAtATime);
             meter.run(WIDE_WINDOW, "window_" + WIDE_WINDOW + ".", meter::countWideWindow);

@@ -41,7 +41,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 @Fork(5)
 @Warmup(iterations = 0)
 @Measurement(iterations = 1)
-@Measures(members = Members.PROCESSES, trialSeconds = 35)
+@Measures(members = Members.PROCESSES, trialSeconds = 35, settings = "durability=page-cache")
 public class DeployedCrowdBenchmark {
     private static final int MEMBERS = 3;
 

@@ -47,7 +47,8 @@ import org.openjdk.jmh.infra.IterationParams;
 @Warmup(iterations = 1)
 @Measurement(iterations = 20)
 @Measures(members = Members.PROCESSES, traits = Trait.STOPS_LEADER, headline = "failover",
-        trialSeconds = 13, settings = "check.timeout=30ms", ranges = "fault=kill9|pause")
+        trialSeconds = 13, settings = {"durability=page-cache", "check.timeout=30ms"},
+        ranges = "fault=kill9|pause")
 public class DeployedFailoverBenchmark {
     /** With this system property set to true, each fork ends by measuring the idle members. */
     public static final String IDLE_COST = "quorate.idleCost";

@@ -50,7 +50,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 @Warmup(iterations = 1)                                  // the second member has not led before
 @Measurement(iterations = 5)
 @Measures(members = Members.PROCESSES, trialSeconds = 28,
-        settings = {"priority.1=3", "priority.2=2", "priority.hold=100ms"})
+        settings = {"durability=page-cache", "priority.1=3", "priority.2=2", "priority.hold=100ms"})
 public class RestartBenchmark {
     private static final double SHARE = 0.9;
     private static final int PAYLOAD = 32;

@@ -38,7 +38,7 @@ import org.openjdk.jmh.infra.BenchmarkParams;
 @Fork(1)
 @Warmup(iterations = 1)
 @Measurement(iterations = 5)
-@Measures(members = Members.PROCESSES, trialSeconds = 6,
+@Measures(members = Members.PROCESSES, trialSeconds = 6, settings = "durability=page-cache",
         notOnHosts = "its time would include the requests that set up each host")
 public class StartUpBenchmark {
 

@@ -57,6 +57,7 @@ public final class EnduranceRun {
          */
         ProcessClusterPlan processes() {
             return ProcessClusterPlan.ofExamples(SIZE).in(directory).timeout(recovery)
+                    .set("durability", "page-cache")
                     .set("heartbeat", "100ms").set("election-timeout", electionTimeout)
                     .set("storage", storage).set("max-command", "4KiB").set("segment", "256KiB")
                     .set("snapshot.entries", "5000").set("snapshot.keep", "1000");

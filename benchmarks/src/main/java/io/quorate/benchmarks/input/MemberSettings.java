@@ -29,9 +29,8 @@ public final class MemberSettings {
     public static final String USUAL_CHECK_INTERVAL = "10ms";
 
     /** The settings of {@code examples/cluster-N.properties}. */
-    public static final Map<String, String> OF_EXAMPLES = Map.of("durability", "page-cache",
-            HEARTBEAT, "50ms", Spellings.TIMEOUT, "500ms..1s", LINK, "tcp",
-            "transport.tcp.port-offset", "1000");
+    public static final Map<String, String> OF_EXAMPLES = Map.of(HEARTBEAT, "50ms",
+            Spellings.TIMEOUT, "500ms..1s", LINK, "tcp", "transport.tcp.port-offset", "1000");
 
     /** The settings that belong to one member of one cluster. */
     private static final Map<String, String> OF_ONE_MEMBER = Map.of(

@@ -47,7 +47,8 @@ public final class ProcessClusterPlan {
     Duration timeout = Duration.ofMinutes(3);            // a busy host needs more than one
 
     private final int voters;
-    private final Map<String, String> common = new TreeMap<>(Map.of("cluster.id", "1"));
+    private final Map<String, String> common =
+            new TreeMap<>(Map.of("cluster.id", "1", "security", "off"));
     private final List<String> flags = new ArrayList<>();
     private int observers;
     private long touchedBytes;
@@ -109,7 +110,7 @@ public final class ProcessClusterPlan {
     public ProcessClusterPlan settings(final Map<String, String> settings) {
         common.putAll(settings);
         clientTransport = settings.getOrDefault("transport.client", clientTransport);
-        common.keySet().removeAll(List.of("security", "transport.client"));
+        common.remove("transport.client");
         security(settings.getOrDefault("security", "off"));
         if (!hasKeys) {
             common.remove("security.clients");
@@ -144,7 +145,7 @@ public final class ProcessClusterPlan {
     /** Sets {@code security}. Unless that is off, members and clients get new keys. */
     public ProcessClusterPlan security(final String mode) {
         hasKeys = !mode.equals("off");
-        return hasKeys ? set("security", mode) : this;
+        return set("security", mode);
     }
 
     /** Makes each member touch that many bytes of its heap as it starts; 0 turns that off. */

@@ -143,7 +143,6 @@ class PlanResolverTest {
                 \uFEFFheartbeat = 10ms   # fast\r
                 detector = any(phi, leader-check)\r
                 window = 64\r
-                durability = page-cache\r
                 """);
 
         final Planned plan = Planned.by(
@@ -155,7 +154,7 @@ class PlanResolverTest {
         assertEquals(List.of("", "", "64", "64"), plan.setting("window"));
         assertEquals(List.of("tcp"),
                 Planned.by("run FailoverTime --config " + tuned).setting("detector.link"));
-        assertTrue(plan.notes().toString().contains("leaves out bootstrap, cluster.id"),
+        assertTrue(plan.notes().toString().contains("leaves out cluster.id"),
                 plan.notes()::toString);
     }
 

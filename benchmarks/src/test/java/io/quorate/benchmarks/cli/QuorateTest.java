@@ -16,7 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class QuorateTest {
     private static final List<String> FOR_USERS = List.of("quick", "tune", "run", "compare",
             "report", "node", "client", "list", "experiment", "peers", "scenario", "doctor",
-            "keygen", "backup", "recover");
+            "init", "keygen", "backup", "recover");
 
     private final StringWriter out = new StringWriter();
     private final StringWriter err = new StringWriter();

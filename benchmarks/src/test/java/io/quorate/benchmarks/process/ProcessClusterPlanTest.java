@@ -15,7 +15,8 @@ class ProcessClusterPlanTest {
 
     private static Set<String> settings(final String text) {
         return text.lines().map(line -> line.replaceAll("\\s+", ""))
-                .filter(line -> line.contains("=") && !line.matches("(#|directory).*"))
+                .filter(line -> line.contains("=")
+                        && !line.matches("(#|directory|bootstrap|security).*"))
                 .collect(Collectors.toSet());
     }
 

@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.rig;
 
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 /** Clusters for tests: in memory, over loopback, in the test's own thread. */
@@ -14,7 +15,7 @@ public final class Rigs {
 
     /** Starts the first election at once. The members would else wait for a timeout. */
     public static ClusterRig electAtOnce(final ClusterRig rig) {
-        var _ = rig.member(1).node().found();     // refused if a timeout came first
+        var _ = rig.member(1).node().found(Set.of());     // refused if a timeout came first
         return rig;
     }
 

@@ -281,8 +281,6 @@ public final class ClientBuilder {
         }
         final TransportFactory.Settings wire = new TransportFactory.Settings(transport, clusterId,
                 0, peers, chosen, TransportFactory.Settings.BODY_MAX, keyring);
-        keyring.warnOfUnusedKeys(text -> System.getLogger(Keyring.class.getPackageName())
-                .log(System.Logger.Level.WARNING, "this client " + text));
         final Liveness processes = links(wire);
         try {
             final ClientTransport opened =

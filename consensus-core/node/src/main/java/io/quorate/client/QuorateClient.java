@@ -23,6 +23,7 @@ import io.quorate.raft.RefusalReason;
 import io.quorate.security.SecurityStatus;
 import io.quorate.waits.GuardedFuture;
 import io.quorate.wire.Message;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -274,13 +275,22 @@ public final class QuorateClient implements AutoCloseable {
     }
 
     /**
-     * Asks a reachable member to bootstrap the cluster without waiting for the silent members, as
-     * {@link RaftNode#found} does. <b>Those members must never have held data of this cluster.</b>
-     * A refusal ends the call as {@link Outcome#REFUSED}, with the reason.
+     * Asks a reachable member to found a new cluster, as {@link RaftNode#found} does. A refusal
+     * ends the call as {@link Outcome#REFUSED}, with the reason.
      */
     public CompletableFuture<Reply> found() {
+        return foundWithout();
+    }
+
+    /**
+     * Like {@link #found}, but these members need not answer. <b>They must never have held data of
+     * this cluster</b>, or there will be two clusters.
+     */
+    public CompletableFuture<Reply> foundWithout(final int... memberIds) {
+        final ByteBuffer ids = ByteBuffer.allocate(memberIds.length * Integer.BYTES);
+        ids.order(LITTLE_ENDIAN).asIntBuffer().put(memberIds);
         // The order is never resent, so a request that is finds the member first.
-        return afterStatus(status -> agent.future(CallKind.FOUND, 0, NOTHING));
+        return afterStatus(status -> agent.future(CallKind.FOUND, 0, ids.array()));
     }
 
     /**

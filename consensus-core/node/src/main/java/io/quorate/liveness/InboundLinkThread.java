@@ -1,6 +1,5 @@
 package io.quorate.liveness;
 
-import io.quorate.OperatingSystem;
 import io.quorate.ThreadJoiner;
 import io.quorate.linux.LinuxCalls;
 import io.quorate.linux.SeccompCallCheck;
@@ -111,7 +110,7 @@ final class InboundLinkThread {
             }
         } catch (final ReflectiveOperationException | IOException | RuntimeException | Error e) {
             System.getLogger(InboundLinkThread.class.getPackageName()).log(
-                    OperatingSystem.LINUX.isCurrent() ? Level.DEBUG : Level.INFO,
+                    Level.INFO,
                     "others will notice a kill of member " + self.member() + " only after its"
                             + " memory is freed, because the faster way is not available: "
                             + e.getMessage());

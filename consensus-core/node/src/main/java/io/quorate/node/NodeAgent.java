@@ -19,6 +19,7 @@ import io.quorate.raft.RaftConfig;
 import io.quorate.raft.TransferOutcome;
 import io.quorate.session.SessionTable;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import org.agrona.concurrent.Agent;
@@ -105,11 +106,6 @@ public final class NodeAgent implements Agent {
      */
     public void secure(final MemberSecurity security) {
         cycle.secure(security);
-    }
-
-    /** Makes the security status show that the settings name keys but do not turn them on. */
-    public void reportUnusedKeys() {
-        cycle.reportUnusedKeys();
     }
 
     /** Sets {@code max-state}. Call it before the first cycle; without it there is no limit. */
@@ -232,8 +228,8 @@ public final class NodeAgent implements Agent {
     }
 
     /** Any thread: see {@link RaftNode#found}. */
-    public CompletableFuture<Void> found() {
-        return cycle.found();
+    public CompletableFuture<Void> found(final Set<Integer> without) {
+        return cycle.found(without);
     }
 
     /** Any thread: see {@link RaftNode#upgrade}. */

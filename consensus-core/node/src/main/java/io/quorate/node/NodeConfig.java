@@ -232,7 +232,7 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
             final Limits limits, final SnapshotPolicy snapshots, final HealthLimits health,
             final Threading threading, final Idle idle, final long seed, final int shards) {
         this(clusterId, memberId, members, roles, timing, disk, wire, limits, snapshots, health,
-                threading, idle, seed, shards, Keyring.OFF);
+                threading, idle, seed, shards, Keyring.LOOPBACK_ONLY);
     }
 
     /** The same without keys, and with one shard. */
@@ -284,6 +284,7 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
                 .withPromise(timing.promiseNs)
                 .withLimits(wire.windowMessages, wire.windowBytes, limits.maxUncommitted)
                 .with(timing.detection)
+                .waitingForOrder(!disk.isBootstrap && !disk.storage.equals(Disk.MEMORY))
                 .withLeading(timing.leading.leasePercent, timing.leading.preferenceHoldNs);
     }
 
@@ -304,7 +305,7 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
     public StorageFactory.Settings storageSettings() {
         final Path directory = disk.directory == null ? null : disk.directory.toAbsolutePath();
         return new StorageFactory.Settings(directory, clusterId, memberId, disk.durability,
-                disk.isBootstrap || roles.isJoining(), disk.segmentBytes, longestPayload());
+                true, disk.segmentBytes, longestPayload());
     }
 
     private int longestPayload() {

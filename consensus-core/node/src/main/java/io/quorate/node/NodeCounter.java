@@ -182,7 +182,7 @@ public enum NodeCounter {
     LEADER_SUSPECTED_NS("leader: suspected last at, ns"),
     /** 1 while it keeps an old list of keys because it has refused the newest one. */
     KEY_LIST_OUTDATED("security: list is outdated"),
-    /** 1 if its settings name keys but lack {@code security}, so that nothing is protected. */
+    /** Always 0. It holds its place, because files and replies give the counters by position. */
     KEYS_UNUSED("security: keys are unused"),
     /** TCP connections that it has closed or refused: too many, foreign, mute or not reading. */
     TRANSPORT_EXPELLED("transport: expelled connections"),

@@ -1,5 +1,7 @@
 package io.quorate.node;
 
+import static java.util.stream.Collectors.toSet;
+
 import io.quorate.Internal;
 import io.quorate.Uninterrupted;
 import io.quorate.node.engine.Loan;
@@ -15,6 +17,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.agrona.ErrorHandler;
 
 /**
@@ -257,19 +260,26 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /**
-     * Bootstraps a new cluster without waiting for the listed members that are silent. Normally all
-     * members must answer first. After this call a majority of the listed voters is enough, and
-     * earlier reports of an existing log are ignored. <b>The silent members must never have held
-     * data of this cluster</b>, or there will be two clusters.
+     * Founds a new cluster. Call it once in the cluster's life, on one voter, when all listed
+     * members run. Each must answer that it is empty and lists the same members.
      *
      * @return completed by the node's thread once the first entry is committed; or exceptionally,
-     *         with the reason, if a member has a log or lists others, or too few answer within the
-     *         shortest election timeout. If a leader was elected, it waits at most twenty of the
-     *         longest election timeouts for that commit, which may still follow after a failure. An
-     *         inline node must be run meanwhile
+     *         with the reason, if a member has a log, lists others, or stays silent for five
+     *         election timeouts and at least ten seconds. If a leader was elected, it waits at most
+     *         twenty of the longest election timeouts for that commit, which may still follow after
+     *         a failure. An inline node must be run meanwhile
      */
     public CompletableFuture<Void> found() {
-        return GuardedFuture.of(agent.found(), thread());
+        return foundWithout();
+    }
+
+    /**
+     * Like {@link #found}, but these members need not answer, as long as a majority of the voters
+     * does. <b>They must never have held data of this cluster</b>, or there will be two clusters.
+     */
+    public CompletableFuture<Void> foundWithout(final int... memberIds) {
+        return GuardedFuture.of(agent.found(IntStream.of(memberIds).boxed().collect(toSet())),
+                thread());
     }
 
     /**

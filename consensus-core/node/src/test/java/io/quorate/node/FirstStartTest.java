@@ -4,8 +4,10 @@ import static io.quorate.node.InlineCluster.TIMEOUT_MAX;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.AfterEach;
@@ -20,18 +22,22 @@ class FirstStartTest {
         cluster.close();
     }
 
-    private void found(final int id) {
-        final CompletableFuture<Void> founded = cluster.node(id).found();
-        cluster.runUntil(founded::isDone);
+    private void found(final int id, final Integer... without) {
+        final CompletableFuture<Void> founded = cluster.node(id).found(Set.of(without));
+        for (int i = 0; i < 100 && !founded.isDone(); i++) {
+            cluster.run(TIMEOUT_MAX);
+        }
+        assertTrue(founded.isDone());
         founded.join();
     }
 
-    private String refusal(final int id) {
-        return assertThrows(CompletionException.class, () -> found(id)).getCause().getMessage();
+    private String refusal(final int id, final Integer... without) {
+        return assertThrows(CompletionException.class, () -> found(id, without)).getCause()
+                .getMessage();
     }
 
     @Test
-    void aWaitingMemberNamesTheSilentOneTheCommandAndItsRisk() {
+    void aWaitingMemberAdvisesToStartTheSilentOneAndNotToFound() {
         cluster.node(1).stop();
         cluster.run(5 * TIMEOUT_MAX);
         assertNull(cluster.leader());
@@ -39,19 +45,16 @@ class FirstStartTest {
         assertEquals(List.of(new Explanation.Detail(1, "does not answer"),
                 new Explanation.Detail(3, "is empty, and lists the same members")),
                 findings.get(0).details());
-        assertEquals(List.of("the cluster starts automatically once all listed members are running;"
-                + " wait for them",
-                "to found a cluster without member 1, run \"quorate client FILE found\" or call"
-                        + " RaftNode.found(); this needs 2 of the 3 listed voters",
-                "WARNING: member 1 must never have held data of this cluster; otherwise there will"
-                        + " be two clusters that both accept writes"),
+        assertEquals(List.of("start member 1, or check why there is no answer"),
                 findings.stream().skip(1).map(Explanation.Finding::sentence).toList());
     }
 
     @Test
-    void aMajorityFoundsTheClusterByTheCallAndTheLateMemberCatchesUp() {
+    void aMajorityFoundsTheClusterWithoutANamedMemberWhichCatchesUp() {
         cluster.node(1).onClose();
-        found(2);
+        assertEquals("no cluster was founded: member 2 gets no answer from member 1; start all"
+                + " members, check their ports and keys, and try again", refusal(2));
+        found(2, 1);
         assertEquals(2, cluster.id(cluster.leader()));
         cluster.start(1);
         assertEquals(2, cluster.id(cluster.lead()));
@@ -62,7 +65,7 @@ class FirstStartTest {
     /** Lets member 2 win the election, and then lose touch with member 3, its only follower. */
     private CompletableFuture<Void> foundAndLoseTheMajority() {
         cluster.node(1).stop();
-        final CompletableFuture<Void> founded = cluster.node(2).found();
+        final CompletableFuture<Void> founded = cluster.node(2).found(Set.of(1));
         cluster.runUntil(() -> cluster.node(3).raft().votedFor() == 2);
         cluster.transportOf(cluster.node(3)).cut(true);
         cluster.runUntil(() -> cluster.leader() != null);
@@ -86,9 +89,8 @@ class FirstStartTest {
         final CompletableFuture<Void> founded = foundAndLoseTheMajority();
         cluster.run(21 * TIMEOUT_MAX);
 
-        assertEquals("a leader was elected, but this member knows of no commit; the members that"
-                + " have its log go on founding the cluster, so the silent members must never have"
-                + " held data of this cluster",
+        assertEquals("a leader was elected, but this member knows of no commit; the members go on"
+                + " founding the cluster once a majority of them reach each other",
                 assertThrows(CompletionException.class, () -> founded.getNow(null)).getCause()
                         .getMessage());
         cluster.transportOf(cluster.node(3)).cut(false);
@@ -99,8 +101,10 @@ class FirstStartTest {
     void aMinorityIsToldHowManyItTakes() {
         cluster.node(1).stop();
         cluster.node(3).stop();
-        assertEquals("no cluster was founded: it needs 2 of the 3 listed voters, and there is no"
-                + " answer from members 1, 3; start more of them, and try again", refusal(2));
+        assertEquals("no cluster was founded: it needs 2 of the 3 listed voters; start more of"
+                + " them, and leave out fewer", refusal(2, 1, 3));
+        assertEquals("no cluster was founded: member 2 can leave out only members of [1, 3], not"
+                + " [4]", refusal(2, 4));
     }
 
     @Test

@@ -5,11 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.Await;
-import io.quorate.LogLines;
 import io.quorate.client.QuorateClient;
-import io.quorate.node.status.NodeEventLogger;
-import io.quorate.node.status.SecurityLines;
 import io.quorate.security.KeyList;
 import io.quorate.security.Keyring;
 import io.quorate.security.OwnKey;
@@ -65,32 +61,16 @@ class SecuritySettingsTest {
         assertEquals(Keyring.OFF, load("security = off;security.key = DIR/none").keyring());
     }
 
-    @ParameterizedTest
-    @CsvSource({"FILES, 1", "security.key = DIR/none, 1", "security.keys = DIR/none, 1",
-        "FILES security = off, 0", "'', 0"})
-    void keysWithoutSecurityStartWithAWarning(final String lines, final int warnings)
-            throws IOException {
-        try (SecurityLines log = new SecurityLines();
-                RaftNode node = RaftNode.launch(load(lines), InlineCluster.ECHO)) {
-            assertEquals(warnings, log.of(4101).stream()
-                    .filter(line -> line.contains("nothing is protected")).count());
-            Await.until("the first published counters",
-                    () -> node.counters().get(NodeCounter.TERM) > 0
-                            && node.counters().get(NodeCounter.KEYS_UNUSED) == warnings);
-        }
+    @Test
+    void namedKeysAreRequired() throws IOException {
+        assertEquals(SecurityMode.REQUIRED, load("FILES").keyring().members());
+        assertEquals(SecurityMode.REQUIRED, load("FILES").keyring().clients());
     }
 
     @Test
-    void clientsWithKeysButWithoutSecurityWarnOnce() throws IOException {
-        final Keyring keys = load("FILES").keyring();
-        try (LogLines log = LogLines.of(NodeEventLogger.SECURITY_NAME)) {
-            for (int shard = 0; shard < 2; shard++) {
-                QuorateClient.builder(4101).member(1, "").transport("loopback").security(keys)
-                        .connect().close();
-            }
-            assertEquals(1, log.lines().stream()
-                    .filter(line -> line.contains("this client does not use its keys")).count());
-        }
+    void hereIsTheFolderOfTheFile() throws IOException {
+        assertEquals(KEY.publicKey(), load("security.key = ${here}/own.key;"
+                + "security.keys = ${here}/keys").keyring().own().publicKey());
     }
 
     @ParameterizedTest
@@ -98,7 +78,8 @@ class SecuritySettingsTest {
             security = required                                     | security.key is missing
             security = accepted;security.key = DIR/own.key          | security.keys is missing
             FILES security = accepted;security.clients = required   | cannot be combined with
-            FILES security.clients = required                       | cannot be combined with
+            security.clients = required                             | security.key is missing
+            security.keys = DIR/keys                                | security.key is missing
             FILES security = on                                     | must be off or accepted or
             security = required;security.key = DIR;security.keys = x| is not a key file
             """)

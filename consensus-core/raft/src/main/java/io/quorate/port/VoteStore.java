@@ -42,8 +42,8 @@ public interface VoteStore extends AutoCloseable {
 
     /**
      * Stores the id of another member that is known to have a log, or {@link #NOBODY}. This keeps a
-     * member with an empty log from founding a second cluster. By default nothing is stored. Never
-     * waits for the disk.
+     * member with an empty log from founding a second cluster. A member stores its own id when it
+     * helps to found one. By default nothing is stored. Never waits for the disk.
      */
     default void storeLogHolder(final int memberId) {
         // remembered by the running node alone

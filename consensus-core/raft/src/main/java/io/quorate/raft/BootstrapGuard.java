@@ -8,12 +8,18 @@ import io.quorate.wire.RequestVote;
 import io.quorate.wire.VoteRefusal;
 import io.quorate.wire.VoteReply;
 import java.util.Arrays;
+import java.util.Set;
 
 /**
  * Prevents members with empty logs from founding a second cluster beside one that is paused, starts
  * late or has lost disks. An empty candidate wins only if all other listed members have answered,
  * in that very election, that they are empty and list the same members. Only an operator's order
- * lets it go on without the silent ones: see {@link ClusterFounding}.
+ * lets it go on without silent members, which the order names: see {@link ClusterFounding}.
+ *
+ * <p>With {@link RaftConfig#waitsForOrder}, an empty member takes part only in an ordered election,
+ * because it cannot tell a first start from a lost disk. Once it has voted in one, it has been
+ * there from the start. It then goes on voting, so that a founding survives a crash of its first
+ * leader. It stores that fact as its own id, in the place of the member that has a log.
  *
  * <p>A member that hears of a log stores who has it. It then starts no election, and votes for no
  * empty candidate, until its own log names the members: the list in its file may not be the
@@ -24,6 +30,8 @@ import java.util.Arrays;
 final class BootstrapGuard {
     private static final int RETRIES_PER_HEARTBEAT = 8;
     private static final int ORDER_TIMEOUTS = 5;
+    /** Members that have just started on a busy host need some seconds to connect. */
+    private static final long ORDER_NS_MIN = 10_000_000_000L;
     private static final long NO_ELECTION = 0;
 
     private final RaftState state;
@@ -39,7 +47,7 @@ final class BootstrapGuard {
     private final boolean[] isEmptyInElection = new boolean[MemberSlots.CAPACITY];
     private long electionNumber = NO_ELECTION;
     private boolean isBegun;
-    private boolean hasOrder;
+    private Set<Integer> orderedWithout;                 // null while there is no order
     private long orderedNs;
 
     BootstrapGuard(final RaftState state) {
@@ -49,7 +57,7 @@ final class BootstrapGuard {
         listDigest = digest(config.configuration());
         silenceNs = config.electionTimeoutNsMin();
         retryNs = config.heartbeatNs();
-        orderNs = ORDER_TIMEOUTS * config.electionTimeoutNsMax();
+        orderNs = Math.max(ORDER_NS_MIN, ORDER_TIMEOUTS * config.electionTimeoutNsMax());
         Arrays.fill(answers, Answer.SILENT);
     }
 
@@ -207,18 +215,26 @@ final class BootstrapGuard {
         }
         if (message.isIdentityCommitted() && message.clusterIdentity() != ClusterIdentity.UNKNOWN) {
             remember(message.from());
-        } else {
-            forgetLog();
+        } else if (!isFounder()) {
+            storeLogHolder(VoteStore.NOBODY);
         }
     }
 
     /**
-     * Forgets who has a log, as an operator has given it up. A member does so with its vote in an
-     * ordered election. Its first entry ends the order, and the veto would then hold for ever.
+     * Forgets who had a log, as an operator has given it up. The member's first entry ends the
+     * order, and the veto would then hold for ever.
      */
-    void forgetLog() {
-        if (state.logHolder() != VoteStore.NOBODY) {
-            state.storeLogHolder(VoteStore.NOBODY);
+    void onVotedByOrder() {
+        storeLogHolder(state.config.waitsForOrder() ? state.id : VoteStore.NOBODY);
+    }
+
+    private boolean isFounder() {
+        return state.logHolder() == state.id;
+    }
+
+    private void storeLogHolder(final int id) {
+        if (state.logHolder() != id) {
+            state.storeLogHolder(id);
         }
     }
 
@@ -245,17 +261,34 @@ final class BootstrapGuard {
      * else 0.
      */
     int logHolder() {
-        return state.membership.index() == 0 ? state.logHolder() : VoteStore.NOBODY;
+        return state.membership.index() == 0 && !isFounder() ? state.logHolder() : VoteStore.NOBODY;
+    }
+
+    /** An order overrules the memory of a listed member, which must answer or be named in it. */
+    private boolean remembersLog(final boolean isFoundingOrdered) {
+        return logHolder() != VoteStore.NOBODY
+                && !(isFoundingOrdered && state.configuration().member(logHolder()) != null);
     }
 
     /** Whether this member must not start elections, as it lacks a log that another has. */
     boolean waitsForLog() {
-        return logHolder() != VoteStore.NOBODY && !isOrdered();
+        return remembersLog(isOrdered());
+    }
+
+    /** Whether this member must not start elections, as it is empty and has no order. */
+    boolean waitsForOrder() {
+        return state.config.waitsForOrder() && state.lastIndex() == 0 && !isOrdered();
+    }
+
+    /** Whether this member refuses its vote, because it may have lost its disk. */
+    boolean withholdsVote(final RequestVote request) {
+        return state.config.waitsForOrder() && state.lastIndex() == 0 && !isFounder()
+                && !request.isOrdered();
     }
 
     /**
      * Returns whether another member is known to have a log, so that a candidate with an empty log
-     * must be refused. If {@code isFoundingOrdered}, only members that still answer count.
+     * must be refused. If {@code isFoundingOrdered}, a listed member counts only while it answers.
      */
     boolean knowsLog(final boolean isFoundingOrdered) {
         for (final Configuration.Member member : state.configuration().members()) {
@@ -263,17 +296,17 @@ final class BootstrapGuard {
                 return true;
             }
         }
-        return !isFoundingOrdered && logHolder() != VoteStore.NOBODY;
+        return remembersLog(isFoundingOrdered);
     }
 
     /**
      * Returns whether this candidate may found the cluster. Every other member must have reported
-     * an empty log, unless an operator has allowed silent ones.
+     * an empty log, unless it is silent and an operator has named it.
      */
     boolean mayFound() {
         for (final Configuration.Member member : state.configuration().members()) {
             if (member.id() != state.id && !isEmptyInElection[slotOf(member.id())]
-                    && !(hasWaitedForSilent() && !answerOf(member.id()).isObjection())) {
+                    && !(isLeftOut(member.id()) && !answerOf(member.id()).isObjection())) {
                 return false;
             }
         }
@@ -282,22 +315,27 @@ final class BootstrapGuard {
 
     // ---- an operator's order --------------------------------------------------------------------
 
-    /** Lets this member bootstrap without the silent members, for a few election timeouts. */
-    void order() {
-        hasOrder = true;
+    /** Lets this member found the cluster for a while, even if those members stay silent. */
+    void order(final Set<Integer> without) {
+        orderedWithout = without;
         orderedNs = state.nowNs();
     }
 
     void withdrawOrder() {
-        hasOrder = false;
+        orderedWithout = null;
     }
 
     boolean isOrdered() {
-        return hasOrder && state.lastIndex() == 0 && state.nowNs() - orderedNs < orderNs;
+        return orderedWithout != null && state.lastIndex() == 0
+                && state.nowNs() - orderedNs < orderNs;
     }
 
-    /** Whether an operator has forced the founding, and the wait for silent members is over. */
+    /** Whether all members have had time to answer since the order. */
     boolean hasWaitedForSilent() {
         return isOrdered() && state.nowNs() - orderedNs >= silenceNs;
+    }
+
+    private boolean isLeftOut(final int id) {
+        return hasWaitedForSilent() && orderedWithout.contains(id);
     }
 }

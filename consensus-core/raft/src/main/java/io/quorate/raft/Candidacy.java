@@ -18,6 +18,8 @@ final class Candidacy {
         REPAIRING,
         /** Its log is empty, and another member has one; see {@link BootstrapGuard}. */
         LOG_ELSEWHERE,
+        /** Its log is empty, and no operator has ordered it to found a cluster. */
+        NO_ORDER,
         /** It has given way as leader; see {@link StalledLeadership}. */
         GAVE_WAY,
         /** It is unhealthy, and the node does not call it {@link Fitness#NEEDED} yet. */
@@ -70,6 +72,8 @@ final class Candidacy {
             return stickiness.promiseLeftNs() > 0 ? Obstacle.PROMISE : Obstacle.NONE;
         } else if (bootstrap.waitsForLog()) {
             return Obstacle.LOG_ELSEWHERE;
+        } else if (bootstrap.waitsForOrder()) {
+            return Obstacle.NO_ORDER;
         } else if (stall.forbidsLeading() && hasOtherVoter() && !haveAllOthersTried()) {
             return Obstacle.GAVE_WAY;
         } else if ((state.fitness() == Fitness.UNFIT || state.isStalled) && hasOtherVoter()) {

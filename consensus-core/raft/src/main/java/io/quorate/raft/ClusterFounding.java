@@ -1,13 +1,14 @@
 package io.quorate.raft;
 
 import io.quorate.Internal;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
  * The founding of a cluster as an operator sees it: what keeps a member with an empty log waiting,
- * and the order to found the cluster without the members that do not answer. The rule itself is
- * {@link BootstrapGuard}'s. Only the node's thread may call this.
+ * and the order to found the cluster. The rule itself is {@link BootstrapGuard}'s. Only the node's
+ * thread may call this.
  */
 @Internal
 public final class ClusterFounding {
@@ -65,45 +66,39 @@ public final class ClusterFounding {
     }
 
     /**
-     * Forces the bootstrap: starts an election that needs only a majority of the listed voters. Any
-     * member can still object within the shortest election timeout. Earlier reports of an existing
-     * log are ignored. Call it after {@link Raft#onTime}.
+     * Orders the founding: starts an election that every listed member must answer. Earlier reports
+     * that one of them has a log are ignored. Call it after {@link Raft#onTime}.
      *
+     * @param without members that may stay silent; they have one election timeout to object
      * @return false if this member has a log, follows a leader or is no voter
      */
-    public boolean order() {
+    public boolean order(final Set<Integer> without) {
         final Candidacy.Obstacle obstacle =
                 election.candidacy.obstacle(RoleChangeReason.FORCED_BOOTSTRAP);
         if (state.lastIndex() > 0 || state.leaderId() != 0
                 || obstacle != Candidacy.Obstacle.NONE && !obstacle.isDelay()) {
             return false;
         }
-        guard.order();
+        guard.order(without);
         if (obstacle == Candidacy.Obstacle.NONE) {
             election.startPreVote(RoleChangeReason.FORCED_BOOTSTRAP);
         }
         return true;
     }
 
-    /**
-     * Whether a forced bootstrap can still succeed: it is recent, no member objects, and a majority
-     * answers.
-     */
+    /** Whether an order can still succeed: it is recent, and no member objects. */
     public boolean isOrderOpen() {
-        if (!guard.hasWaitedForSilent()) {
-            return guard.isOrdered();
-        }
-        final SortedMap<Integer, Answer> answers = answers();
-        final long[] isEmpty = new long[MemberSlots.CAPACITY];
-        isEmpty[MemberSlots.SELF] = 1;
-        answers.forEach((id, answer) ->
-                isEmpty[state.membership.slots.slotOf(id)] = answer == Answer.EMPTY ? 1 : 0);
-        return answers.values().stream().noneMatch(Answer::isObjection)
-                && state.membership.quorum().reached(isEmpty) == 1;
+        return guard.isOrdered() && !guard.waitsForLog() && !(guard.hasWaitedForSilent()
+                && answers().values().stream().anyMatch(Answer::isObjection));
     }
 
-    /** Withdraws the order to found the cluster, so that all listed members are needed again. */
+    /** Withdraws the order to found the cluster. */
     public void withdrawOrder() {
         guard.withdrawOrder();
+    }
+
+    /** Whether this member is empty, and founds no cluster unless an operator orders it. */
+    public boolean waitsForOrder() {
+        return guard.waitsForOrder();
     }
 }

@@ -160,6 +160,8 @@ final class Election {
             stepDown(RoleChangeReason.NO_LONGER_VOTER);
         } else if (bootstrap.waitsForLog()) {
             stepDown(RoleChangeReason.LOG_EXISTS);
+        } else if (bootstrap.waitsForOrder()) {
+            stepDown(RoleChangeReason.ELECTION_TIMEOUT);
         } else if (tally.isLost()) {
             timer.onRoundFailed();
             stepDown(RoleChangeReason.VOTES_REFUSED);
@@ -210,7 +212,7 @@ final class Election {
                 state.voteFor(request.from());        // the answer of a slow disk back for ever
             }
             if (request.isOrdered()) {
-                bootstrap.forgetLog();
+                bootstrap.onVotedByOrder();
             }
         }
         return refusal;
@@ -229,6 +231,9 @@ final class Election {
         }
         if (isFounding && bootstrap.knowsLog(request.isOrdered())) {
             return VoteRefusal.ANOTHER_HAS_LOG;
+        }
+        if (bootstrap.withholdsVote(request) && !state.repair.isUnderWay()) {
+            return VoteRefusal.WAITS_FOR_ORDER;
         }
         if (!isVoteFree(request)) {
             return VoteRefusal.VOTED;
@@ -329,7 +334,7 @@ final class Election {
             state.startTerm(state.term() + 1, state.id);
             state.upgrade.onElection();
             if (bootstrap.isOrdered()) {
-                bootstrap.forgetLog();
+                bootstrap.onVotedByOrder();
             }
         }
         tally.begin();

@@ -31,12 +31,14 @@ import java.util.List;
  * @param preferenceHoldNs     how long a preferred member must have kept up before leadership is
  *                             transferred to it, and the shortest time between two attempts
  * @param detection            what makes this member suspect its leader and start an election
+ * @param waitsForOrder        whether an empty member neither votes nor starts elections until an
+ *                             operator orders the founding; see {@link BootstrapGuard}
  */
 @Internal
 public record RaftConfig(long clusterId, int self, Configuration configuration,
         long heartbeatNs, long electionTimeoutNsMin, long electionTimeoutNsMax, long promiseNs,
         int windowMessages, int windowBytes, int maxUncommitted, long seed, int leasePercent,
-        long preferenceHoldNs, Detection detection) {
+        long preferenceHoldNs, Detection detection, boolean waitsForOrder) {
     private static final int LEASE_PERCENT = 90;
     private static final int ELECTION_SLOTS = 5;            // per shortest election timeout
     private static final long ELECTION_SLOT_NS_MAX = 20_000_000;
@@ -71,19 +73,26 @@ public record RaftConfig(long clusterId, int self, Configuration configuration,
     public RaftConfig with(final Detection other) {
         return new RaftConfig(clusterId, self, configuration, heartbeatNs, electionTimeoutNsMin,
                 electionTimeoutNsMax, promiseNs, windowMessages, windowBytes, maxUncommitted, seed,
-                leasePercent, preferenceHoldNs, other);
+                leasePercent, preferenceHoldNs, other, waitsForOrder);
+    }
+
+    /** Returns a copy with another {@link #waitsForOrder}. */
+    public RaftConfig waitingForOrder(final boolean waits) {
+        return new RaftConfig(clusterId, self, configuration, heartbeatNs, electionTimeoutNsMin,
+                electionTimeoutNsMax, promiseNs, windowMessages, windowBytes, maxUncommitted, seed,
+                leasePercent, preferenceHoldNs, detection, waits);
     }
 
     /**
      * Settings with a window of 256 messages or 4 MiB, 65,536 uncommitted entries, no leases, and a
-     * hold time of 10 s for a preferred member.
+     * hold time of 10 s for a preferred member. Empty members found a cluster by themselves.
      */
     public static RaftConfig of(final long clusterId, final int self,
             final Configuration configuration, final long heartbeatNs,
             final long electionTimeoutNsMin, final long electionTimeoutNsMax, final long seed) {
         return new RaftConfig(clusterId, self, configuration, heartbeatNs, electionTimeoutNsMin,
                 electionTimeoutNsMax, 0, 256, 4 << 20, 1 << 16, seed, LEASE_PERCENT,
-                PREFERENCE_HOLD_NS, Detection.OF_THE_PAPER);
+                PREFERENCE_HOLD_NS, Detection.OF_THE_PAPER, false);
     }
 
     /** The settings of a member of a cluster whose voters have those ids. */
@@ -100,7 +109,7 @@ public record RaftConfig(long clusterId, int self, Configuration configuration,
     public RaftConfig withPromise(final long ns) {
         return new RaftConfig(clusterId, self, configuration, heartbeatNs, electionTimeoutNsMin,
                 electionTimeoutNsMax, ns, windowMessages, windowBytes, maxUncommitted, seed,
-                leasePercent, preferenceHoldNs, detection);
+                leasePercent, preferenceHoldNs, detection, waitsForOrder);
     }
 
     /**
@@ -110,7 +119,7 @@ public record RaftConfig(long clusterId, int self, Configuration configuration,
     public RaftConfig withLimits(final int messages, final int bytes, final int uncommitted) {
         return new RaftConfig(clusterId, self, configuration, heartbeatNs, electionTimeoutNsMin,
                 electionTimeoutNsMax, promiseNs, messages, bytes, uncommitted, seed, leasePercent,
-                preferenceHoldNs, detection);
+                preferenceHoldNs, detection, waitsForOrder);
     }
 
     /**
@@ -120,7 +129,7 @@ public record RaftConfig(long clusterId, int self, Configuration configuration,
     public RaftConfig withLeading(final int percent, final long holdNs) {
         return new RaftConfig(clusterId, self, configuration, heartbeatNs, electionTimeoutNsMin,
                 electionTimeoutNsMax, promiseNs, windowMessages, windowBytes, maxUncommitted, seed,
-                percent, holdNs, detection);
+                percent, holdNs, detection, waitsForOrder);
     }
 
     /** How long a leader's lease lasts; 0 while lease reads are off. */

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 
 /**
  * The security of one member or client: its modes, its own key, and the keys that it trusts. The
@@ -18,13 +17,16 @@ import java.util.function.Consumer;
 public final class Keyring {
     /** No keys: {@code security = off}. */
     public static final Keyring OFF = new Keyring(SecurityMode.OFF, SecurityMode.OFF, null, null);
+    /** No keys, and no word on security either, so that a member may serve only its own host. */
+    @Internal
+    public static final Keyring LOOPBACK_ONLY =
+            new Keyring(SecurityMode.OFF, SecurityMode.OFF, null, null);
 
     private final SecurityMode members;
     private final SecurityMode clients;
     private final OwnKey own;                            // null if off
     private final KeyListReloader current;                   // null if off
     private final LivenessLinkTokens linkNumbers = new LivenessLinkTokens();
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     private Keyring(final SecurityMode members, final SecurityMode clients, final OwnKey own,
             final KeyListReloader current) {
@@ -71,26 +73,6 @@ public final class Keyring {
                     + " required and security.clients = accepted");
         }
         return new Keyring(members, mode, own, current);
-    }
-
-    /** Creates a keyring that is off because its settings name keys but lack {@code security}. */
-    @Internal
-    public static Keyring ofUnusedKeys() {
-        return new Keyring(SecurityMode.OFF, SecurityMode.OFF, null, null);
-    }
-
-    /** Whether this keyring comes from {@link #ofUnusedKeys}. */
-    @Internal
-    public boolean hasUnusedKeys() {
-        return !isOn() && !equals(OFF);
-    }
-
-    /** Warns of unused keys, once for all shards and connections. The text lacks its subject. */
-    @Internal
-    public void warnOfUnusedKeys(final Consumer<String> log) {
-        if (hasUnusedKeys() && !hasWarned.getAndSet(true)) {
-            log.accept("does not use its keys: " + SecurityStatus.KEYS_UNUSED.refusal());
-        }
     }
 
     /** Whether keys are used at all. */

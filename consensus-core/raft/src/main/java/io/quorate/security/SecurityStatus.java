@@ -19,12 +19,6 @@ public record SecurityStatus(SecurityMode members, SecurityMode clients, String 
     public static final SecurityStatus OFF =
             new SecurityStatus(SecurityMode.OFF, SecurityMode.OFF, "", 0, List.of(), List.of(), "");
 
-    /** The status of a member whose settings name keys but lack {@code security}. */
-    public static final SecurityStatus KEYS_UNUSED = new SecurityStatus(SecurityMode.OFF,
-            SecurityMode.OFF, "", 0, List.of(), List.of(), "security is not set, so nothing is"
-                    + " protected; set security = required as docs/operate/security.md describes,"
-                    + " or security = off if that is intended");
-
     /** Keeps copies. */
     public SecurityStatus {
         clearText = List.copyOf(clearText);
@@ -35,11 +29,6 @@ public record SecurityStatus(SecurityMode members, SecurityMode clients, String 
     public boolean hasAllMembersSealed() {
         return members != SecurityMode.OFF && unproved.isEmpty()
                 && clearText.stream().allMatch(other -> other.memberId() == 0);
-    }
-
-    /** Whether its settings name keys but lack {@code security}, so that nothing is protected. */
-    public boolean hasUnusedKeys() {
-        return members == SecurityMode.OFF && !refusal.isEmpty();
     }
 
     /** Whether it keeps an old list of keys because it has refused the newest one. */

@@ -57,7 +57,7 @@ public final class ClientRequest extends Message {
      * effect. A build of version 5 replies without a body, and an older one does not reply.
      */
     public static final int UPGRADE = 14;
-    /** Founds the cluster without the listed members that do not answer. */
+    /** Founds the cluster. The body has the ids of members that may stay silent, 4 bytes each. */
     public static final int FOUND = 20;
     /** Fetches a snapshot for a back-up, piece by piece. */
     public static final int BACKUP = 27;

@@ -26,7 +26,10 @@ public enum VoteRefusal {
     /** The voter repairs its log, and the candidate may lack entries that it had acknowledged. */
     REPAIRING("is repairing its log, which may have been newer; ask it to explain"),
     /** The answer to an inquiry for a repair: the sender can restore what the asker has lost. */
-    CAN_RESTORE("can restore this member");
+    CAN_RESTORE("can restore this member"),
+    /** The voter is empty and may have lost its disk, so it waits for an operator or a leader. */
+    WAITS_FOR_ORDER("has an empty directory, and has no vote until a cluster is founded or a leader"
+            + " takes it in");
 
     private static final VoteRefusal[] ALL = values();
 

@@ -132,9 +132,9 @@ public abstract class StorageFactoryContract {
 
     @Test
     void anEmptyDirectoryIsRefusedWithoutBootstrap() throws IOException {
-        assertRefused(settings(false), "member", "bootstrap");
+        assertRefused(settings(false), "member", "directory");
         Files.createDirectories(directory());
-        assertRefused(settings(false), "member", "bootstrap");
+        assertRefused(settings(false), "member", "directory");
     }
 
     @Test

@@ -67,7 +67,7 @@ class ClusterFoundingTest {
         cluster.run(LONG);
         final TestMember founder = cluster.member(2);
         assertEquals(1, founder.raft().founding().logHolder());
-        founder.raft().founding().order();
+        founder.order();
         while (founder.raft().role() != Role.LEADER) {
             cluster.deliver();
             cluster.members.forEach(member -> member.cycle(MS));
@@ -158,7 +158,6 @@ class ClusterFoundingTest {
         final TestCluster cluster = TestCluster.of(5);
         List.of(3, 4, 5).forEach(cluster::isolate);
         assertEquals(List.of(), cluster.found(1).leaders());
-        assertFalse(cluster.member(1).raft().founding().isOrderOpen());
         cluster.heal();
         List.of(4, 5).forEach(cluster::isolate);
         assertEquals(List.of(1), cluster.found(1).leaders());
@@ -169,14 +168,14 @@ class ClusterFoundingTest {
         final TestCluster cluster = standaloneBesideTwoEmpty();
         cluster.cut(1, 2);
         assertEquals(List.of(1), cluster.found(2).run(LONG).leaders());
-        assertFalse(cluster.member(1).raft().founding().order());
+        assertFalse(cluster.member(1).order());
     }
 
     @Test
     void anOrderThatFoundedNothingEnds() {
         final TestCluster cluster = TestCluster.of(3);
         List.of(2, 3).forEach(cluster::isolate);
-        cluster.found(1).run(LONG).heal();
+        cluster.found(1).run(10_000 * MS).heal();
         cluster.isolate(3);
         assertEquals(List.of(), cluster.run(LONG).leaders());
     }

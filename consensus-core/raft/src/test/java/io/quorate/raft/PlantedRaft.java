@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /**
  * Plants bugs into a running member, which the simulator must then find, by changing private
@@ -26,7 +27,8 @@ public final class PlantedRaft {
     /** An empty member waits for silent ones only for an election timeout. */
     public static void foundsWithoutTheSilent(final Raft raft) {
         if (!raft.election.bootstrap.isOrdered()) {
-            raft.election.bootstrap.order();
+            raft.election.bootstrap.order(raft.configuration().members().stream()
+                    .map(Configuration.Member::id).collect(Collectors.toSet()));
         }
     }
 

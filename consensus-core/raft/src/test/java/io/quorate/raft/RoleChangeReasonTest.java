@@ -118,7 +118,7 @@ class RoleChangeReasonTest extends MembershipTestCluster {
     @Test
     void anOperatorStartsAnElection() {
         final TestMember empty = new TestMember(1, 3).cycle();
-        empty.raft().founding().order();
+        empty.order();
         assertRole(empty, Role.PRE_CANDIDATE, FORCED_BOOTSTRAP);
     }
 

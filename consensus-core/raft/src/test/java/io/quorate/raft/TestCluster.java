@@ -135,7 +135,7 @@ final class TestCluster {
     TestCluster elect(final int id) {
         final TestMember member = member(id).timeOut();
         settle();
-        if (member.raft().founding().order()) {
+        if (member.order()) {
             member.cycle();
             settle();
         }
@@ -146,7 +146,7 @@ final class TestCluster {
 
     /** Founds the cluster by an operator's order to that member, if that can be done. */
     TestCluster found(final int id) {
-        member(id).raft().founding().order();
+        member(id).order();
         return run(TestMember.TIMEOUT_MIN + 5 * TestMember.HEARTBEAT);
     }
 

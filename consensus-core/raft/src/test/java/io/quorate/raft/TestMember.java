@@ -70,6 +70,11 @@ final class TestMember {
                 TIMEOUT_MIN, TIMEOUT_MAX, seed).withPromise(promiseNs).withLimits(4, 1 << 20, 16);
     }
 
+    /** Orders it to found the cluster, without all that stay silent. */
+    boolean order() {
+        return raft.founding().order(raft.founding().answers().keySet());
+    }
+
     Storage disk() {
         return new Storage(log, votes, snapshots);
     }

@@ -12,6 +12,7 @@ import io.quorate.raft.Role;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.IntFunction;
 import java.util.function.LongConsumer;
@@ -65,7 +66,11 @@ public final class ShardedNode implements AutoCloseable {
     /** Starts the groups of all shards on that many threads, but on one for each at most. */
     static ShardedNode launch(final NodeConfig config,
             final IntFunction<StateMachine> stateMachines, final int threads) {
-        found(config);
+        if (config.shards() == 1) {
+            throw new ConfigException("shards = 1 means a single Raft group; launch it with"
+                    + " RaftNode, or set shards to 2 or more");
+        }
+        MemberDirectory.foundWithShards(config.disk().directory(), config.shards());
         final SharedTransport transport = new SharedTransport(
                 NodeParts.standard().transportOf(config), config.clusterId(),
                 backlogBytes(config), System::nanoTime);
@@ -91,19 +96,6 @@ public final class ShardedNode implements AutoCloseable {
     private static int backlogBytes(final NodeConfig config) {
         return HEADER_BYTES + Math.min(BACKLOG_BYTES_MAX,
                 Math.max(BACKLOG_BYTES_MIN, config.wire().windowBytes()));
-    }
-
-    /** Stores the number of shards if the member bootstraps or joins; otherwise only checks it. */
-    private static void found(final NodeConfig config) {
-        if (config.shards() == 1) {
-            throw new ConfigException("shards = 1 means a single Raft group; launch it with"
-                    + " RaftNode, or set shards to 2 or more");
-        }
-        if (config.disk().isBootstrap() || config.roles().isJoining()) {
-            MemberDirectory.foundWithShards(config.disk().directory(), config.shards());
-        } else {
-            MemberDirectory.requireShards(config.disk().directory(), config.shards());
-        }
     }
 
     private static RaftNode launch(final NodeConfig config, final int shard,
@@ -149,6 +141,12 @@ public final class ShardedNode implements AutoCloseable {
      */
     public List<RaftNode> shards() {
         return nodes;
+    }
+
+    /** Founds the cluster of each shard, as {@link RaftNode#found} does. */
+    public CompletableFuture<Void> found() {
+        return CompletableFuture.allOf(
+                nodes.stream().map(RaftNode::found).toArray(CompletableFuture<?>[]::new));
     }
 
     /** How many shards this member leads. */

@@ -78,7 +78,7 @@ class GrowingByHandTest {
         final RaftNode third = start(3, 3);
         await("word of what to do",
                 () -> second.explain().toString()
-                        .contains("otherwise \"members add 2"));
+                        .contains("if it is new, \"members add 2"));
         assertFalse(second.role() == Role.LEADER || third.role() == Role.LEADER);
         await("leader", () -> first.role() == Role.LEADER);
 

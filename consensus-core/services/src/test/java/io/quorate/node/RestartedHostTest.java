@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The members of the examples, which promise no more than the page cache, are stopped; then their
- * host is restarted, or their directories are brought to another one.
+ * Members that promise no more than the page cache are stopped; then their host is restarted, or
+ * their directories are brought to another one.
  */
 @Tag("ci")
 @Timeout(300)
@@ -33,13 +33,14 @@ class RestartedHostTest {
 
     private final List<RaftNode> nodes = new ArrayList<>();
 
-    /** As the example has it, but for its network and the place of its files. */
+    /** As the example has it, but for its network, its durability and the place of its files. */
     private NodeConfig example(final int id, final Path data) throws IOException {
         final Path file = temp.resolve("cluster-" + id + ".properties");
         Files.writeString(file, Files.readString(
                 Path.of("../..", "examples", "cluster-" + id + ".properties"))
                 .replace("data/", data + "/").replaceAll("(?m)^(detector.link|transport).*$", "")
-                + "\ntransport = loopback\nstorage = mapped\n");
+                + "\ntransport = loopback\nstorage = mapped\ndurability = page-cache\n"
+                + "bootstrap = true\n");
         return NodeConfig.load(file);
     }
 

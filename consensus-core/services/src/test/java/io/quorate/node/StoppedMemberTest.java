@@ -42,7 +42,7 @@ class StoppedMemberTest {
         }, failure -> seenByHandler.complete(node.clusterHealth()));
         jmx = JmxMetrics.register(node);
         Await.until("the founding", () -> node.role() == Role.LEADER
-                || node.found().handle((founded, refusal) -> refusal == null).join());
+                || node.foundWithout(2).handle((founded, refusal) -> refusal == null).join());
         Await.until("a leader that measures its observer",
                 () -> metric("follower.lag") >= 0 && node.clusterHealth() == ClusterHealth.GREEN);
     }

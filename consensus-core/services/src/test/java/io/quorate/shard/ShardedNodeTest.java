@@ -24,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
@@ -55,6 +56,20 @@ class ShardedNodeTest {
 
         Await.until("each member leads 4 of 12 shards",
                 () -> nodes.stream().allMatch(node -> node.led() == SHARDS / 3));
+    }
+
+    @Test
+    void eachShardWaitsForItsFoundingWhichHappensOnce() {
+        final ShardedNode node = ShardedNode.launch(NodeConfig.builder().cluster(cluster)
+                .member(1, "").transport("loopback").directory(directory).set("shards", "2")
+                .set("segment", "1MiB").build(), shard -> (index, command, at, length, reply) -> 0);
+        open.add(node);
+        assertTrue(node.shards().getLast().explain().toString().contains("call found()"));
+
+        node.found().join();
+
+        Await.until("both shards are led", () -> node.led() == 2);
+        assertThrows(CompletionException.class, () -> node.found().join());
     }
 
     @Test

@@ -150,7 +150,9 @@ public enum Fault {
     /** A call of a state machine took up to several timeouts, while a second thread stood in. */
     SLOW_CALL(0.3),
     /** A member found its log or snapshot damaged, and repaired itself from the others. */
-    DAMAGED_FILE(0.4);
+    DAMAGED_FILE(0.4),
+    /** Empty members had no vote, and only an operator's order founded the cluster. */
+    ORDERED_FOUNDING(0.5);
 
     private final double share;
     private final boolean hasSwitch;

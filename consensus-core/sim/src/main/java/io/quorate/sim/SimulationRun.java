@@ -147,6 +147,9 @@ final class SimulationRun {
         final RollingUpgrade upgrade = new RollingUpgrade(sim);
         final AddressChanges moves = new AddressChanges(sim);
 
+        if (sim.has(Fault.ORDERED_FOUNDING)) {
+            sim.settings.waitForOrder();
+        }
         new FailedFounder(sim).begin();
         sim.nodes.forEach(SimulatedNode::start);
         nemesis.begin();

@@ -1,32 +1,36 @@
 package io.quorate.server.admin;
 
-import io.quorate.client.QuorateClient;
+import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.MemberRole;
+import io.quorate.server.cli.CommandFailedException;
+import io.quorate.server.cli.CommandFailureCode;
 import io.quorate.server.cli.CommandOutput;
 import io.quorate.server.client.ClientVerb;
 import io.quorate.server.client.ClusterAccess;
 import io.quorate.server.client.MemberShardStatuses;
-import io.quorate.server.status.ClusterStatus;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
-/** {@code quorate client FILE found}: founds the cluster without the members that are silent. */
+/** {@code quorate client FILE found}: founds a cluster of members that are all empty. */
 @Command(name = "found",
-        header = "Founds a new cluster without the members that do not answer.",
+        header = "Founds a new cluster, once all its members run.",
         description = """
 
-        Empty members found their cluster automatically once all listed members have answered. This
-        command lets a majority of the listed voters found it without the others, which catch up
-        when they start. It also lets members found a cluster after they have heard of a log that no
-        longer exists.
-
-        The members that do not answer must never have held data of this cluster. If one of them
-        has, and it starts again, you get two clusters that both accept writes.
+        Run it once in the life of a cluster. It waits until every listed member answers, and
+        refuses if any of them has data or lists other members.
         """)
 public final class FoundClusterCommand extends ClientVerb {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Duration SILENCE = Duration.ofSeconds(3);
+
+    @Option(names = "--without", paramLabel = "ID", split = ",", description = "A member that need"
+            + " not answer, as long as a majority of the voters does. It must never have held data"
+            + " of this cluster, or you get two clusters that both accept writes.")
+    private int[] without = {};
 
     private boolean hasFounded;
 
@@ -37,44 +41,67 @@ public final class FoundClusterCommand extends ClientVerb {
 
     @Override
     protected void run(final ClusterAccess cluster, final CommandOutput out) {
-        final List<MemberShardStatuses> answers = cluster.answers(SILENCE);
-        try {
-            cluster.eachShard(out, group -> found(group, answers, out));
-        } finally {
-            if (hasFounded) {                    // also if a later shard has failed
-                warnOfSilentMembers(new ClusterStatus(cluster.shards(), answers), out);
-            }
-        }
+        IntStream.of(without).forEach(cluster::members);         // refuses one that is not listed
+        final List<MemberShardStatuses> answers = awaitAnswers(cluster, out);
+        out.set("missing", silent(answers));
+        cluster.eachShard(out, group -> found(group, answers, out));
         if (!hasFounded) {
-            throw new IllegalStateException("nothing was founded; to add empty members to an"
-                    + " existing cluster, use \"members add\"");
+            throw new IllegalStateException("nothing was founded; an empty member joins an existing"
+                    + " cluster by \"members add\" or \"members replace\"");
         }
     }
 
-    private static void warnOfSilentMembers(final ClusterStatus status, final CommandOutput out) {
-        final List<Integer> silent = status.silent();
-        out.set("missing", silent);
-        silent.forEach(id -> out.note("WARNING: member " + id + " did not answer, and must never"
-                + " have held data of this cluster. If it has, empty its directory before you start"
-                + " it again, or you will have two clusters"));
+    /** Waits until all answer that must, or until the answers show that the cluster exists. */
+    private List<MemberShardStatuses> awaitAnswers(final ClusterAccess cluster,
+            final CommandOutput out) {
+        final long endNs = System.nanoTime() + cluster.timeout().toNanos();
+        List<Integer> announced = List.of();
+        while (true) {
+            final List<MemberShardStatuses> answers = cluster.answers(SILENCE);
+            final List<Integer> missing = silent(answers).stream()
+                    .filter(id -> IntStream.of(without).noneMatch(id::equals)).toList();
+            if (missing.isEmpty() || IntStream.range(0, cluster.shards())
+                    .allMatch(shard -> withLog(answers, shard).isPresent())) {
+                return answers;
+            } else if (System.nanoTime() - endNs >= 0) {
+                throw new CommandFailedException(CommandFailureCode.MEMBER_DOWN, "no cluster was"
+                        + " founded, because members " + missing + " do not answer; start them, and"
+                        + " check their logs, ports and keys");
+            } else if (!missing.equals(announced)) {
+                announced = missing;
+                out.note("waiting for members " + missing + " to answer");
+            }
+        }
+    }
+
+    private static List<Integer> silent(final List<MemberShardStatuses> answers) {
+        return answers.stream().filter(MemberShardStatuses::isSilent)
+                .map(answer -> answer.member().id()).toList();
+    }
+
+    private static Optional<Peer> withLog(final List<MemberShardStatuses> answers,
+            final int shard) {
+        return answers.stream().filter(answer -> answer.of(shard) != null
+                && answer.of(shard).positions().last() > 0).map(MemberShardStatuses::member)
+                .findFirst();
     }
 
     private String found(final ClusterAccess group, final List<MemberShardStatuses> answers,
             final CommandOutput out) {
         final int shard = group.shardNumber();
-        final List<MemberShardStatuses> answering =
-                answers.stream().filter(answer -> answer.of(shard) != null).toList();
-        for (final MemberShardStatuses answer : answering) {
-            if (answer.of(shard).positions().last() > 0) {
-                return "not founded: member " + answer.member().id() + " has a log, so the cluster"
-                        + " exists already";
-            }
+        final Optional<Peer> holder = withLog(answers, shard);
+        if (holder.isPresent()) {
+            return "not founded: member " + holder.get().id() + " has a log, so the cluster exists"
+                    + " already";
         }
-        final MemberShardStatuses voter = answering.stream()
-                .filter(answer -> answer.of(shard).memberRole() == MemberRole.VOTER).findFirst()
-                .orElseThrow(() -> new IllegalStateException("no cluster was founded: none of the"
-                        + " voters in the file answers; start a majority of them"));
-        group.askMember(voter.member(), QuorateClient::found);
+        final Peer voter = answers.stream()
+                .filter(answer -> answer.of(shard) != null
+                        && answer.of(shard).memberRole() == MemberRole.VOTER)
+                .map(MemberShardStatuses::member)
+                .filter(member -> IntStream.of(without).noneMatch(id -> id == member.id()))
+                .findFirst().orElseThrow(() -> new IllegalStateException("no cluster was founded:"
+                        + " none of the members that answer is a voter by its own file"));
+        group.askMember(voter, client -> client.foundWithout(without));
         hasFounded = true;
         out.markPartlyDone();
         return "founded";

@@ -26,7 +26,7 @@ import picocli.CommandLine.Command;
         description = """
 
             The list comes from the cluster's log, not from the configuration files. Before you add
-            a member, start it with join = true and an empty directory. It is a learner until it has
+            a member, start it with an empty directory. It is a learner until it has
             caught up. A change continues after the timeout; run the same command again to wait for
             it or to finish it.
 

@@ -25,9 +25,6 @@ final class SecurityStatusText {
         final List<MemberShardStatuses> told =
                 answers.stream().filter(answer -> answer.security() != null).toList();
         final List<String> lines = new ArrayList<>();
-        told.stream().filter(answer -> answer.security().hasUnusedKeys())
-                .forEach(answer -> lines.add("WARNING: member " + answer.member().id()
-                        + " does not use its keys: " + answer.security().refusal()));
         if (told.stream().allMatch(answer -> answer.security().members() == SecurityMode.OFF)) {
             return lines;
         }

@@ -47,7 +47,6 @@ import picocli.CommandLine.Command;
           clearText          those connections, each with member, address and reason
           unproved           the members that have not proved their keys to it
           listRefused        why it has refused its newest list of keys
-          keysUnused         true if it has keys but does not use them
         """)
 public final class StatusCommand extends ClientVerb {
     /** With the start of a JVM and of a media driver, the command ends within two seconds. */

@@ -47,8 +47,7 @@ final class StatusJson {
                         .with("member", other.memberId() == 0 ? null : other.memberId())
                         .with("address", other.address()).with("reason", other.reason())).toList())
                 .with("unproved", security.unproved())
-                .with("listRefused", security.hasRefusedList() ? security.refusal() : null)
-                .with("keysUnused", security.hasUnusedKeys());
+                .with("listRefused", security.hasRefusedList() ? security.refusal() : null);
     }
 
     private static Json of(final MemberStatus.Loading loading) {

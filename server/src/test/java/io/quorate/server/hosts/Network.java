@@ -42,7 +42,7 @@ final class Network {
                     + "member.1 = h1:" + PORT + "\nmember.2 = h2:" + PORT + "\n"
                     + "member.3 = h3:" + PORT + "\n"
                     + "directory = data-" + id + "\ndurability = page-cache\nbootstrap = true\n"
-                    + settings);
+                    + "security = off\n" + settings);
         }
         return members;
     }

@@ -24,8 +24,8 @@ final class QuorateLockService implements LockService {
 
     /** Starts the members, and waits for a leader. */
     QuorateLockService(final Path directory) {
-        cluster = new ProcessCluster(
-                ProcessClusterPlan.ofExamples(3).clientTransport("tcp").in(directory));
+        cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(3)
+                .set("durability", "page-cache").clientTransport("tcp").in(directory));
         cluster.awaitLeader();
     }
 

@@ -222,9 +222,7 @@ public final class SegmentedStorage {
     private void requireBootstrap(final boolean isNew) {
         if (isNew && !settings.isBootstrap()) {
             throw new StorageException(settings.directory() + " does not contain a member's data;"
-                    + " set bootstrap = true if this is the cluster's first start; otherwise check"
-                    + " that the right disk is mounted, or set join = true and replace the lost"
-                    + " disk as docs/operate/change.md#replace-a-disk describes");
+                    + " check the directory setting");
         }
     }
 

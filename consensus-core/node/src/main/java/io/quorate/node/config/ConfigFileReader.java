@@ -63,7 +63,7 @@ public final class ConfigFileReader {
     /** Returns the value of a non-path setting from a file that {@link #load} has accepted. */
     public static <T> Optional<T> value(final Path file, final Setting<T> setting) {
         return Optional.ofNullable(lines(file).get(setting.key()))
-                .map(text -> setting.parse(ValueParser.read(text, false)));
+                .map(text -> setting.parse(ValueParser.read(text)));
     }
 
     private static void set(final NodeConfigBuilder builder, final Path file,
@@ -72,7 +72,7 @@ public final class ConfigFileReader {
         try {
             SecuritySettings.requireNoSecret(line);
             Settings.requireKnown(line.key());
-            final String value = value(file + ": " + where, line);
+            final String value = value(file, file + ": " + where, line);
             builder.set(line.key(), value);
             Settings.check(line.key(), value);
         } catch (final ConfigException e) {
@@ -83,14 +83,14 @@ public final class ConfigFileReader {
         }
     }
 
-    private static String value(final String where, final SettingLine line) {
+    private static String value(final Path file, final String where, final SettingLine line) {
         if (line.key().equals(Settings.DIRECTORY.key())) {
-            return DirectorySettingParser.read(where, line.text());
+            return DirectorySettingParser.read(file, where, line.text());
         }
         final boolean isPath = SecuritySettings.isPath(line.key())
                 || line.key().startsWith(Settings.TRANSPORT_OPTION) && line.key().endsWith("dir");
-        return isPath ? DirectorySettingParser.readPath(line.text()) : ValueParser.read(line.text(),
-                false);
+        return isPath ? DirectorySettingParser.readPath(line.text(), file)
+                : ValueParser.read(line.text());
     }
 
     /**
@@ -110,8 +110,8 @@ public final class ConfigFileReader {
          * @throws IllegalArgumentException whose message completes a sentence that begins with key
          *     and text
          */
-        static String readPath(final String text) {
-            final String path = ValueParser.read(text, true);
+        static String readPath(final String text, final Path file) {
+            final String path = ValueParser.readPath(text, file);
             if (path.startsWith("file:")) {
                 throw new IllegalArgumentException("is a URL; write only the path");
             }
@@ -129,11 +129,11 @@ public final class ConfigFileReader {
          *
          * @param where the line, for a warning
          */
-        static String read(final String where, final String text) {
+        static String read(final Path file, final String where, final String text) {
             String meant = null;
             IllegalArgumentException refusal = null;
             try {
-                meant = readPath(text);
+                meant = readPath(text, file);
             } catch (final IllegalArgumentException e) {
                 refusal = e;
             }

@@ -7,20 +7,22 @@ import io.quorate.security.SecurityMode;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The settings of keys and rights. */
 final class SecuritySettings {
     static final Setting<SecurityMode> MODE = Setting.choice("security", SecurityMode.values(),
-            SecurityMode::label, "off", "Whether connections are authenticated and encrypted. `off`"
+            SecurityMode::label, null, "Whether connections are authenticated and encrypted. `off`"
                     + " means never, `accepted` means if both sides have keys, and `required` means"
-                    + " always.");
+                    + " always. If you leave it out, it is `required` if the settings name keys."
+                    + " A member with neither may listen only on loopback.");
     static final Setting<SecurityMode> CLIENTS = Setting.choice("security.clients",
             new SecurityMode[] {SecurityMode.ACCEPTED, SecurityMode.REQUIRED}, SecurityMode::label,
             null, "The security mode for this member's clients. It defaults to the value of"
                     + " `security`, and cannot be stricter than that.");
     static final Setting<String> KEY = Setting.text("security.key", "a path", null,
-            "The file with this member's or client's private key, from `quorate keygen`. It is not"
-                    + " used until you set `security`.");
+            "The file with this member's or client's private key, from `quorate init` or"
+                    + " `quorate keygen`.");
     static final Setting<String> KEYS = Setting.text("security.keys", "a path", null,
             "The file with the list of trusted public keys. It is read again whenever it changes.");
 
@@ -42,20 +44,19 @@ final class SecuritySettings {
 
     /** See {@link Settings#keyring}. */
     static Keyring read(final Map<String, String> given) {
-        final SecurityMode mode = MODE.parse(given.getOrDefault(MODE.key(), MODE.defaultText()));
+        if (Stream.of(MODE, CLIENTS, KEY, KEYS).map(Setting::key).noneMatch(given::containsKey)) {
+            return Keyring.LOOPBACK_ONLY;
+        }
+        final SecurityMode mode =
+                MODE.parse(given.getOrDefault(MODE.key(), SecurityMode.REQUIRED.label()));
         try {
-            final Keyring keyring = mode == SecurityMode.OFF ? off(given)
+            final Keyring keyring = mode == SecurityMode.OFF ? Keyring.OFF
                     : Keyring.load(mode, path(KEY, given, mode), path(KEYS, given, mode));
             return given.containsKey(CLIENTS.key())
                     ? keyring.withClients(CLIENTS.parse(given.get(CLIENTS.key()))) : keyring;
         } catch (final KeyException e) {
             throw new ConfigException(e.getMessage(), e);
         }
-    }
-
-    private static Keyring off(final Map<String, String> given) {
-        final boolean namesKeys = given.containsKey(KEY.key()) || given.containsKey(KEYS.key());
-        return namesKeys && !given.containsKey(MODE.key()) ? Keyring.ofUnusedKeys() : Keyring.OFF;
     }
 
     private static Path path(final Setting<String> setting, final Map<String, String> given,

@@ -46,9 +46,9 @@ public final class Settings {
                     + " with a higher priority starts elections sooner, and is given leadership"
                     + " once it has caught up. Set the same values on every member.");
     public static final Setting<Boolean> JOIN = Setting.choice("join", new Boolean[] {false, true},
-            String::valueOf, "false", "Whether this member joins an existing cluster. It then"
-                    + " starts with an empty directory and without a vote, and waits until you add"
-                    + " it. This overrides `bootstrap`, and has no effect on a member with data.");
+            String::valueOf, "false", "Whether this member can only be added to an existing"
+                    + " cluster, so that `found` fails while it is empty. This overrides"
+                    + " `bootstrap`, and has no effect on a member with data.");
     public static final Setting<String> DIRECTORY = Setting.text("directory", "a path", null,
             "The directory for this member's files, which no other member may share. A relative"
                     + " path starts at the process's working directory. Required unless `storage`"
@@ -144,9 +144,10 @@ public final class Settings {
                     + " process, and with `fsync` also a power failure. If `storage` is `memory`,"
                     + " the default is `memory`.");
     public static final Setting<Boolean> BOOTSTRAP = Setting.choice("bootstrap",
-            new Boolean[] {false, true}, String::valueOf, "false", "Whether this member may start"
-                    + " with an empty directory to create a new cluster. After the first start, add"
-                    + " `join = true`, so that a member which loses its disk cannot vote.");
+            new Boolean[] {false, true}, String::valueOf, "false", "Whether empty members found a"
+                    + " cluster by themselves, without `found`. That suits tests. Elsewhere,"
+                    + " members that start without their disks would found a new, empty cluster."
+                    + " With `storage = memory` they always do.");
     public static final Setting<Boolean> REPAIR = Setting.choice("repair",
             new Boolean[] {false, true}, String::valueOf, "true", "Whether this member repairs a"
                     + " damaged log or snapshot from the other members. With `false` it stops, and"

@@ -1,5 +1,6 @@
 package io.quorate.node.config;
 
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,23 +20,30 @@ final class ValueParser {
     private static final Pattern CODE = Pattern.compile("\\\\u([0-9A-Fa-f]{4})");
 
     private final String text;
-    private final boolean isPath;
+    private final Path folder;                           // null unless the value is a path
     private final StringBuilder value = new StringBuilder();
 
-    private ValueParser(final String text, final boolean isPath) {
+    private ValueParser(final String text, final Path folder) {
         this.text = text;
-        this.isPath = isPath;
+        this.folder = folder;
     }
 
     /**
-     * Reads a value.
+     * Reads a value that is no path.
      *
-     * @param isPath whether it may contain a {@code #}; a comment then needs a blank on both sides
      * @throws IllegalArgumentException whose message completes a sentence that begins with key and
      *                                  text
      */
-    static String read(final String text, final boolean isPath) {
-        return new ValueParser(text, isPath).read();
+    static String read(final String text) {
+        return new ValueParser(text, null).read();
+    }
+
+    /**
+     * Reads a path, in which <code>${here}</code> is the folder of {@code file}. It may contain a
+     * {@code #}, so a comment needs a blank on both sides.
+     */
+    static String readPath(final String text, final Path file) {
+        return new ValueParser(text, file.toAbsolutePath().getParent()).read();
     }
 
     private String read() {
@@ -83,7 +91,7 @@ final class ValueParser {
         if (text.charAt(sign) != '#') {
             return false;
         }
-        require(!isPath || sign + 1 == text.length()
+        require(folder == null || sign + 1 == text.length()
                 || SettingLine.isBlank(text.charAt(sign + 1)) || text.charAt(sign + 1) == '#',
                 "has a # that could begin a comment or be part of the path; put a space after the #"
                         + " of a comment, or put quotes around the path");
@@ -140,10 +148,13 @@ final class ValueParser {
         return at + 2;
     }
 
-    private static String valueOf(final Matcher variable) {
+    private String valueOf(final Matcher variable) {
         final String name = variable.group(1) != null ? variable.group(1) : variable.group(2);
         require(name != null, "has " + variable.group() + ", which is not expanded here; write the"
                 + " value itself, or refer to an environment variable as ${NAME}");
+        if (folder != null && name.equals("here")) {
+            return folder.toString();
+        }
         final String ofProcess = name.isEmpty() ? null : System.getenv(name);
         final String found = ofProcess != null || name.isEmpty() ? ofProcess
                 : System.getProperty(name);

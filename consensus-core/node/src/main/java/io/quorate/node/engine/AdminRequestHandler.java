@@ -14,7 +14,6 @@ import io.quorate.node.NodeCounters;
 import io.quorate.node.Outcome;
 import io.quorate.node.ProcessReport;
 import io.quorate.node.addresses.PeerAddresses;
-import io.quorate.node.engine.AdminTask.ForcedBootstrapTask;
 import io.quorate.node.engine.AdminTask.LeadershipTransferTask;
 import io.quorate.node.engine.AdminTask.MembershipChangeTask;
 import io.quorate.node.engine.AdminTask.SkipEntryTask;
@@ -32,6 +31,8 @@ import io.quorate.raft.Role;
 import io.quorate.raft.TransferOutcome;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.Message;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -116,9 +117,9 @@ final class AdminRequestHandler {
         return mailbox.post(new LeadershipTransferTask(raft, toId));
     }
 
-    /** Any thread: founds the cluster without its silent members. */
-    CompletableFuture<Void> found() {
-        return mailbox.post(new ForcedBootstrapTask(config, raft, () -> cycleNs,
+    /** Any thread: founds the cluster, even if the members {@code without} stay silent. */
+    CompletableFuture<Void> found(final Set<Integer> without) {
+        return mailbox.post(new FoundingTask(config, raft, without, () -> cycleNs,
                 () -> reporter.report(cycleNs)));
     }
 
@@ -173,8 +174,7 @@ final class AdminRequestHandler {
             case ClientRequest.CHANGE -> onChange(request);
             case ClientRequest.TRANSFER -> onTransfer(request);
             case ClientRequest.SKIP -> onSkip(request);
-            case ClientRequest.FOUND ->
-                found().thenApply(done -> OutgoingReply.of(Outcome.ANSWERED));
+            case ClientRequest.FOUND -> onFound(request);
             case ClientRequest.UPGRADE -> onUpgrade();
             default -> now(Outcome.UNSUPPORTED);
         };
@@ -235,6 +235,17 @@ final class AdminRequestHandler {
     private OutgoingReply snapshot() {
         snapshots.ask();
         return OutgoingReply.of(Outcome.ANSWERED, counters.get(NodeCounter.APPLIED_INDEX), "");
+    }
+
+    private CompletableFuture<OutgoingReply> onFound(final IncomingRequest request) {
+        if (request.length % Integer.BYTES != 0) {
+            return now(Outcome.UNSUPPORTED);
+        }
+        final Set<Integer> without = new HashSet<>();
+        for (int at = 0; at < request.length; at += Integer.BYTES) {
+            without.add(request.buffer.getInt(request.offset + at, LITTLE_ENDIAN));
+        }
+        return found(without).thenApply(done -> OutgoingReply.of(Outcome.ANSWERED));
     }
 
     private CompletableFuture<OutgoingReply> onSkip(final IncomingRequest request) {

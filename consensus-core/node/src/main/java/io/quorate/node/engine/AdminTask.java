@@ -5,7 +5,6 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import io.quorate.node.ChangeAnswer;
 import io.quorate.node.Outcome;
 import io.quorate.node.addresses.PeerAddresses;
-import io.quorate.node.status.MemberReport;
 import io.quorate.port.LogStorage;
 import io.quorate.raft.ChangeState;
 import io.quorate.raft.Configuration;
@@ -13,7 +12,6 @@ import io.quorate.raft.FormatUpgradeAttempt;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.Raft;
-import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Refusal;
 import io.quorate.raft.RefusalReason;
 import io.quorate.raft.Role;
@@ -21,11 +19,7 @@ import io.quorate.raft.TransferOutcome;
 import io.quorate.wire.EntryFrame;
 import io.quorate.wire.EntryType;
 import io.quorate.wire.SessionEntry;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -142,8 +136,7 @@ abstract class AdminTask<T> {
                             + " any observer that you promote are running, and try again"
                     : learners
                             + " did not answer or did not catch up, and stays listed as a learner,"
-                            + " without a vote; once it runs with join = true, try again, or remove"
-                            + " it";
+                            + " without a vote; once it runs, try again, or remove it";
         }
     }
 
@@ -200,79 +193,6 @@ abstract class AdminTask<T> {
         @Override
         protected void onStopped() {
             fail("the node stopped during the transfer of leadership");
-        }
-    }
-
-    /**
-     * An order to found the cluster without its silent members. It completes when the cluster has
-     * committed its first entry, even if that takes several elections, as it can while members are
-     * starting on a busy host. Orders that come while one is under way share its outcome.
-     */
-    static final class ForcedBootstrapTask extends AdminTask<Void> {
-        /** How many of the longest election timeouts the first commit may take. */
-        private static final int TIMEOUTS = 20;
-
-        private final int self;
-        private final long patienceNs;
-        private final Raft raft;
-        private final LongSupplier nowNs;
-        private final Supplier<MemberReport> report;
-        private final List<ForcedBootstrapTask> sharing = new ArrayList<>(List.of(this));
-        private boolean isBegun;
-        private long beganNs;
-
-        ForcedBootstrapTask(final RaftConfig config, final Raft raft, final LongSupplier nowNs,
-                final Supplier<MemberReport> report) {
-            self = config.self();
-            patienceNs = TIMEOUTS * config.electionTimeoutNsMax();
-            this.raft = raft;
-            this.nowNs = nowNs;
-            this.report = report;
-        }
-
-        @Override
-        protected boolean waitsFor(final AdminTask<?> underWay) {
-            ((ForcedBootstrapTask) underWay).sharing.add(this);
-            return false;
-        }
-
-        @Override
-        protected void poll() {
-            if (!isBegun) {
-                isBegun = true;
-                beganNs = nowNs.getAsLong();
-                if (!raft.founding().order()) {
-                    end("no cluster was founded: " + whyNoOrder());
-                }
-            } else if (raft.commitIndex() > 0) {
-                sharing.forEach(order -> order.complete(null));
-            } else if (raft.lastIndex() > 0 && nowNs.getAsLong() - beganNs > patienceNs) {
-                end("a leader was elected, but this member knows of no commit; the members that"
-                        + " have its log go on founding the cluster, so the silent members must"
-                        + " never have held data of this cluster");
-            } else if (raft.lastIndex() == 0 && !raft.founding().isOrderOpen()) {
-                raft.founding().withdrawOrder();
-                end("no cluster was founded: " + report.get().whyNotFounded());
-            }
-        }
-
-        private String whyNoOrder() {
-            if (raft.lastIndex() > 0) {
-                return "member " + self + " has a log, so its cluster already exists";
-            }
-            return raft.leaderId() != 0
-                    ? "member " + raft.leaderId() + " is the leader, so the cluster already exists"
-                    : "member " + self + " is not a voter according to its own settings; ask a"
-                            + " voter instead";
-        }
-
-        @Override
-        protected void onStopped() {
-            end("member " + self + " has stopped; ask the others whether the cluster was founded");
-        }
-
-        private void end(final String failure) {
-            sharing.forEach(order -> order.fail(failure));
         }
     }
 

@@ -24,6 +24,7 @@ import io.quorate.raft.TransferOutcome;
 import io.quorate.session.SessionTable;
 import java.lang.invoke.VarHandle;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
@@ -317,10 +318,6 @@ public final class DutyCycle implements Loan.Member {
         pipeline.guard.turnOn(security);
     }
 
-    public void reportUnusedKeys() {
-        pipeline.guard.reportUnusedKeys();
-    }
-
     public void limitState(final long bytes) {
         pipeline.room.limit(bytes);
     }
@@ -389,8 +386,8 @@ public final class DutyCycle implements Loan.Member {
         return peerAddresses.view();
     }
 
-    public CompletableFuture<Void> found() {
-        return loan.onOwnThread(admin.found());
+    public CompletableFuture<Void> found(final Set<Integer> without) {
+        return loan.onOwnThread(admin.found(without));
     }
 
     public CompletableFuture<Void> upgrade() {

@@ -118,6 +118,7 @@ final class MemberReporter {
                 applier.finishedIndex(), monitor.applyNs(), applier.isPaused(raft.commitIndex()),
                 pipeline.reads.waiting(), pipeline.admission.recent(nowNs),
                 raft.founding().answers(), raft.founding().logHolder(),
+                raft.founding().waitsForOrder(),
                 raft.troubles().all(), raft.cluster().foreignMember(),
                 raft.cluster().leftOutMember(),
                 raft.status().waitAfterLossNs(), addresses.warnings(), damage(), slowCall());

@@ -13,7 +13,6 @@ import io.quorate.node.FileProbe;
 import io.quorate.node.HeapGauge;
 import io.quorate.node.NodeAgent;
 import io.quorate.node.NodeConfig;
-import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.NodeParts;
 import io.quorate.node.Threading;
@@ -39,7 +38,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiConsumer;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.IdleStrategy;
@@ -60,6 +58,7 @@ final class NodeLauncher {
     /** Starts the node. If that fails, it closes what it has opened. */
     NodeRunner launch(final StateMachine stateMachine, final ErrorHandler onFailure) {
         requireOneGroup();
+        OpenPortCheck.require(config.transportSettings());
         MemberDirectory.requireNoLostHistory(config.disk().directory());
         if (keepsTransport()) {
             TransportNameFile.require(config.disk().directory(), config.wire().transport());
@@ -133,7 +132,11 @@ final class NodeLauncher {
                     links, counters, agent::membership, agent::explain);
             agent.reportTo(events::log);
             agent.afterLentCycle(() -> events.onCycle(0));
-            secure(agent, transport, events.openSecurityLog());
+            if (config.keyring().isOn()) {
+                agent.secure(new MemberSecurity(config.keyring(), config.memberId(), agent.raft(),
+                        transport, counters.values(), parts.clocks().monotonic(),
+                        events.openSecurityLog()));
+            }
             events.onStarted();
             return run(agent, events, onFailure);
         } catch (final RuntimeException | Error e) {
@@ -174,18 +177,6 @@ final class NodeLauncher {
                     config.disk().durability() == Durability.FSYNC));
         }
         return agent;
-    }
-
-    private void secure(final NodeAgent agent, final Transport transport,
-            final BiConsumer<Level, String> log) {
-        if (config.keyring().isOn()) {
-            agent.secure(new MemberSecurity(config.keyring(), config.memberId(), agent.raft(),
-                    transport, counters.values(), parts.clocks().monotonic(), log));
-        } else if (config.keyring().hasUnusedKeys()) {
-            config.keyring().warnOfUnusedKeys(text -> log.accept(Level.WARNING, text));
-            counters.values().set(NodeCounter.KEYS_UNUSED, 1);
-            agent.reportUnusedKeys();
-        }
     }
 
     private NodeRunner run(final NodeAgent agent, final NodeEventLogger events,

@@ -32,7 +32,6 @@ final class RequestAuthorizer implements AutoCloseable {
     private AccessControl access;
     private String sender = SenderListener.UNKNOWN;      // of the request that came in last
     private long appliedIndex;
-    private SecurityStatus statusWhileOff = SecurityStatus.OFF;
 
     RequestAuthorizer(final Raft raft, final SessionTable sessions, final ResponseRouter router,
             final Transport transport, final OperatorCommands orders) {
@@ -63,14 +62,9 @@ final class RequestAuthorizer implements AutoCloseable {
         security.onTime(nowNs);
     }
 
-    /** Makes {@link #status} show that the settings name keys but do not turn them on. */
-    void reportUnusedKeys() {
-        statusWhileOff = SecurityStatus.KEYS_UNUSED;
-    }
-
     /** Returns this member's security status. */
     SecurityStatus status() {
-        return isOn() ? security.status() : statusWhileOff;
+        return isOn() ? security.status() : SecurityStatus.OFF;
     }
 
     /** Whether a client's request is permitted; if not, sends the refusal. */

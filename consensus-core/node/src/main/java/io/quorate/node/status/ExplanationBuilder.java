@@ -15,7 +15,6 @@ import io.quorate.node.Explanation.Subject;
 import io.quorate.node.Explanation;
 import io.quorate.node.Health;
 import io.quorate.raft.ChangeState;
-import io.quorate.raft.ClusterFounding.Answer;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.Fitness;
 import io.quorate.raft.Role;
@@ -26,11 +25,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * Explains in sentences why there is no leader, or why commits, reads or changes of members wait.
@@ -118,13 +115,13 @@ final class ExplanationBuilder {
 
     private void leader() {
         final String since = "none known for " + time(report.leaderlessNs()) + "; this member ";
-        final BootstrapExplainer founding = new BootstrapExplainer(report);
+        final FoundingExplainer founding = new FoundingExplainer(report);
         if (!founding.isWaiting() || report.damage().isRepairing()) {
             find(LEADER, since + whyNoElection(),
                     isCandidate() || wasCandidate() ? ballots() : List.of());
         } else {
             find(LEADER, since + founding.reason(), founding.details());
-            founding.remedy().forEach(sentence -> find(MEMBERS, sentence, List.of()));
+            find(MEMBERS, founding.advice(), List.of());
         }
         if (report.afterLossNs() > 0) {
             find(LEADER, "a majority would elect this member, but after \"quorate recover\" it may"
@@ -373,121 +370,5 @@ final class ExplanationBuilder {
                     + " directory, or start it with an empty one and run \"members replace " + id
                     + "\"";
         };
-    }
-
-    /** Says why a member that has no cluster's log founds none, and what an operator can do. */
-    static final class BootstrapExplainer {
-        private final int self;
-        private final Configuration listed;
-        private final SortedMap<Integer, Answer> answers;
-        private final int logHolder;
-
-        BootstrapExplainer(final MemberReport report) {
-            self = report.standing().id();
-            listed = report.standing().configuration();
-            answers = report.foundingAnswers();
-            logHolder = report.logHolder();
-        }
-
-        /**
-         * Returns whether this member cannot found a cluster yet, because another member has a log
-         * or has not confirmed that it has none.
-         */
-        boolean isWaiting() {
-            return listed.member(self) != null && (logHolder != 0
-                    || answers.values().stream().anyMatch(answer -> answer != Answer.EMPTY));
-        }
-
-        /** Returns why this member cannot bootstrap a cluster, as text to follow its name. */
-        String reason() {
-            final List<Integer> holders = those(Answer.HAS_LOG);
-            if (!holders.isEmpty()) {
-                return "has an empty log and member " + holders.get(0) + " has a log with entries,"
-                        + " so it does not start a new cluster; run \"members replace " + self
-                        + "\" if it has lost its disk, and otherwise \"members add " + self + " "
-                        + address() + "\"";
-            }
-            return logHolder != 0
-                    ? "has learned that member " + logHolder + " has a log, so it waits for that"
-                            + " member instead of starting a new cluster"
-                    : "has an empty log, and founds a cluster when all listed members"
-                            + " answer that they"
-                            + " are empty and list the same members";
-        }
-
-        private String address() {
-            final String address = listed.member(self).address();
-            return address.isEmpty() ? "HOST:PORT" : address;
-        }
-
-        /** What each other listed member has answered. */
-        List<Detail> details() {
-            return answers.entrySet().stream()
-                    .map(entry -> new Detail(entry.getKey(), words(entry.getValue()))).toList();
-        }
-
-        private static String words(final Answer answer) {
-            return switch (answer) {
-                case SILENT -> "does not answer";
-                case EMPTY -> "is empty, and lists the same members";
-                case HAS_LOG -> "has a log";
-                case KNOWS_LOG -> "is empty, and knows of a member that has a log";
-                case LISTS_OTHERS -> "is empty, and lists other members or roles; list the same"
-                        + " members in every member's file";
-                case JOINS -> "is set to join an existing cluster; remove join = true from its"
-                        + " file, or remove it from the other members' files";
-            };
-        }
-
-        /** Returns advice on how to force the bootstrap; empty if forcing it would be refused. */
-        List<String> remedy() {
-            if (answers.containsValue(Answer.HAS_LOG) || answers.containsValue(Answer.LISTS_OTHERS)
-                    || answers.containsValue(Answer.JOINS)
-                    || answers.isEmpty() && listed.members().size() > 1) {
-                return List.of();
-            }
-            final List<Integer> silent = those(Answer.SILENT);
-            final String command = ", run \"quorate client FILE found\" or call RaftNode.found();"
-                    + " this needs " + majority();
-            if (silent.isEmpty()) {
-                return List.of("to found a new cluster without the data of that log" + command);
-            }
-            return List.of("the cluster starts automatically once all listed members are running;"
-                    + " wait for them",
-                    "to found a cluster without " + members(silent) + command,
-                    "WARNING: " + members(silent) + " must never have held data of this cluster;"
-                            + " otherwise there will be two clusters that both accept writes");
-        }
-
-        /** Returns why an operator's request to force the cluster's bootstrap has failed. */
-        String refusal() {
-            final String objections = answers.entrySet().stream()
-                    .filter(entry -> entry.getValue().isObjection())
-                    .map(entry -> "member " + entry.getKey() + " " + words(entry.getValue()))
-                    .collect(Collectors.joining("; "));
-            if (!objections.isEmpty()) {
-                return objections;
-            }
-            final List<Integer> silent = those(Answer.SILENT);
-            return silent.isEmpty() ? "no election finished in time; try again"
-                    : "it needs " + majority() + ", and there is no answer from " + members(silent)
-                            + "; start more of them, and try again";
-        }
-
-        private String majority() {
-            final long voters =
-                    listed.members().stream().filter(Configuration.Member::isVoter).count();
-            return (voters / 2 + 1) + " of the " + voters + " listed voters";
-        }
-
-        private List<Integer> those(final Answer answer) {
-            return answers.entrySet().stream().filter(entry -> entry.getValue() == answer)
-                    .map(Map.Entry::getKey).toList();
-        }
-
-        private static String members(final List<Integer> ids) {
-            return (ids.size() == 1 ? "member " : "members ")
-                    + ids.stream().map(String::valueOf).collect(Collectors.joining(", "));
-        }
     }
 }

@@ -4,12 +4,12 @@ import io.quorate.node.ClusterHealth;
 import io.quorate.node.Explanation;
 import io.quorate.node.Health;
 import io.quorate.node.Overload;
-import io.quorate.node.status.ExplanationBuilder.BootstrapExplainer;
 import io.quorate.raft.ClusterFounding.Answer;
 import io.quorate.raft.Standing;
 import io.quorate.wire.MemberProblem;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
 
@@ -30,6 +30,7 @@ import java.util.concurrent.TimeUnit;
  * @param overload        why a request was refused lately; null if none was
  * @param foundingAnswers what the listed members have answered to this empty member, by id
  * @param logHolder       a member that this empty member knows to have a log; 0 if none
+ * @param waitsForOrder   whether this member is empty, and founds no cluster by itself
  * @param troubles        the members that the leader cannot count on, by id
  * @param foreign         a member that belongs to another cluster; 0 if none is known
  * @param leftOut         a member of a history that a recovery has replaced; 0 if none is known
@@ -41,8 +42,9 @@ import java.util.concurrent.TimeUnit;
 public record MemberReport(Standing standing, ClusterHealth cluster, long leaderlessNs,
         long commitIdleNs, Health health, long healthNs, long applied, long applyNs,
         boolean isPaused, long reads, Overload overload, SortedMap<Integer, Answer> foundingAnswers,
-        int logHolder, Map<Integer, MemberProblem> troubles, int foreign, int leftOut,
-        long afterLossNs, List<String> addressWarnings, Damage damage, String slowCall) {
+        int logHolder, boolean waitsForOrder, Map<Integer, MemberProblem> troubles, int foreign,
+        int leftOut, long afterLossNs, List<String> addressWarnings, Damage damage,
+        String slowCall) {
     /** For how long a report mentions an overload, or damage that was received. */
     public static final long RECENT_NS = TimeUnit.SECONDS.toNanos(10);
 
@@ -63,8 +65,8 @@ public record MemberReport(Standing standing, ClusterHealth cluster, long leader
         return ExplanationBuilder.of(this);
     }
 
-    /** Explains why an operator's order to found the cluster has failed. */
-    public String whyNotFounded() {
-        return new BootstrapExplainer(this).refusal();
+    /** Explains why an order has failed to found the cluster without those members. */
+    public String whyNotFounded(final Set<Integer> without) {
+        return new FoundingExplainer(this).refusal(without);
     }
 }

@@ -124,8 +124,6 @@ final class MetricCatalog {
                 + " member has refused.", Map.of(), of(NodeCounter.KEY_LISTS_REFUSED));
         gauge("security.list.outdated", "1 while this member uses an old list of keys because it"
                 + " has refused the newest one, else 0.", of(NodeCounter.KEY_LIST_OUTDATED));
-        gauge("security.keys.unused", "1 if the settings name keys but do not set security.",
-                of(NodeCounter.KEYS_UNUSED));
         gauge("security.cleartext.connections", "Connections in clear text although security is"
                 + " on.", of(NodeCounter.CLEAR_TEXT));
     }

@@ -95,15 +95,9 @@ public final class NodeEventLogger {
         nextNs = nowNs;
     }
 
-    /**
-     * Creates the member's security logger, which never blocks. It begins with a warning if the
-     * member is open to the network without keys.
-     */
+    /** Creates the member's security logger, which never blocks. */
     public BiConsumer<Level, String> openSecurityLog() {
-        final BiConsumer<Level, String> security =
-                new BackgroundLogger(SECURITY_NAME, config.memberId(), group)::log;
-        OpenPortWarning.warnIfOpen(config, security);
-        return security;
+        return new BackgroundLogger(SECURITY_NAME, config.memberId(), group)::log;
     }
 
     /** Logs that the node has started. Any thread. */

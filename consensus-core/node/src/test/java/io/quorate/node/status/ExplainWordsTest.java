@@ -132,7 +132,7 @@ class ExplainWordsTest {
     private static Explanation.Finding finding(final Standing standing, final int nth,
             final long afterLossNs) {
         return new MemberReport(standing, ClusterHealth.RED, 9000 * MS, 0, Health.HEALTHY, 0, 7, 0,
-                false, 2, null, new TreeMap<>(), 0, Map.of(), 0, 0, afterLossNs, List.of(),
+                false, 2, null, new TreeMap<>(), 0, false, Map.of(), 0, 0, afterLossNs, List.of(),
                 new MemberReport.Damage("", false, "", false, "", false), "")
                 .explain().findings().get(nth);
     }

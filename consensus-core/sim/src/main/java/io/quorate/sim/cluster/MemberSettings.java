@@ -31,6 +31,7 @@ public final class MemberSettings {
     private final SeededRandom ofLimits;
     private final Map<Integer, IngressConfig> ingresses = new HashMap<>();     // by id
     private final BitSet joining = new BitSet();         // by id
+    private boolean waitForOrder;
     private RaftConfig leading;                          // null where hold times are drawn
 
     MemberSettings(final SimulationContext sim) {
@@ -53,6 +54,10 @@ public final class MemberSettings {
 
     /** The Raft settings of a node that starts. */
     RaftConfig raft(final int id, final long chanceSeed) {
+        return timed(id, chanceSeed).waitingForOrder(waitForOrder);
+    }
+
+    private RaftConfig timed(final int id, final long chanceSeed) {
         final Configuration listed = sim.network.addresses.asInFile(id, listed(id));
         final RunParameters.Cluster cluster = sim.cluster;
         if (!sim.has(Fault.MIXED_SETTINGS)) {
@@ -86,9 +91,15 @@ public final class MemberSettings {
         leading = config;
     }
 
-    /** Makes member {@code id} start with {@code join = true} from now on. */
+    /** Makes all members start without {@code bootstrap = true}. */
+    public void waitForOrder() {
+        waitForOrder = true;
+        sim.coverage.count(Fault.ORDERED_FOUNDING);
+    }
+
+    /** Keeps member {@code id} from voting whenever it starts with an empty disk. */
     public void join(final int id) {
-        joining.set(id);
+        joining.set(id, !waitForOrder);
     }
 
     /**

@@ -1,16 +1,19 @@
 package io.quorate.sim.faults;
 
+import io.quorate.raft.Configuration.Member;
 import io.quorate.sim.Fault;
 import io.quorate.sim.checks.CommittedLogChecker;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.settings.SeededRandom;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * What happens while members are empty. An operator founds the cluster by command when listed
- * members are missing or it takes too long. Where a standalone member is grown, it pauses or stops
- * while a majority of the members that the others list is still empty.
+ * What happens while members are empty. An operator founds the cluster by command when they wait
+ * for that, when listed members are missing, or when it takes too long. Where a standalone member
+ * is grown, it pauses or stops while a majority of the members that the others list is still empty.
  */
 public final class BootstrapFaults extends OptionalFaultInjector {
     /** After so many election timeouts the operator founds the cluster though nobody is away. */
@@ -31,7 +34,8 @@ public final class BootstrapFaults extends OptionalFaultInjector {
     public void begin() {
         if (sim.growsStandalone()) {
             planSilence();
-        } else {
+        }
+        if (!sim.growsStandalone() || sim.has(Fault.ORDERED_FOUNDING)) {
             planOrder();
         }
     }
@@ -46,18 +50,22 @@ public final class BootstrapFaults extends OptionalFaultInjector {
         sim.time.after(operator.between(timeoutNs, 2 * timeoutNs), this::order);
     }
 
-    /** Forces the cluster's bootstrap as an operator would, if it has not happened by itself. */
+    /** Founds the cluster as an operator would, unless that has happened. */
     private void order() {
         if (isFounded()) {
             return;
         }
         final List<SimulatedNode> voters = sim.nodes.stream()
                 .filter(node -> node.isUp() && sim.founders.member(node.id()) != null).toList();
-        if (!voters.isEmpty() && (sim.time.nowNs() > TIMEOUTS_MAX * timeoutNs
-                || sim.nodes.stream().anyMatch(SimulatedNode::isAway))) {
+        final boolean isLate = sim.time.nowNs() > TIMEOUTS_MAX * timeoutNs;
+        final Set<Integer> without = sim.founders.members().stream().map(Member::id)
+                .filter(id -> sim.node(id).isAway() || isLate && !sim.node(id).isUp())
+                .collect(Collectors.toSet());
+        if (!voters.isEmpty()
+                && (isLate || !without.isEmpty() || sim.has(Fault.ORDERED_FOUNDING))) {
             final SimulatedNode asked = voters.get(operator.below(voters.size()));
-            sim.announce(asked.id(), "is told to bootstrap the cluster", 0);
-            var _ = asked.agent().found();    // a refusal is followed by the next order
+            sim.announce(asked.id(), "is told to found the cluster", 0);
+            var _ = asked.agent().found(without);    // a refusal is followed by the next order
             asked.wakeSoon();
         }
         planOrder();

@@ -20,9 +20,8 @@ import java.util.function.UnaryOperator;
 
 /**
  * An operator who replaces lost disks as docs/operate/change.md#replace-a-disk says: the member is
- * removed, started with an empty disk and {@code join = true}, and added again. At times a member
- * is removed before its disk goes. Founding members that have never run are removed, started, and
- * added again, too.
+ * removed, started with an empty disk, and added again. At times a member is removed before its
+ * disk goes. Founding members that have never run are removed, started, and added again, too.
  *
  * <p>Never is more than one disk lost whose member is still counted.
  */
