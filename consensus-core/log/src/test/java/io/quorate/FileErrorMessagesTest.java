@@ -1,6 +1,7 @@
 package io.quorate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -37,6 +39,17 @@ class FileErrorMessagesTest {
         assertEquals("00000007.log: ClosedChannelException",
                 FileErrorMessages.describe(FileErrorMessages.naming(FILE,
                         new ClosedChannelException())));
+    }
+
+    @Test
+    void anErrorOfTheJvmIsNeverBlamedOnTheDisk() {
+        for (final Throwable error : List.of(new ExceptionInInitializerError(),
+                new NoClassDefFoundError(), new UnsupportedOperationException("getLong"),
+                new IOException(new IllegalAccessError()))) {
+            assertFalse(FileErrorMessages.mayBeOfDisk(error));
+            assertTrue(FileErrorMessages.remedy(error).contains("--sun-misc-unsafe-memory-access"));
+        }
+        assertTrue(FileErrorMessages.mayBeOfDisk(new InternalError("a fault in a mapping")));
     }
 
     @Test

@@ -67,10 +67,21 @@ public final class FileErrorMessages {
         } else if (error instanceof OutOfMemoryError
                 || error.getCause() instanceof OutOfMemoryError) {
             return "give the process more memory, or more mappings (vm.max_map_count)";
+        } else if (error instanceof NoSuchFileException) {
+            return "make sure that no other program deletes or moves the member's files";
+        } else if (isOfJvm(error)) {
+            return "the JVM has caused this error: check the class path, and start java with "
+                    + String.join(" ", JvmFlags.list());
         } else if (OsErrorClassifier.isOutOfFiles(error)) {
             return "raise the limit of open files (ulimit -n, or LimitNOFILE for systemd)";
         }
         return CHECK_DISK;
+    }
+
+    /** Of the JVM's own errors, only a fault in a mapping can come from a disk. */
+    private static boolean isOfJvm(final Throwable error) {
+        return error != null && (error instanceof Error && !(error instanceof InternalError)
+                || error instanceof UnsupportedOperationException || isOfJvm(error.getCause()));
     }
 
     /** Whether no other cause of an error is known than a failing disk. */
