@@ -85,7 +85,7 @@ groups:
           description: 'docs/operate/repair.md#overload explains each circuit breaker.'
 
       - alert: QuorateDiskDamagesData
-        expr: quorate_damage_total{place!="received"} > 0 or quorate_repairs_total > 0
+        expr: quorate_damage_total{place!="received"} > 0 or quorate_repairing > 0 or quorate_repairs_total > 0
         labels:
           severity: warning
         annotations:

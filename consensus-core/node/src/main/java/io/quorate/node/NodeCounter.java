@@ -186,7 +186,7 @@ public enum NodeCounter {
     KEYS_UNUSED("security: keys are unused"),
     /** TCP connections that it has closed or refused: too many, foreign, mute or not reading. */
     TRANSPORT_EXPELLED("transport: expelled connections"),
-    /** Repairs of its damaged log or snapshot that this process has begun or continued. */
+    /** Repairs of its damaged log or snapshot that it has completed. */
     REPAIRS("damage: repairs"),
     /** 1 while it is getting back what a repair has cut off. */
     REPAIRING("damage: repairing"),

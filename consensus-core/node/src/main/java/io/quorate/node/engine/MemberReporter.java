@@ -40,6 +40,7 @@ final class MemberReporter {
     private final MetricsSampler sampler;
     private final ElectionStepTimes elections;
     private long committedNs;            // when the commit index last moved
+    private boolean isDamaged;           // as last published
 
     MemberReporter(final NodeDescription node, final Raft raft, final RequestPipeline pipeline,
             final ApplyPipeline apply, final HealthyLeaderPolicy health,
@@ -57,7 +58,7 @@ final class MemberReporter {
         applier = apply.applier;
         snapshots = apply.snapshots;
         elections = new ElectionStepTimes(this.counters);
-        counters.set(NodeCounter.REPAIRS, raft.repair().isUnderWay() ? 1 : 0);
+        isDamaged = raft.repair().isUnderWay();
     }
 
     /** Reads all parts of the node, then lets any thread see the values. */
@@ -154,6 +155,12 @@ final class MemberReporter {
     }
 
     private void publishDamage() {
+        final boolean wasDamaged = isDamaged;
+        isDamaged = raft.repair().isUnderWay() || raft.storedDamage().isLogDamaged()
+                || raft.storedDamage().isSnapshotDamaged();
+        if (wasDamaged && !isDamaged) {
+            counters.set(NodeCounter.REPAIRS, counters.get(NodeCounter.REPAIRS) + 1);
+        }
         counters.set(NodeCounter.REPAIRING, raft.repair().isUnderWay() ? 1 : 0);
         counters.set(NodeCounter.DAMAGE_IN_LOG, raft.storedDamage().inLog());
         counters.set(NodeCounter.DAMAGE_IN_SNAPSHOTS, raft.storedDamage().inSnapshots());

@@ -44,9 +44,10 @@ final class MetricCatalog {
         catalog.addDamage("log", NodeCounter.DAMAGE_IN_LOG);
         catalog.addDamage("snapshot", NodeCounter.DAMAGE_IN_SNAPSHOTS);
         catalog.addDamage("received", NodeCounter.DAMAGE_RECEIVED);
-        catalog.add(Kind.COUNTER, "repairs", NO_UNIT, "1 if this process has repaired a damaged log"
-                + " or snapshot from the other members, or is doing so.", Map.of(),
-                catalog.of(NodeCounter.REPAIRS));
+        catalog.add(Kind.COUNTER, "repairs", NO_UNIT, "Completed repairs of this member's log or"
+                + " snapshot.", Map.of(), catalog.of(NodeCounter.REPAIRS));
+        catalog.gauge("repairing", "1 while this member gets back what it has cut off its damaged"
+                + " log, else 0.", catalog.of(NodeCounter.REPAIRING));
         return List.copyOf(catalog.all);
     }
 
