@@ -116,9 +116,8 @@ public final class RecoverCommand extends Verb {
     /** A member that starts before the others are recovered may win with a less complete log. */
     private String nextStep() {
         if (members.isEmpty()) {
-            return "if the voters above are up to date, start the member; otherwise replace its"
-                    + " disk\nif other members also refuse their directories, recover them first"
-                    + " and start all together";
+            return "start the member; if other members also refuse their directories, recover them"
+                    + " first and start all together";
         }
         return (members.size() == 1 ? "start this member now"
                 : "start this member and any stopped survivors, but if you are repeating a"

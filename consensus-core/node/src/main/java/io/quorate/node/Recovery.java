@@ -81,7 +81,9 @@ public final class Recovery {
         final boolean isRepeated = !logged.isEmpty()
                 && LastResort.isTermOfForce(found.termBeforeLast(), found.lastTerm());
         try {
-            if (!survivors.isEmpty()) {
+            if (survivors.isEmpty()) {
+                LastResort.requireCurrentVoters(config.raft(), remains);
+            } else {
                 LastResort.voters(config.raft(), logged.subList(isRepeated ? 1 : 0, logged.size()),
                         survivors);
             }
@@ -103,12 +105,12 @@ public final class Recovery {
      *
      * <p>This may lose acknowledged writes. If other members can restore this one, let it rejoin
      * instead. Unless a majority that has lost nothing elects the next leader, the cluster begins a
-     * new history, which ends all sessions. Do not start the member if damage has taken a change of
-     * the voters: it could elect a leader by the earlier ones.
+     * new history, which ends all sessions.
      *
      * @return what is left, in words, with the voters that the remaining log names
-     * @throws ConfigException                  if a snapshot is missing that the log needs, or the
-     *                                          cluster has given up this member's history
+     * @throws ConfigException                  if a snapshot is missing that the log needs, damage
+     *                                          has taken a change of the voters, or the cluster has
+     *                                          given up this member's history
      * @throws io.quorate.port.StorageException if the directory belongs to another member or is in
      *                                          use
      */

@@ -86,8 +86,26 @@ public abstract class ForwardingVotes implements VoteStore {
 
     @Internal
     @Override
+    public boolean isEndInDoubt() {
+        return votes.isEndInDoubt();
+    }
+
+    @Internal
+    @Override
     public void endRepair() {
         votes.endRepair();
+    }
+
+    @Internal
+    @Override
+    public void storeMembers(final Members members) {
+        votes.storeMembers(members);
+    }
+
+    @Internal
+    @Override
+    public Members members() {
+        return votes.members();
     }
 
     @Override

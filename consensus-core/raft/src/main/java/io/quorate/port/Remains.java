@@ -11,12 +11,14 @@ import org.agrona.DirectBuffer;
  * @param term           see {@link VoteStore#term}
  * @param markedVersion  see {@link VoteStore#markedVersion}
  * @param configurations the encoded configurations that can be read, newest first
+ * @param members        see {@link VoteStore#members}
  * @param inspection     what an accepted loss would keep; null if nothing can be used
  * @param whyUnusable    why nothing can be used; null if something can
  */
 @Internal
 public record Remains(long identity, long term, int markedVersion,
-        List<DirectBuffer> configurations, StorageInspection inspection, String whyUnusable) {
+        List<DirectBuffer> configurations, VoteStore.Members members, StorageInspection inspection,
+        String whyUnusable) {
     /**
      * Returns what an accepted loss would keep.
      *

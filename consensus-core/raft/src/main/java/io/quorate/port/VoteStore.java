@@ -1,6 +1,7 @@
 package io.quorate.port;
 
 import io.quorate.Internal;
+import org.agrona.DirectBuffer;
 
 /**
  * Stores Raft's hard state: the current term and the vote in it. It also stores the longest lease
@@ -102,10 +103,44 @@ public interface VoteStore extends AutoCloseable {
         return 0;
     }
 
-    /** Durably ends a repair, because the log has what it lacked. */
+    /**
+     * Whether this storage cannot prove that its log still has its last entries, as after a power
+     * failure, and {@link #endRepair} was not called since. Nothing shows that one is missing.
+     */
+    @Internal
+    default boolean isEndInDoubt() {
+        return false;
+    }
+
+    /** Ends a repair or a doubt, because the log has what it may have lacked. */
     @Internal
     default void endRepair() {
         // no repair was begun
+    }
+
+    /**
+     * A committed configuration.
+     *
+     * @param index         the index of its entry, or of a snapshot that holds it
+     * @param configuration the payload of that entry
+     */
+    @Internal
+    record Members(long index, DirectBuffer configuration) {
+    }
+
+    /**
+     * Keeps a copy of the newest committed configuration, so that damage to the log cannot hide who
+     * the members are. Never waits for the disk. By default nothing is stored.
+     */
+    @Internal
+    default void storeMembers(final Members members) {
+        // only a storage that can be repaired needs it
+    }
+
+    /** What {@link #storeMembers} has stored last; null if there is nothing. */
+    @Internal
+    default Members members() {
+        return null;
     }
 
     /** Whether everything stored so far is durable at the configured durability level. */

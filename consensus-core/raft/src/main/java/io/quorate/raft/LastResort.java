@@ -107,6 +107,47 @@ public final class LastResort {
                 .map(payload -> Configuration.decode(payload, 0, payload.capacity())).toList();
     }
 
+    /** Returns the configuration of a copy that the storage keeps outside the log. */
+    public static Configuration decode(final VoteStore.Members copy) {
+        return Configuration.decode(copy.configuration(), 0, copy.configuration().capacity());
+    }
+
+    /** The newest configuration that a stopped member knows, even if damage has taken its entry. */
+    public static Optional<Configuration> newest(final Remains remains) {
+        return isCutOff(remains) ? Optional.of(decode(remains.members()))
+                : logged(remains).stream().findFirst();
+    }
+
+    private static boolean isCutOff(final Remains remains) {
+        return remains.members() != null && (!remains.canGoOn()
+                || remains.members().index() > remains.inspection().lastIndex());
+    }
+
+    /**
+     * Throws if damage has taken a change of the voters from a stopped member's log. By the earlier
+     * voters, it could elect a second leader.
+     *
+     * @throws IllegalArgumentException naming the voters before and after that change
+     */
+    public static void requireCurrentVoters(final RaftConfig config, final Remains remains) {
+        final Configuration left =
+                logged(remains).stream().findFirst().orElse(config.configuration());
+        final Configuration lost = newest(remains).orElse(left);
+        require(majorities(left).equals(majorities(lost)), "damage has taken the change of the"
+                + " voters from " + majorities(left) + " to " + majorities(lost) + ", so this"
+                + " member could elect a second leader; nothing was changed: if the other members"
+                + " have a leader, replace this member's disk, and otherwise name the survivors"
+                + " with --members, as docs/operate/repair.md#lost-majority describes");
+    }
+
+    /** Names the voters of which a majority is needed, such as "[1, 2] and [1, 2, 3]". */
+    private static String majorities(final Configuration members) {
+        return Configuration.voters(members.members(), Configuration.Member::before)
+                + (members.isJoint() ? " and "
+                        + Configuration.voters(members.members(), Configuration.Member::after)
+                        : "");
+    }
+
     /** The voters by the log of a stopped member, as it would start with them. */
     public static List<Integer> votersOf(final RaftConfig config, final Storage disk) {
         return RaftLog.open(disk, config).membership.current().members().stream()
@@ -158,6 +199,7 @@ public final class LastResort {
         // After a cut this may wait for a new segment.
         log.append(term, EntryType.CONFIGURATION, 1, payload, 0, payload.capacity());
         log.storage.endBatch();
+        disk.votes().storeMembers(new VoteStore.Members(log.lastIndex(), payload));
         return forced;
     }
 

@@ -15,7 +15,10 @@ import io.quorate.wire.RequestVote;
  * read, its read index is enough: it has forgotten what the earlier process had acknowledged.
  *
  * <p>Of two voters each has every committed entry, so the other one always gets the vote.
- * Only the node's thread may call this.
+ *
+ * <p>A member that only {@linkplain VoteStore#isEndInDoubt doubts its log's end} needs the same
+ * floor to be sure again. It does vote, because after a power failure all members doubt, and {@link
+ * VotesAfterLoss} weighs such votes. Only the node's thread may call this.
  */
 @Internal
 public final class Repair {
@@ -28,12 +31,15 @@ public final class Repair {
     private long floorIndex = Long.MAX_VALUE;
     private long askedEpoch = -1;
     private boolean isUnderWay;
+    private boolean isEndInDoubt;
+    private long storedVersion = -1;         // of the membership
 
     Repair(final RaftState state, final VoteStore votes) {
         this.state = state;
         this.votes = votes;
         floorTerm = votes.term();
         isUnderWay = votes.isRepairing();
+        isEndInDoubt = votes.isEndInDoubt();
     }
 
     /** Whether this member may still lack entries that it had acknowledged. */
@@ -41,16 +47,35 @@ public final class Repair {
         return isUnderWay;
     }
 
+    /** Whether this member cannot prove that it has all entries that it has acknowledged. */
+    boolean isEndInDoubt() {
+        return isEndInDoubt;
+    }
+
     /** Whether a message is of a history that was replaced by entries which the cut has taken. */
     boolean isOfReplacedHistory(final Message message) {
         return isUnderWay && message.recoveries() < votes.repairedHistory();
     }
 
-    /** Asks each leader for its read index, and ends the repair once the floor is on the disk. */
     void onTime(final Reads reads) {
-        if (!isUnderWay) {
-            return;
+        if (isUnderWay || isEndInDoubt) {
+            seekFloor(reads);
+        } else if (storedVersion != state.membership.version()) {
+            storeMembers();
         }
+    }
+
+    /** Prepares for a later repair, which may cut off the entry that names the members. */
+    private void storeMembers() {
+        final long index = state.membership.index();
+        if (index > 0 && index <= state.commitIndex()) {
+            storedVersion = state.membership.version();
+            votes.storeMembers(new VoteStore.Members(index, state.configuration().encode()));
+        }
+    }
+
+    /** Asks each leader for its read index, and ends the repair once the floor is on the disk. */
+    private void seekFloor(final Reads reads) {
         if (state.leaderId() != 0 && askedEpoch != reads.epoch()) {
             askedEpoch = reads.epoch();
             reads.join(false);
@@ -62,6 +87,7 @@ public final class Repair {
                 && reachesFloor(durable, state.log.termAt(durable))) {
             votes.endRepair();
             isUnderWay = false;
+            isEndInDoubt = false;
         }
     }
 

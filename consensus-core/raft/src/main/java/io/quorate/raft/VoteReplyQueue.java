@@ -66,6 +66,7 @@ final class VoteReplyQueue {
                         .refusal(refusals[slot]).remainingNs(retryAfterNs(refusals[slot]))
                         .logVolatile(state.durableIndex() == 0)
                         .mayLackEntries(state.mayLackEntries())
+                        .endInDoubt(state.repair.isEndInDoubt())
                         .electionNumber(electionNumbers[slot]);
                 if (state.lastIndex() == 0 && !refusals[slot].isForAWhile()) {
                     reply.listDigest(bootstrap.listDigest());

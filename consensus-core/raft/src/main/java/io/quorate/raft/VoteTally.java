@@ -74,7 +74,7 @@ final class VoteTally {
         }
         if (reply.isGranted()) {
             answers[slot] = GRANTED;
-            afterLoss.onGranted(slot, reply.mayLackEntries());
+            afterLoss.onGranted(slot, reply.mayLackEntries(), reply.isEndInDoubt());
         } else if (reply.remainingNs() > 0) {
             askAtNs[slot] = state.nowNs() + Math.min(reply.remainingNs(), isLeaderGone
                     ? state.config.electionSlotNs() / RETRIES_PER_SLOT : Long.MAX_VALUE);

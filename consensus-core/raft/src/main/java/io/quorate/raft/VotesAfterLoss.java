@@ -14,6 +14,11 @@ import java.util.Arrays;
  * its own wait, and not endless, as it may be unable to win. The wait starts again if this
  * member was paused or had no quorum for {@value #GAP_TIMEOUTS} timeouts, because no better log may
  * have been able to win meanwhile.
+ *
+ * <p>After a power failure, voters {@linkplain Repair#isEndInDoubt doubt} their logs' ends. If the
+ * quorum needs such a voter, the candidate waits for the others too, because one of them may have
+ * an entry that this voter's disk has lost. That wait is the longer one, so that their hosts can
+ * boot. It must end, and it begins no new history, because most likely nothing was lost.
  */
 final class VotesAfterLoss {
     private static final int WAIT_TIMEOUTS = 5;
@@ -23,9 +28,11 @@ final class VotesAfterLoss {
     private final RaftState state;
     private final long[] granted = new long[MemberSlots.CAPACITY];       // by slot, 1 or 0
     private final long[] grantedWithoutLoss = new long[MemberSlots.CAPACITY];
+    private final long[] grantedWithoutDoubt = new long[MemberSlots.CAPACITY];
     private boolean isWaiting;
     private long waitingSinceNs;
     private long quorumNs;               // when it last had one
+    private boolean restsOnDoubt;        // that quorum, and on no accepted loss
     private boolean wasBehind;
     private long behindNs;               // when a voter last said so
 
@@ -37,12 +44,14 @@ final class VotesAfterLoss {
     void begin() {
         Arrays.fill(granted, 0);
         Arrays.fill(grantedWithoutLoss, 0);
-        onGranted(MemberSlots.SELF, state.mayLackEntries());
+        Arrays.fill(grantedWithoutDoubt, 0);
+        onGranted(MemberSlots.SELF, state.mayLackEntries(), state.repair.isEndInDoubt());
     }
 
-    void onGranted(final int slot, final boolean mayLackEntries) {
+    void onGranted(final int slot, final boolean mayLackEntries, final boolean isEndInDoubt) {
         granted[slot] = 1;
         grantedWithoutLoss[slot] = mayLackEntries ? 0 : 1;
+        grantedWithoutDoubt[slot] = mayLackEntries || isEndInDoubt ? 0 : 1;
     }
 
     /** Notes that a voter has refused because its log is more complete. */
@@ -69,7 +78,9 @@ final class VotesAfterLoss {
      * @param leaderlessNs for how long this member has known no leader
      */
     boolean suffice(final long leaderlessNs) {
-        if (proveCompleteLog() || areUnanimous()) {
+        restsOnDoubt = proveCompleteLog();
+        if (restsOnDoubt && state.membership.quorum().reached(grantedWithoutDoubt) == 1
+                || areUnanimous()) {
             return true;
         }
         if (!hasBegunToWait(leaderlessNs)) {
@@ -84,7 +95,7 @@ final class VotesAfterLoss {
     long waitLeftNs(final long leaderlessNs) {
         final boolean isBehind = wasBehind && state.nowNs() - behindNs <= leaderlessNs;
         final long patienceNs = state.config.electionTimeoutNsMax()
-                * (isBehind ? WAIT_TIMEOUTS_IF_BEHIND : WAIT_TIMEOUTS);
+                * (isBehind || restsOnDoubt ? WAIT_TIMEOUTS_IF_BEHIND : WAIT_TIMEOUTS);
         return hasBegunToWait(leaderlessNs)
                 ? Math.max(0, patienceNs - (state.nowNs() - waitingSinceNs)) : 0;
     }

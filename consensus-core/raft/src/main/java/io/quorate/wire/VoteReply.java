@@ -22,6 +22,7 @@ public final class VoteReply extends Message {
     private static final int HAS_LOG = 4;
     private static final int LOG_VOLATILE = 8;
     private static final int MAY_LACK_ENTRIES = 16;
+    private static final int END_IN_DOUBT = 32;
     private static final int REFUSAL_SHIFT = 8;          // the flags' higher byte
     private static final int ELECTION_NUMBER = 48;
     private static final int REMAINING_NS = 56;
@@ -60,6 +61,11 @@ public final class VoteReply extends Message {
     /** Whether the voter may have lost entries that it had acknowledged. */
     public boolean mayLackEntries() {
         return flag(MAY_LACK_ENTRIES);
+    }
+
+    /** Whether the voter cannot prove that its log still has its last entries. */
+    public boolean isEndInDoubt() {
+        return flag(END_IN_DOUBT);
     }
 
     /** Why the vote was refused. */
@@ -117,6 +123,12 @@ public final class VoteReply extends Message {
     /** Sets {@link #mayLackEntries()}. */
     public VoteReply mayLackEntries(final boolean mayLack) {
         putFlag(MAY_LACK_ENTRIES, mayLack);
+        return this;
+    }
+
+    /** Sets {@link #isEndInDoubt}. */
+    public VoteReply endInDoubt(final boolean isInDoubt) {
+        putFlag(END_IN_DOUBT, isInDoubt);
         return this;
     }
 

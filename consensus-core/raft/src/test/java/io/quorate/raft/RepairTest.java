@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.wire.RequestVote;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** A member that has cut acknowledged entries off its damaged log. */
@@ -119,6 +120,74 @@ class RepairTest {
         cluster.runUntil("the repair", () -> !damaged.votes.isRepairing);
 
         assertEquals(history, cluster.member(1).raft().membership().historyIndex());
+    }
+
+    private void losePower() {
+        for (int id = 1; id <= 3; id++) {
+            cluster.member(id).votes.isEndInDoubt = true;
+            cluster.member(id).restart();
+        }
+    }
+
+    @Test
+    void afterAPowerFailureAllVotersElectALeaderAtOnceAndEndTheirDoubts() {
+        found(3);
+        commit();
+        losePower();
+        cluster.run(2 * TIMEOUT_MAX);
+
+        assertEquals(0, cluster.leader().raft().membership().historyIndex());
+        assertTrue(IntStream.of(1, 2, 3).noneMatch(id -> cluster.member(id).votes.isEndInDoubt));
+    }
+
+    @Test
+    void afterAPowerFailureAMajorityWaitsForTheVoterThatMayHaveALostEntry() {
+        found(3);
+        cluster.isolate(3);
+        final long index = commit();
+        final long term = cluster.member(1).raft().term();
+        cluster.heal();
+        cluster.isolate(1);
+        cluster.member(2).log.truncateFrom(index);
+        losePower();
+        assertEquals(List.of(), cluster.run(19 * TIMEOUT_MAX).leaders());
+
+        cluster.heal();
+        assertEquals(List.of(1), cluster.run(3 * TIMEOUT_MAX).leaders());
+        assertEquals(term, cluster.member(2).raft().state.log.termAt(index));
+    }
+
+    @Test
+    void afterAPowerFailureAMajorityGoesOnInTheSameHistoryIfAVoterStaysAway() {
+        for (int away = 1; away <= 3; away++) {
+            found(3);
+            commit();
+            cluster.isolate(away);
+            losePower();
+            cluster.run(23 * TIMEOUT_MAX);
+
+            assertEquals(0, cluster.leader().raft().membership().historyIndex());
+        }
+    }
+
+    @Test
+    void aDoubtThatALeaderHasEndedDelaysNoFailover() {
+        found(3);
+        commit();
+        cluster.member(2).votes.isEndInDoubt = true;
+        cluster.member(2).restart();
+        cluster.run(5 * HEARTBEAT);
+        cluster.isolate(1);
+
+        assertTrue(cluster.run(3 * TIMEOUT_MAX).leaders().stream().anyMatch(id -> id != 1));
+    }
+
+    @Test
+    void theCommittedMembersAreKeptOutsideTheLog() {
+        found(3);
+
+        assertEquals(cluster.member(1).raft().configuration(),
+                LastResort.decode(cluster.member(2).votes.members));
     }
 
     @Test

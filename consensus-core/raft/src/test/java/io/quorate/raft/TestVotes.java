@@ -19,6 +19,8 @@ final class TestVotes implements VoteStore {
     private boolean isDiskStalled;
     private long lossTerm;
     boolean isRepairing;
+    boolean isEndInDoubt;
+    Members members;
     private int markedVersion;
     private int durableVersion;
 
@@ -61,6 +63,17 @@ final class TestVotes implements VoteStore {
     @Override
     public void endRepair() {
         isRepairing = false;
+        isEndInDoubt = false;
+    }
+
+    @Override
+    public boolean isEndInDoubt() {
+        return isEndInDoubt;
+    }
+
+    @Override
+    public void storeMembers(final Members committed) {
+        members = committed;
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeParts;
 import io.quorate.node.RaftNode;
 import io.quorate.node.config.MemberDirectory;
+import io.quorate.port.Durability;
 import io.quorate.port.StateMachine;
 import io.quorate.raft.Role;
 import java.lang.System.Logger.Level;
@@ -66,11 +67,7 @@ public final class ShardedNode implements AutoCloseable {
     /** Starts the groups of all shards on that many threads, but on one for each at most. */
     static ShardedNode launch(final NodeConfig config,
             final IntFunction<StateMachine> stateMachines, final int threads) {
-        if (config.shards() == 1) {
-            throw new ConfigException("shards = 1 means a single Raft group; launch it with"
-                    + " RaftNode, or set shards to 2 or more");
-        }
-        MemberDirectory.foundWithShards(config.disk().directory(), config.shards());
+        checkDirectory(config);
         final SharedTransport transport = new SharedTransport(
                 NodeParts.standard().transportOf(config), config.clusterId(),
                 backlogBytes(config), System::nanoTime);
@@ -86,6 +83,7 @@ public final class ShardedNode implements AutoCloseable {
                 nodes.add(launch(config, shard, stateMachines.apply(shard), parts));
             }
             transport.whileLaunching(null);
+            MemberDirectory.foundWithShards(config.disk().directory(), config.shards());
             return new ShardedNode(List.copyOf(nodes), loops(config, transport, nodes, threads));
         } catch (final RuntimeException | Error e) {
             CloseHelper.quietCloseAll(nodes);
@@ -96,6 +94,17 @@ public final class ShardedNode implements AutoCloseable {
     private static int backlogBytes(final NodeConfig config) {
         return HEADER_BYTES + Math.min(BACKLOG_BYTES_MAX,
                 Math.max(BACKLOG_BYTES_MIN, config.wire().windowBytes()));
+    }
+
+    private static void checkDirectory(final NodeConfig config) {
+        if (config.shards() == 1) {
+            throw new ConfigException("shards = 1 means a single Raft group; launch it with"
+                    + " RaftNode, or set shards to 2 or more");
+        }
+        MemberDirectory.requireShards(config.disk().directory(), config.shards());
+        if (config.disk().holdsMember() && config.disk().durability() != Durability.MEMORY) {
+            MemberDirectory.requireAllShards(config.disk().directory());
+        }
     }
 
     private static RaftNode launch(final NodeConfig config, final int shard,

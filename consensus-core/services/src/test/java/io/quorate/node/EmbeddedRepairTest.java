@@ -6,15 +6,18 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.client.QuorateClient;
 import io.quorate.port.Durability;
 import io.quorate.port.StateMachine;
 import io.quorate.port.StorageException;
+import io.quorate.raft.MemberRole;
 import io.quorate.raft.Role;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -105,7 +108,52 @@ class EmbeddedRepairTest {
 
         await("repair", repaired::isReady);
         assertEquals(1, repaired.counters().get(NodeCounter.EXECUTED));
-        assertEquals(1, repaired.counters().get(NodeCounter.REPAIRS));
+        await("count", () -> repaired.counters().get(NodeCounter.REPAIRS) == 1);
+        assertEquals(0, repaired.counters().get(NodeCounter.REPAIRING));
+    }
+
+    /** Adds member 3, which then leads. Member 1 stops, and loses the log that has that change. */
+    private void addLeaderAndLoseLog() throws IOException {
+        final RaftNode first = start(member(1));
+        start(member(2));
+        final RaftNode added = start(member(3).member(3, "").join(true));
+        await("leader", first::isReady);
+        try (QuorateClient client = QuorateClient.builder(member(1).build()).connect()) {
+            client.change(client.members().join().change().add(3, MemberRole.VOTER, "")
+                    .role(2, MemberRole.VOTER).priority(3, 5)).join();
+        }
+        await("new leader", () -> added.role() == Role.LEADER && added.isReady()
+                && first.counters().get(NodeCounter.COMMIT_INDEX)
+                        == added.counters().get(NodeCounter.LAST_INDEX));
+        nodes.remove(1).close();
+        try (Stream<Path> files = Files.list(home.resolve("1/log"))) {
+            for (final Path file : files.toList()) {
+                Files.write(file, new byte[0]);
+            }
+        }
+    }
+
+    @Test
+    void itIsRepairedByALeaderThatNeitherItsFileNorItsLogNames() throws IOException {
+        addLeaderAndLoseLog();
+
+        final RaftNode repaired = start(member(1));
+
+        await("repair", () -> repaired.counters().get(NodeCounter.REPAIRS) == 1);
+        assertEquals(3, repaired.leaderId());
+    }
+
+    @Test
+    void recoverNeverBringsBackOutdatedVoters() throws IOException {
+        addLeaderAndLoseLog();
+        final NodeConfig config = member(1).build();
+
+        final String refusal =
+                assertThrows(ConfigException.class, () -> Recovery.acceptLoss(config)).getMessage();
+
+        assertTrue(refusal.contains("voters from [1] to [1, 2, 3]"), refusal);
+        assertEquals("forced 1:voter", Recovery.force(config, Set.of(1)).toString());
+        assertTrue(Recovery.acceptLoss(config).endsWith("with the voters [1]"));
     }
 
     @Test

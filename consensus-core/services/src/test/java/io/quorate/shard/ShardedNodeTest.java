@@ -16,6 +16,7 @@ import io.quorate.node.NodeCounter;
 import io.quorate.node.RaftNode;
 import io.quorate.node.ReadLevel;
 import io.quorate.port.ForwardingStateMachine;
+import io.quorate.port.StorageException;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.Role;
 import java.lang.management.BufferPoolMXBean;
@@ -30,6 +31,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
+import org.agrona.IoUtil;
 import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -190,6 +192,18 @@ class ShardedNodeTest {
 
         assertTrue(other.getMessage().contains("founded with shards = 12"), other.getMessage());
         assertTrue(none.getMessage().contains("founded with shards = 12"), none.getMessage());
+    }
+
+    @Test
+    void aLostShardIsNotTakenForANewOne() {
+        ShardedNode.launch(config(1, SHARDS), shard -> new KeyValueMachine()).close();
+        final Path last = config(1, SHARDS).disk().directory().resolve("shard-" + (SHARDS - 1));
+        IoUtil.delete(last.toFile(), false);
+
+        final StorageException refusal = assertThrows(StorageException.class,
+                () -> ShardedNode.launch(config(1, SHARDS), shard -> new KeyValueMachine()));
+
+        assertTrue(refusal.getMessage().startsWith(last + " is missing"), refusal.getMessage());
     }
 
     /** A node with many shards starts with a small heap, which limits direct memory, too. */

@@ -13,6 +13,7 @@ import io.quorate.port.Storage;
 import io.quorate.port.StorageException;
 import io.quorate.port.StorageFactory.Settings;
 import io.quorate.storage.segment.Batch;
+import io.quorate.storage.segment.SimulatedHostRestart;
 import io.quorate.wire.EntryFrame;
 import io.quorate.wire.EntryType;
 import java.io.IOException;
@@ -59,6 +60,7 @@ class ChronicleDamageTest {
         write(BATCHES);
         takeImage();
         losePage(positionOfBatch(BATCHES) / PAGE + 1);
+        SimulatedHostRestart.of(image);
         assertOpens(PER_BATCH * (BATCHES - 1));
         assertEquals(1, countTorn(), "the torn tail is kept");
     }
@@ -70,6 +72,7 @@ class ChronicleDamageTest {
         publish();
         takeImage();
         losePage(positionOfBatch(3) / PAGE + 4);
+        SimulatedHostRestart.of(image);
         assertOpens(2 * PER_BATCH);
     }
 

@@ -2,6 +2,7 @@ package io.quorate.storage.segment;
 
 import io.quorate.FileErrorMessages;
 import io.quorate.OsErrorClassifier;
+import io.quorate.port.Durability;
 import io.quorate.port.StorageException;
 
 /**
@@ -11,11 +12,12 @@ import io.quorate.port.StorageException;
  */
 final class FailureLatch {
     /** What an operator must know before the next start. */
-    static final String AFTER_IO_ERROR = "After an I/O error with durability = page-cache,"
-            + " the kernel may have dropped writes, so keep the directory, and follow"
+    private static final String AFTER_IO_ERROR = ". After an I/O error with durability ="
+            + " page-cache, the kernel may have dropped writes, so keep the directory, and follow"
             + " docs/operate/repair.md#damaged-data";
 
     private final String what;
+    private final Durability durability;
     private volatile Throwable cause;
 
     /**
@@ -23,8 +25,15 @@ final class FailureLatch {
      *
      * @param what name of the storage in messages
      */
-    FailureLatch(final String what) {
+    FailureLatch(final String what, final Durability durability) {
         this.what = what;
+        this.durability = durability;
+    }
+
+    /** Says what to do about an error of a storage with that durability. */
+    static String remedy(final Throwable error, final Durability durability) {
+        return FileErrorMessages.remedy(error) + (durability == Durability.PAGE_CACHE
+                && FileErrorMessages.mayBeOfDisk(error) ? AFTER_IO_ERROR : "");
     }
 
     boolean isSet() {
@@ -55,16 +64,12 @@ final class FailureLatch {
             return new StorageException("the disk is full: there is no space for " + what + " ("
                     + cause + "); free some disk space and start this member again", cause);
         }
-        if (!FileErrorMessages.mayBeOfDisk(cause)) {
-            return new StorageException(what + " failed (" + cause + "); "
-                    + FileErrorMessages.remedy(cause) + ", and start this member again", cause);
-        }
         final String reason = (cause instanceof InternalError
                 ? "cannot write a page of a mapped file, because the disk is full or faulty: " : "")
-                + cause;
-        return new StorageException(what + " failed (" + reason + "), so the most recent writes may"
-                + " be lost; check the disk. " + AFTER_IO_ERROR + "; then start this member again",
-                cause);
+                + cause + (cause.getMessage() == null && cause.getCause() != null
+                        ? ": " + cause.getCause() : "");
+        return new StorageException(what + " failed (" + reason + "); " + remedy(cause, durability)
+                + "; then start this member again", cause);
     }
 
     @Override

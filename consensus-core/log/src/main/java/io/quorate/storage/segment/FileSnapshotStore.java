@@ -45,7 +45,7 @@ final class FileSnapshotStore implements SnapshotStore {
     FileSnapshotStore(final SnapshotDirectory directory, final Durability durability) {
         this.directory = directory;
         this.durability = durability;
-        failure = new FailureLatch("the snapshots in " + directory.path());
+        failure = new FailureLatch("the snapshots in " + directory.path(), durability);
         newest = directory.newest();
         thread = StorageThread.start("quorate-snapshots " + directory.path(), failure, this::work);
     }

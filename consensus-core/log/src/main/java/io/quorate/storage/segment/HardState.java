@@ -48,8 +48,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * upgraded cluster, so that older builds refuse it. Version 6 stands for wire version 5, version 7
  * for wire version 6, and so on: raise {@link #NEWEST_VERSION} to add one.
  *
- * <p>Other classes read the fields, and change them only through the methods, which keep {@code
- * sequence} rising. Not thread safe.
+ * <p>A change is written only if {@code sequence} has risen, which the methods see to. Not thread
+ * safe.
  */
 final class HardState {
     /** Length of the whole record, in bytes. */
@@ -64,6 +64,8 @@ final class HardState {
     static final int NEWEST_VERSION = 8;
     /** The newest version of the segment format; see {@link Batch}. */
     static final int LOG_VERSION = 2;
+    /** The {@link #repairedHistory} of a member that is not being repaired. */
+    static final int NO_REPAIR = -1;
 
     /** How a run ended. The ordinal is stored. */
     enum Stop {
@@ -101,6 +103,14 @@ final class HardState {
     long endIndex;
     /** The term of entry {@link #endIndex} during a sync; 0 if unknown. Stored like the mount. */
     long endTerm;
+    /** Whether the last run has maintained a {@link LogEndFile}. Stored like the mount. */
+    boolean hasEndFile;
+    /** See {@link io.quorate.port.VoteStore#isEndInDoubt}. Stored like the mount. */
+    boolean isEndInDoubt;
+    /** The number in the file {@code repairing}, or {@link #NO_REPAIR}. Stored like the mount. */
+    int repairedHistory = NO_REPAIR;
+    /** The number in the {@link LossTermFile}; 0 if it is not known. Stored like the mount. */
+    long lossTerm;
     Stop stop = Stop.NONE;
     int logHolder;
     private int logVersion;
@@ -249,6 +259,7 @@ final class HardState {
         bootId = cache.boot();
         mountId = cache.mount();
         logVersion = logVersion();
+        hasEndFile = true;
         setStop(Stop.NONE, endIndex);
     }
 
@@ -283,6 +294,13 @@ final class HardState {
     /** Records term, vote and lease promise, if {@link TermAndVote#replace} accepts them. */
     void setTermAndVote(final long term, final int votedFor, final long promiseNs) {
         termAndVote.replace(term, votedFor, promiseNs);
+        sequence++;
+    }
+
+    /** Records what the log may lack. */
+    void setRepair(final int history, final boolean isInDoubt) {
+        repairedHistory = history;
+        isEndInDoubt = isInDoubt;
         sequence++;
     }
 

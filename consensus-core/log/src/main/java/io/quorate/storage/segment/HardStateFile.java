@@ -11,6 +11,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
 
 /**
@@ -19,11 +21,15 @@ import org.agrona.CloseHelper;
  * thread writes it, and the background thread syncs only what no power failure may take back: the
  * mark of an upgrade, and a term that enters a new block (see {@link LossTermFile}).
  *
+ * <p>Older builds learn of a repair and of an accepted loss from the files {@code repairing} and
+ * {@code loss-term}. The hard state holds the same, so that nothing is forgotten if those are lost.
+ *
  * <p>If the log was closed with everything on the disk, closing this file marks a clean
  * stop, whatever the durability. The next opening removes the mark before anything is appended.
  */
 final class HardStateFile implements VoteStore, LogEndRecorder {
     private static final int FIRST_UPGRADE = 5;          // its wire version
+    private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(50);
     private static final String REPAIRING = "repairing";
 
     private final Path file;
@@ -31,6 +37,9 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     private final int upgradedLogVersion;
     private final AutoCloseable directoryLock;
     private final HardStateSlots slots;
+    private final MembersFile members;
+    private final Durability durability;
+    private final boolean isEachWriteSynced;
     /** The newest state; guarded by itself. */
     private final HardState state;
     private long storedSequence;             // sequence of the newest term and vote
@@ -40,10 +49,6 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     private volatile long syncedSequence;    // the same, on the disk
     private volatile boolean isFormat2Written;
     private volatile boolean isFormat2;      // as both slots have it on the disk
-    private long lossTerm;
-    private boolean isRepairing;
-    private int repairedHistory;
-    private boolean isEachWriteSynced;
     private StorageThread sync;              // null until the run starts
     private boolean isStarted;
     private boolean isLogSynced;             // these two decide how it is closed
@@ -58,15 +63,17 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
      * @param directoryLock closed together with this file
      * @throws StorageException if neither slot is whole
      */
-    HardStateFile(final Path file, final int upgradedLogVersion, final AutoCloseable directoryLock)
-            throws IOException {
+    HardStateFile(final Path file, final Durability durability, final int upgradedLogVersion,
+            final AutoCloseable directoryLock) throws IOException {
         this.file = file;
+        this.durability = durability;
+        isEachWriteSynced = durability == Durability.FSYNC;
         this.upgradedLogVersion = upgradedLogVersion;
         this.directoryLock = directoryLock;
-        failure = new FailureLatch("the hard state in " + file);
+        failure = new FailureLatch("the hard state in " + file, durability);
         state = HardStateSlots.read(file);
-        lossTerm = LossTermFile.read(file, state);
-        readRepair();
+        readMarkerFiles();
+        members = new MembersFile(file);
         slots = new HardStateSlots(file);
     }
 
@@ -82,48 +89,84 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
      * @param highestTerm the highest term in the log and the snapshots
      */
     void raiseTermAfterLoss(final long highestTerm) throws IOException {
-        lossTerm = LossTermFile.drawAbove(Math.max(term(), highestTerm), Instant.now());
-        state.setTermAndVote(lossTerm, NOBODY, promiseNs());
+        state.lossTerm = LossTermFile.drawAbove(Math.max(term(), highestTerm), Instant.now());
+        state.setTermAndVote(state.lossTerm, NOBODY, promiseNs());
+        state.setRepair(HardState.NO_REPAIR, false);     // the rules for an accepted loss take over
         write(true);
-        LossTermFile.write(file, state.identity, lossTerm);
-        endRepair();                         // the rules for an accepted loss take over
+        LossTermFile.write(file, state.identity, state.lossTerm);
+        deleteRepairMarker();
     }
 
     /** Durably sets {@link #isRepairing}. Call it before anything is cut off. */
     void beginRepair(final int history) throws IOException {
         Disk.replace(file.resolveSibling(REPAIRING), US_ASCII.encode(history + "\nThis member is"
                 + " getting back what it has cut off its damaged log. Do not delete this file.\n"));
-        readRepair();
+        state.setRepair(history, false);
+        write(true);
     }
 
-    private void readRepair() throws IOException {
-        isRepairing = !Files.notExists(file.resolveSibling(REPAIRING));
-        final String count = !isRepairing ? ""
-                : new String(Files.readAllBytes(file.resolveSibling(REPAIRING)), US_ASCII).lines()
-                        .findFirst().orElse("");
-        repairedHistory = count.matches("\\d{1,3}") ? Integer.parseInt(count) : 0;
+    /** Takes over what only an older build has recorded, which is in files of its own. */
+    private void readMarkerFiles() throws IOException {
+        if (state.lossTerm == 0) {
+            state.lossTerm = LossTermFile.read(file, state);
+        }
+        if (!isRepairing() && !Files.notExists(file.resolveSibling(REPAIRING))) {
+            final String count = new String(Files.readAllBytes(file.resolveSibling(REPAIRING)),
+                    US_ASCII).lines().findFirst().orElse("");
+            state.repairedHistory = count.matches("\\d{1,3}") ? Integer.parseInt(count) : 0;
+        }
+    }
+
+    /** Durably sets {@link #isEndInDoubt}. Call it before the reason for the doubt is removed. */
+    void doubtEnd() throws IOException {
+        state.setRepair(state.repairedHistory, true);
+        write(true);
     }
 
     @Override
     public int repairedHistory() {
-        return repairedHistory;
+        return Math.max(0, state.repairedHistory);
     }
 
     @Override
     public boolean isRepairing() {
-        return isRepairing;
+        return state.repairedHistory != HardState.NO_REPAIR;
     }
 
     @Override
+    public boolean isEndInDoubt() {
+        return state.isEndInDoubt;
+    }
+
+    /** Nothing waits for the hard state, because it is safe to end a repair twice. */
+    @Override
     public void endRepair() {
         try {
-            if (Files.deleteIfExists(file.resolveSibling(REPAIRING))) {
-                Disk.forceDirectory(file.getParent());
-            }
+            deleteRepairMarker();
         } catch (final IOException e) {
             throw failure.set(e);
         }
-        isRepairing = false;
+        synchronized (state) {
+            state.setRepair(HardState.NO_REPAIR, false);
+        }
+        save();
+    }
+
+    private void deleteRepairMarker() throws IOException {
+        if (Files.deleteIfExists(file.resolveSibling(REPAIRING))) {
+            Disk.forceDirectory(file.getParent());
+        }
+    }
+
+    @Override
+    public void storeMembers(final Members committed) {
+        members.set(committed);
+        sync.wake();
+    }
+
+    @Override
+    public Members members() {
+        return members.get();
     }
 
     /**
@@ -148,16 +191,17 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     void acceptLoss(final int newestSegment, final long lastIndex) throws IOException {
         state.setLogEnd(newestSegment, 0, Math.min(lastIndex, state.keptIndex));
         state.setStop(Stop.NONE, 0);
+        state.hasEndFile = false;
         write(true);
     }
 
     /**
-     * Records that the storage was opened once more, and waits until that is durable.
+     * Records that the storage was opened once more, and waits until that is durable. The {@link
+     * LogEndFile} of this run must exist.
      *
      * @param syncedSegment see {@link #syncedSegment}
      */
-    void startRun(final Durability durability, final PageCacheId cache, final int syncedSegment)
-            throws IOException {
+    void startRun(final PageCacheId cache, final int syncedSegment) throws IOException {
         state.countOpening(durability, cache);
         if (state.version > HardState.VERSION) {         // an earlier build may have marked it
             state.setUpgraded(state.version, upgradedLogVersion);
@@ -166,9 +210,8 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
         storedSequence = state.sequence;
         write(true);
         isStarted = true;
-        isEachWriteSynced = durability == Durability.FSYNC;
         sync = StorageThread.start("quorate-vote " + file, failure,
-                isEachWriteSynced ? () -> write(true) : this::syncIfNeeded);
+                () -> (isEachWriteSynced ? write(true) : syncIfNeeded()) || members.write());
     }
 
     /** Writes the newest state to both slots unless they hold it; returns whether it did. */
@@ -248,7 +291,7 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
 
     @Override
     public long lossTerm() {
-        return lossTerm;
+        return state.lossTerm;
     }
 
     @Override
@@ -340,6 +383,20 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
         }
         if (isStarted) {                       // else startRun() writes it
             save();
+        }
+    }
+
+    @Override
+    public void onCommittedCut(final long keptIndex) {
+        synchronized (state) {
+            state.setLogEnd(state.newestSegment, state.syncedSegment,
+                    Math.min(keptIndex, state.keptIndex));
+            mustSyncSequence = state.sequence;
+        }
+        save();
+        while (syncedSequence < mustSyncSequence && !isClosed) {
+            failure.check();
+            LockSupport.parkNanos(this, PAUSE_NS);
         }
     }
 

@@ -22,19 +22,20 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Reads and writes the two slots of the hard state's file.
  * <pre>
- *  0           256     272        288   4096                                 8192
- *  +-----------+-------+----------+-----+-----------+-------+----------+-----+
- *  | HardState | mount | end term | 0.. | HardState | mount | end term | 0.. |
- *  +-----------+-------+----------+-----+-----------+-------+----------+-----+
+ *  0           256     272        288     304         320   4096             8192
+ *  +-----------+-------+----------+-------+-----------+-----+----------------+
+ *  | HardState | mount | end term | flags | loss term | 0.. | the same again |
+ *  +-----------+-------+----------+-------+-----------+-----+----------------+
  * </pre>
  * Each state is written to the first slot and then, when it is safe there, to the second. It counts
  * once both slots hold it. At most one slot can be torn, and the other is at least as new as
  * anything that the node has sent to others. For one thread at a time.
  *
- * <p>{@code mount} is the {@link MountId} of the last run, and {@code end term} is {@link
- * HardState#endTerm}. Builds up to b527f619 ignore both. So each is followed by a key and a
- * checksum, and counts only while the key fits the record: for the mount that is the incarnation,
- * and for the term the low half of the sequence.
+ * <p>The four values behind the record are fields of {@link HardState} that older builds do not
+ * keep up to date. So each is followed by a key and a checksum, and counts only while the key fits
+ * the record: for the mount that is the incarnation, and for the others the low half of the
+ * sequence. The flags are 1 for {@link HardState#hasEndFile} and 2 for {@link
+ * HardState#isEndInDoubt}. Their high half is {@link HardState#repairedHistory} plus 1.
  */
 final class HardStateSlots implements AutoCloseable {
     /** The advice for a directory whose votes are unknown. It may still hold the only copy. */
@@ -46,6 +47,10 @@ final class HardStateSlots implements AutoCloseable {
     private static final int FILE_BYTES = 2 * SLOT_BYTES;
     private static final int MOUNT = 256;
     private static final int END_TERM = 272;
+    private static final int FLAGS = 288;
+    private static final int LOSS_TERM = 304;
+    private static final int HAS_END_FILE = 1;
+    private static final int END_IN_DOUBT = 2;
     private static final int KEY = Long.BYTES;           // these two count from the value
     private static final int CRC = KEY + Integer.BYTES;
 
@@ -104,6 +109,11 @@ final class HardStateSlots implements AutoCloseable {
         }
         newest.mountId = keyedValue(slots, MOUNT, newest.incarnation, MountId.UNKNOWN);
         newest.endTerm = keyedValue(slots, END_TERM, (int) newest.sequence, 0);
+        newest.lossTerm = keyedValue(slots, LOSS_TERM, (int) newest.sequence, 0);
+        final long flags = keyedValue(slots, FLAGS, (int) newest.sequence, 0);
+        newest.hasEndFile = (flags & HAS_END_FILE) != 0;
+        newest.isEndInDoubt = (flags & END_IN_DOUBT) != 0;
+        newest.repairedHistory = (int) (flags >>> Integer.SIZE) - 1;
         return newest;
     }
 
@@ -147,6 +157,9 @@ final class HardStateSlots implements AutoCloseable {
         state.encode().getBytes(0, bytes, 0, HardState.LENGTH);
         putKeyedValue(MOUNT, state.incarnation, state.mountId);
         putKeyedValue(END_TERM, (int) state.sequence, state.endTerm);
+        putKeyedValue(LOSS_TERM, (int) state.sequence, state.lossTerm);
+        putKeyedValue(FLAGS, (int) state.sequence, (state.repairedHistory + 1L) << Integer.SIZE
+                | (state.hasEndFile ? HAS_END_FILE : 0) | (state.isEndInDoubt ? END_IN_DOUBT : 0));
     }
 
     private void putKeyedValue(final int offset, final int key, final long value) {

@@ -66,7 +66,7 @@ final class LogDamageClassifier {
             return looksTorn();
         }
         final boolean isKept = lastRun.keptIndex() > 0 && missing <= lastRun.keptIndex();
-        return lastRun.mayHaveLostWrites() && !isKept && !hasForeignStart();
+        return lastRun.mayHaveLostWrites() && !isKept && !hasForeignStart() && !isCutOff();
     }
 
     /** Whether the snapshot covers all entries of the bad batch and of everything after it. */
@@ -99,6 +99,11 @@ final class LogDamageClassifier {
      */
     private boolean hasForeignStart() {
         return isPublished && at == 0 && !recovery.belongsHere(segment, at);
+    }
+
+    /** Whether the file ends within the batch. A segment has its length before it is used. */
+    private boolean isCutOff() {
+        return isPublished && recovery.belongsHere(segment, at) && Batch.end(memory, at) < 0;
     }
 
     /**

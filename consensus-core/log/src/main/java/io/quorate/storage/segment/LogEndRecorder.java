@@ -1,8 +1,8 @@
 package io.quorate.storage.segment;
 
 /**
- * Records outside the log how far the log goes, so that a start notices if its end is lost. Called
- * by the log's thread.
+ * Records durably how far the log goes, once for each segment. After a power failure, the {@link
+ * LogEndFile} may know less. Called by the log's thread.
  */
 interface LogEndRecorder {
     /** Returns the segment number up to which all were synced when the log was opened. */
@@ -18,13 +18,20 @@ interface LogEndRecorder {
     boolean isFormat2();
 
     /**
-     * Called when the log starts to write to a new segment.
+     * Called when the log starts to write to a new segment, and with {@code fsync} again when that
+     * segment's first entry is committed and durable.
      *
      * @param number the segment's number
      * @param keptIndex the last entry that is both committed and durable; no later log may end
      *                  before it
      */
     void onSegment(int number, long keptIndex);
+
+    /**
+     * Durably lowers the kept index, before a new history replaces committed entries. Waits for the
+     * disk.
+     */
+    void onCommittedCut(long keptIndex);
 
     /** Called before files that were left to the page cache are synced, or after that failed. */
     void onSyncing(long endIndex, long endTerm);

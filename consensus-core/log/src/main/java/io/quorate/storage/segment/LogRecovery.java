@@ -111,6 +111,11 @@ final class LogRecovery implements AutoCloseable {
         return sealed.isEmpty() ? 0 : sealed.getLast().number();
     }
 
+    /** Whether the segment of that number is on disk. */
+    boolean has(final int number) {
+        return sealed.stream().anyMatch(segment -> segment.number() == number);
+    }
+
     /** The highest number of a segment that {@link #repairs} will keep; 0 if it keeps none. */
     int newestKept() {
         return kept.size() == 0 ? 0 : kept.last().number();
@@ -257,8 +262,11 @@ final class LogRecovery implements AutoCloseable {
 
     /** Returns what follows position {@code from} in a segment. */
     SegmentTail tailOf(final SealedSegment segment, final int from) {
-        return lastRun.hasUsedFiles() ? SegmentTail.inUsedFile(segment, from, identity)
-                : SegmentTail.inZeros(segment, from);
+        if (!lastRun.hasUsedFiles()) {
+            return SegmentTail.inZeros(segment, from);
+        }
+        final SegmentTail tail = SegmentTail.inUsedFile(segment, from, identity);
+        return lastRun.mayHaveLostWrites() ? tail.withEntry(lastIndex + 1) : tail;
     }
 
     /**

@@ -17,6 +17,9 @@ import java.util.concurrent.locks.LockSupport;
  * background thread syncs them: one sync covers all batches that were published while the one
  * before it ran. With {@code page-cache} they are durable at once, except while a sync is
  * {@linkplain #require required}. Called by the log's thread.
+ *
+ * <p>No entry counts as durable before the {@link LogEndFile} has it as its end. With {@code fsync}
+ * the background thread sets that mark, so it does not matter who writes the batch, or when.
  */
 final class LogSyncer {
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(50);
@@ -30,7 +33,6 @@ final class LogSyncer {
     private final Queue<IndexedSegment> added = new ConcurrentLinkedQueue<>();
     private final List<IndexedSegment> dirty = new ArrayList<>();   // the thread's; oldest first
     private StorageThread thread;            // null until the first sync
-    private long publishedTerm;
     private long requiredIndex;
     private long handledRequests;            // the thread's
     private long resetIndex;                 // argument of the last onReset()
@@ -38,14 +40,14 @@ final class LogSyncer {
 
     /** For a log that is durable up to that entry. */
     LogSyncer(final LogSettings settings, final FailureLatch failure, final SegmentPool pool,
-            final LogEndRecorder recorder, final long lastIndex, final long lastTerm) {
-        publishedTerm = lastTerm;
+            final LogEndRecorder recorder, final LogEndFile end, final long lastIndex,
+            final long lastTerm) {
         threadName = "quorate-sync " + settings.name();
         this.failure = failure;
         this.pool = pool;
-        watermark = new DurabilityWatermark(lastIndex);
         this.recorder = recorder;
         isAlwaysSynced = settings.durability() == Durability.FSYNC;
+        watermark = new DurabilityWatermark(end, isAlwaysSynced, lastIndex, lastTerm);
     }
 
     long published() {
@@ -92,34 +94,35 @@ final class LogSyncer {
     }
 
     void onPublished(final long lastIndex, final long lastTerm) {
-        publishedTerm = lastTerm;
+        watermark.publish(lastIndex, lastTerm);
         if (!isAlwaysSynced && watermark.durable() >= requiredIndex) {
-            watermark.publishDurable(lastIndex);
+            watermark.waiveSync();
             return;
         }
-        watermark.publish(lastIndex);
+        watermark.requestSync();
         if (thread == null) {
             thread = StorageThread.start(threadName, failure, this::syncIfRequested);
         }
         thread.wake();
     }
 
-    /** Records that the entries from {@code index} on were removed. */
+    /** Records that the entries from {@code index} on are removed, before their files are. */
     void onTruncated(final long index, final long termBefore) {
-        publishedTerm = index <= published() ? termBefore : publishedTerm;
         requiredIndex = Math.min(requiredIndex, index - 1);
-        watermark.truncate(index);
+        watermark.truncate(index, termBefore);
         if (watermark.durable() < watermark.published()) {
             thread.wake();
         }
     }
 
-    /** Records that the log restarts after {@code index}, which a snapshot covers. */
+    /**
+     * Records that the log restarts after {@code index}, which a snapshot covers, before its files
+     * are removed.
+     */
     void onReset(final long index, final long term) {
-        publishedTerm = term;
         resetIndex = index;
         requiredIndex = 0;
-        watermark.reset(index);
+        watermark.reset(index, term);
     }
 
     /** Waits until all published entries are durable. */
@@ -137,7 +140,7 @@ final class LogSyncer {
     void syncAll(final LogChunks<IndexedSegment> segments) {
         close();
         if (!isAlwaysSynced && !failure.isSet()) {
-            recorder.onSyncing(published(), publishedTerm);
+            recorder.onSyncing(published(), watermark.publishedTerm);
             StorageThread.runOnce(threadName, failure, () -> {
                 for (int place = 0; place < segments.size(); place++) {
                     if (segments.get(place).number() > recorder.syncedSegment()) {
@@ -162,7 +165,7 @@ final class LogSyncer {
     void recordFailure() {
         if (!isAlwaysSynced && failure.isSet()) {
             try {
-                recorder.onSyncing(published(), publishedTerm);
+                recorder.onSyncing(published(), watermark.publishedTerm);
             } catch (final StorageException alsoFailed) {
                 // the log's own failure is the one to report
             }
@@ -190,8 +193,7 @@ final class LogSyncer {
     }
 
     private void sync() throws IOException {
-        final long generation = watermark.generation();
-        final long index = watermark.published();    // the sync covers this much at least
+        watermark.beginSync();
         for (IndexedSegment segment = added.poll(); segment != null; segment = added.poll()) {
             dirty.add(segment);
         }
@@ -205,7 +207,7 @@ final class LogSyncer {
         while (dirty.size() > 1) {
             dirty.remove(0);                         // only the newest gets more batches
         }
-        watermark.markDurable(index, generation);
+        watermark.endSync();
     }
 
     /**
@@ -216,16 +218,26 @@ final class LogSyncer {
      * nothing, as later entries may have the same indexes.
      */
     private static final class DurabilityWatermark {
+        private final LogEndFile end;
+        private final boolean isAlwaysSynced;    // if not, the end is the last published entry
         private final AtomicLong published;
         private final AtomicLong durable;
-        private volatile long generation;
+        private long publishedTerm;              // these two change under the lock
+        private long generation;
         private volatile long requests;
         private long publications;               // the log's thread's copy of requests
+        private long syncedIndex;                // these three describe the sync that is under way
+        private long syncedTerm;
+        private long syncedGeneration;
 
-        /** Starts with a log that is published and durable up to {@code index}. */
-        DurabilityWatermark(final long index) {
+        /** Starts with a log that is published and durable up to that entry. */
+        DurabilityWatermark(final LogEndFile end, final boolean isAlwaysSynced, final long index,
+                final long term) {
+            this.end = end;
+            this.isAlwaysSynced = isAlwaysSynced;
             published = new AtomicLong(index);
             durable = new AtomicLong(index);
+            publishedTerm = term;
         }
 
         long published() {
@@ -236,57 +248,73 @@ final class LogSyncer {
             return durable.get();
         }
 
-        /** The number of truncations so far. Callers must read it before {@link #published}. */
-        long generation() {
-            return generation;
-        }
-
-        /**
-         * A counter that rises whenever there is something to sync. Read it before
-         * {@link #generation}.
-         */
+        /** A counter that rises whenever there is something to sync. Read it before a sync. */
         long requests() {
             return requests;
         }
 
-        /** Sets the last published index. Called by the log's thread. */
-        void publish(final long index) {
-            published.setRelease(index);
+        /** Sets the last published entry. Only a new term takes the lock. */
+        void publish(final long index, final long term) {
+            if (term == publishedTerm) {
+                published.setRelease(index);
+            } else {
+                synchronized (this) {
+                    publishedTerm = term;
+                    published.setRelease(index);
+                }
+            }
+            if (!isAlwaysSynced) {
+                end.setEnd(index, term);
+            }
+        }
+
+        void requestSync() {
             requests = ++publications;
         }
 
-        /** Sets the published and the durable index together, for entries that need no sync. */
-        void publishDurable(final long index) {
-            published.setRelease(index);
-            durable.setRelease(index);
+        /** Lets the published entries count as durable without a sync. */
+        void waiveSync() {
+            durable.setRelease(published.getPlain());
         }
 
         /** Removes entries from {@code index} on. Called by the log's thread. */
-        synchronized void truncate(final long index) {
-            published.set(Math.min(published.get(), index - 1));
+        synchronized void truncate(final long index, final long termBefore) {
+            if (index <= (isAlwaysSynced ? durable : published).get()) {
+                end.setEnd(index - 1, termBefore);
+            }
+            if (index <= published.get()) {
+                published.set(index - 1);
+                publishedTerm = termBefore;
+            }
             durable.set(Math.min(durable.get(), index - 1));
-            generation = generation + 1;         // written last: its readers see the indexes above
-            requests = ++publications;         // a sync under way no longer counts: ask for another
+            generation++;
+            requestSync();                       // a sync under way no longer counts
         }
 
-        /**
-         * Resets the published and the durable index to {@code index}, up to which a snapshot holds
-         * everything. Called by the log's thread.
-         */
-        synchronized void reset(final long index) {
+        /** Continues after the last entry of a snapshot. Called by the log's thread. */
+        synchronized void reset(final long index, final long term) {
+            end.setEnd(0, 0);                    // until the first batch of the new log is written
             published.set(index);
+            publishedTerm = term;
             durable.set(index);
-            generation = generation + 1;
-            requests = ++publications;
+            generation++;
+            requestSync();
         }
 
-        /**
-         * Records that a sync covered everything up to {@code index}, unless the log was truncated
-         * since {@code ofGeneration} was read.
-         */
-        synchronized void markDurable(final long index, final long ofGeneration) {
-            if (ofGeneration == generation) {
-                durable.accumulateAndGet(index, Math::max);      // publishDurable takes no lock
+        /** Notes how much the sync that begins now covers at least. */
+        synchronized void beginSync() {
+            syncedIndex = published.get();
+            syncedTerm = publishedTerm;
+            syncedGeneration = generation;
+        }
+
+        /** Makes the synced entries durable, unless the log was truncated during the sync. */
+        synchronized void endSync() {
+            if (syncedGeneration == generation) {
+                if (isAlwaysSynced) {
+                    end.setEnd(syncedIndex, syncedTerm);
+                }
+                durable.accumulateAndGet(syncedIndex, Math::max);    // waiveSync takes no lock
             }
         }
     }

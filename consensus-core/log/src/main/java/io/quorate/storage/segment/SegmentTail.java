@@ -86,6 +86,15 @@ record SegmentTail(SealedSegment segment, int start, boolean endsLog, int end) {
         return segment.file() + " does not continue the log at byte " + start;
     }
 
+    /** Returns this tail extended to entry {@code index}, if that lies behind a lost header. */
+    SegmentTail withEntry(final long index) {
+        final int at = start + Batch.HEADER_LENGTH;
+        final int length =
+                EntryFrame.check(segment.memory(), at, segment.memory().capacity(), index);
+        return length < 0 || end > start ? this
+                : new SegmentTail(segment, start, endsLog, at + length);
+    }
+
     /** Returns this tail extended to the end of its segment. */
     SegmentTail whole() {
         return new SegmentTail(segment, start, endsLog, segment.memory().capacity());

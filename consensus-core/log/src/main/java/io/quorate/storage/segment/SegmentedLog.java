@@ -31,15 +31,19 @@ public final class SegmentedLog implements GatheringLog {
     private final SegmentPool pool;
     private final LogSyncer sync;
     private final LogEndRecorder recorder;
-    private long committedIndex;             // as noteCommitted() reported
+    private final LogEndFile end;
+    private final boolean isAlwaysSynced;
+    private long indexToRecord = Long.MAX_VALUE;     // the recorder is told when this one is kept
     private long termBeforeFirst;
     private boolean isChanged;               // since it was opened
     private boolean isClosed;
 
     private SegmentedLog(final LogRecovery recovered, final Segments made,
-            final LogSettings settings, final LogEndRecorder recorder) {
+            final LogSettings settings, final LogEndRecorder recorder, final LogEndFile end) {
         final String name = settings.name();
-        failure = new FailureLatch("the log in " + name);
+        failure = new FailureLatch("the log in " + name, settings.durability());
+        isAlwaysSynced = settings.durability() == Durability.FSYNC;
+        this.end = end;
         this.maxPayloadLength = settings.maxPayloadLength();
         this.recorder = recorder;
         segments = recovered.segments();
@@ -47,11 +51,10 @@ public final class SegmentedLog implements GatheringLog {
         writer = new BatchWriter(settings.identity(), recovered.lastIndex(), recovered.lastTerm());
         pool = new SegmentPool("quorate-segments " + name, failure, made, recorder,
                 Math.max(recovered.newestFound(), recorder.highestSegment()) + 1);
-        sync = new LogSyncer(settings, failure, pool, recorder, recovered.lastIndex(),
+        sync = new LogSyncer(settings, failure, pool, recorder, end, recovered.lastIndex(),
                 recovered.lastTerm());
         for (int place = 0; place < segments.size(); place++) {
-            if (settings.durability() != Durability.FSYNC
-                    && segments.get(place).number() > recorder.syncedSegment()) {
+            if (!isAlwaysSynced && segments.get(place).number() > recorder.syncedSegment()) {
                 sync.onSegment(segments.get(place));
             }
         }
@@ -61,11 +64,12 @@ public final class SegmentedLog implements GatheringLog {
      * Opens a log that continues what was recovered and repaired. Returns when the first new
      * segment is ready.
      *
+     * @param end has the end of that log, and is closed with it
      * @throws StorageException if no segment can be created
      */
     static SegmentedLog open(final LogRecovery recovery, final Segments segments,
-            final LogSettings settings, final LogEndRecorder recorder) {
-        final SegmentedLog log = new SegmentedLog(recovery, segments, settings, recorder);
+            final LogSettings settings, final LogEndRecorder recorder, final LogEndFile end) {
+        final SegmentedLog log = new SegmentedLog(recovery, segments, settings, recorder, end);
         try {
             log.switchToNextSegment(0);
             return log;
@@ -201,13 +205,34 @@ public final class SegmentedLog implements GatheringLog {
         writer.switchTo(pool.take(Batch.HEADER_LENGTH + frameLength));
         segments.add(writer.segment());
         sync.onSegment(writer.segment());
-        recorder.onSegment(writer.segment().number(),
-                Math.min(committedIndex, sync.durable()));
+        recorder.onSegment(writer.segment().number(), end.keptIndex());
+        indexToRecord = isAlwaysSynced ? writer.lastIndex() + 1 : Long.MAX_VALUE;
     }
 
     @Override
     public void noteCommitted(final long index) {
-        committedIndex = index;
+        final long kept = Math.min(index, sync.durable());
+        if (kept > end.keptIndex()) {
+            end.setKept(kept);
+            if (kept >= indexToRecord) {
+                indexToRecord = Long.MAX_VALUE;
+                recorder.onSegment(segments.last().number(), kept);
+            }
+        }
+    }
+
+    /** A new history may replace entries that this member knew to be committed in another run. */
+    private void keepAtMost(final long index) {
+        if (index < end.keptIndex()) {
+            end.setKept(index);
+            syncEnd();
+            failure.check();
+            recorder.onCommittedCut(index);
+        }
+    }
+
+    private void syncEnd() {
+        StorageThread.runOnce("quorate-log-end", failure, end::force);
     }
 
     @Override
@@ -243,12 +268,14 @@ public final class SegmentedLog implements GatheringLog {
     public void truncateFrom(final long index) {
         failure.check();
         publish();                           // void at once, but no batch may stay open
+        final long termBefore = termAt(index - 1);
+        keepAtMost(index - 1);
+        sync.onTruncated(index, termBefore);
         while (segments.size() > 1 && isSuperseded(segments.last(), index)) {
             pool.scheduleDelete(segments.removeLast());   // newest first: a crash leaves no gap
         }
         segments.last().truncateFrom(index);
-        writer.truncateTo(index - 1, termAt(index - 1), segments.last() == writer.segment());
-        sync.onTruncated(index, writer.lastTerm());
+        writer.truncateTo(index - 1, termBefore, segments.last() == writer.segment());
         isChanged = true;
     }
 
@@ -289,12 +316,13 @@ public final class SegmentedLog implements GatheringLog {
     public void resetTo(final long index, final long term) {
         failure.check();
         publish();
+        keepAtMost(index);
+        sync.onReset(index, term);
         while (segments.size() > 0) {
             pool.scheduleDelete(segments.removeLast());
         }
         writer.resetTo(index, term);
         termBeforeFirst = term;
-        sync.onReset(index, term);
         switchToNextSegment(0);
         begin(0);
         writer.markReset();
@@ -344,6 +372,7 @@ public final class SegmentedLog implements GatheringLog {
 
     private void syncAll() {
         sync.syncAll(segments);
+        syncEnd();
         if (!failure.isSet()) {
             // the segment with the last batch
             final int place = segments.size() - (isChanged ? 1 : 2);
@@ -356,6 +385,7 @@ public final class SegmentedLog implements GatheringLog {
         sync.close();
         pool.close();
         sync.recordFailure();
+        end.close();
         while (segments.size() > 0) {
             segments.removeFirst().close();
         }

@@ -72,10 +72,14 @@ public final class SegmentedStorage {
     @Internal
     public static Storage openForRepair(final Settings settings, final String name,
             final Segments.Opener opener, final int history) {
-        final SegmentedStorage storage =
-                new SegmentedStorage(settings, name, opener, PageCacheId::of, Opening.FOR_REPAIR);
-        storage.repairedHistory = history;
-        return storage.open();
+        return new SegmentedStorage(settings, name, opener, PageCacheId::of, Opening.FOR_REPAIR)
+                .inHistory(history).open();
+    }
+
+    /** Sets the count of recoveries that a repair records. */
+    SegmentedStorage inHistory(final int history) {
+        repairedHistory = history;
+        return this;
     }
 
     /** See {@link io.quorate.port.StorageFactory#examine}. */
@@ -175,10 +179,11 @@ public final class SegmentedStorage {
         }
     }
 
-    private static Remains remains(final HardState state, final StorageScan scan,
-            final StorageInspection inspection, final String whyUnusable) {
+    private Remains remains(final HardState state, final StorageScan scan,
+            final StorageInspection inspection, final String whyUnusable) throws IOException {
         return new Remains(state.identity, state.termAndVote.term(), state.markedWireVersion(),
-                scan.configurations(), inspection, whyUnusable);
+                scan.configurations(), new MembersFile(directory.hardState()).get(), inspection,
+                whyUnusable);
     }
 
     /** Makes all checks that need no lock on the directory. Changes nothing. */
@@ -211,9 +216,7 @@ public final class SegmentedStorage {
     }
 
     private StorageException unusable(final IOException reason) {
-        final String remedy = FileErrorMessages.remedy(reason) + (isSynced()
-                || !FileErrorMessages.mayBeOfDisk(reason) ? ""
-                        : ". " + FailureLatch.AFTER_IO_ERROR);
+        final String remedy = FailureLatch.remedy(reason, settings.durability());
         return new StorageException("the storage in " + settings.directory()
                 + " cannot be opened (" + FileErrorMessages.describe(reason) + "); " + remedy,
                 reason);
@@ -248,7 +251,7 @@ public final class SegmentedStorage {
             FileErrorMessages.on(directory.hardState(),
                     () -> HardStateSlots.create(directory.hardState(), newState()));
         }
-        final HardStateFile votes = new HardStateFile(directory.hardState(),
+        final HardStateFile votes = new HardStateFile(directory.hardState(), settings.durability(),
                 segments.reusesFiles() ? 2 : 1, directory);
         final StorageScan scan = new StorageScan(directory, segments, votes.state(), opening);
         LogStorage log = null;
@@ -265,9 +268,10 @@ public final class SegmentedStorage {
             final int synced = repair(scan, votes);
             log = SegmentedLog.open(scan.log(), segments, new LogSettings(votes.identity(),
                     settings.durability(), settings.maxPayloadLength(),
-                    directory.log().toString()), votes);
+                    directory.log().toString()), votes,
+                    LogEndFile.create(directory.logEnd(), votes.identity(), scan.marks()));
             files = scan.snapshots().repair(settings.durability());
-            votes.startRun(settings.durability(), cache, synced);
+            votes.startRun(cache, synced);
             HostBootId.onRunStarted(directory.hardState(), votes.state());
             return new Storage(log, votes, files);
         } catch (final IOException | RuntimeException | Error e) {
@@ -301,6 +305,9 @@ public final class SegmentedStorage {
         final SegmentRepair repair = recovery.repairs();
         if (opening == Opening.DESPITE_LOSS) {
             votes.raiseTermAfterLoss(Math.max(recovery.lastTerm(), scan.snapshots().highestTerm()));
+        }
+        if (scan.isEndInDoubt()) {
+            votes.doubtEnd();
         }
         scan.losses().forEach(loss -> StorageLogger.warn(loss.description()));
         final int unsynced = rewrite(repair, recovery, before);

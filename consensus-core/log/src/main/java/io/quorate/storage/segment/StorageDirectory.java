@@ -22,6 +22,8 @@ import org.agrona.CloseHelper;
  * <pre>
  *  lock          locked as long as the storage is open
  *  hard-state    identity, term, vote; made last, so that storage without it never began
+ *  log-end       how far the log goes
+ *  members       the newest committed configuration
  *  boot-clock    tells a restart of the host where its boot id does not
  *  loss-term     the term of the last accepted loss, if there was one
  *  repairing     exists while the member may lack entries that a repair has cut off
@@ -33,14 +35,15 @@ import org.agrona.CloseHelper;
 final class StorageDirectory implements AutoCloseable {
     private static final String HARD_STATE = "hard-state";
     private static final String LOG = "log";
+    private static final String LOG_END = "log-end";
     private static final String SNAPSHOTS = "snapshots";
     /**
      * Files that may exist in a directory without storage: left by an interrupted first start, kept
      * by a node with {@code storage = memory}, or present in the top directory of a file system.
      */
     private static final Set<String> BEFORE_BEGINNING = Set.of(DirectoryLock.FILE, LOG, SNAPSHOTS,
-            HARD_STATE + ".new", "counters.dat", "health.probe", "lost+found",
-            RebootCheckByClocks.FILE, "transport", "unfinished-restore");
+            HARD_STATE + ".new", "counters.dat", "health.probe", "lost+found", "transport",
+            "unfinished-restore");
 
     private final Path path;
     private DirectoryLock lock;
@@ -59,6 +62,10 @@ final class StorageDirectory implements AutoCloseable {
 
     Path log() {
         return path.resolve(LOG);
+    }
+
+    Path logEnd() {
+        return path.resolve(LOG_END);
     }
 
     Path snapshots() {
@@ -82,9 +89,9 @@ final class StorageDirectory implements AutoCloseable {
             throw new StorageException(path + " is not a directory; choose a directory for this"
                     + " member");
         }
-        if (exists(log()) && !names(log()).isEmpty()) {
-            throw new StorageException(path + " holds a log but no " + HARD_STATE + ", so this"
-                    + " member's votes are unknown; " + HardStateSlots.WITHOUT_VOTES);
+        if (holdsFiles(log()) || holdsFiles(snapshots()) || exists(logEnd())) {
+            throw new StorageException(path + " holds a member's data but no " + HARD_STATE
+                    + ", so this member's votes are unknown; " + HardStateSlots.WITHOUT_VOTES);
         }
         final Set<String> others = names(path);
         others.removeAll(BEFORE_BEGINNING);
@@ -94,6 +101,10 @@ final class StorageDirectory implements AutoCloseable {
                     + " this member");
         }
         return true;
+    }
+
+    private static boolean holdsFiles(final Path directory) throws IOException {
+        return exists(directory) && !names(directory).isEmpty();
     }
 
     /**

@@ -24,6 +24,8 @@ final class StorageScan implements AutoCloseable {
     private final SnapshotDirectory snapshots;
     private PreviousRunInfo lastRun;
     private LogRecovery log;
+    private Fate fate;
+    private LogEndFile.Marks marks;          // of the last run; null if there are none
 
     /** Prepares to read what the run has left that wrote {@code state}. */
     StorageScan(final StorageDirectory directory, final Segments segments, final HardState state,
@@ -51,16 +53,17 @@ final class StorageScan implements AutoCloseable {
      *         operator accepts that; or if nothing can be used
      */
     void read(final PageCacheId cache) throws IOException {
-        final Fate fate = state.stop == Stop.CLEAN ? Fate.KEPT
+        fate = state.stop == Stop.CLEAN ? Fate.KEPT
                 : cache.fateOfLastRun(directory.hardState(), state);
         if (state.usedPageCache && !opening.isLossAccepted()) {
-            requirePageCache(fate, cache);
+            requirePageCache(cache);
         }
         snapshots.scan();
         if (Files.notExists(directory.log())) {
             throw StorageException.ofDamage(directory.log() + " is missing; nothing was changed");
         }
-        lastRun = lastRun(fate);
+        marks = state.hasEndFile ? LogEndFile.read(directory.logEnd(), state.identity) : null;
+        lastRun = lastRun();
         readLog();
         snapshots.requireNoGap(log.firstIndex(), log.lastIndex());
         if (!opening.isLossAccepted()) {
@@ -78,8 +81,12 @@ final class StorageScan implements AutoCloseable {
         log.scan();
     }
 
-    private void requirePageCache(final Fate fate, final PageCacheId cache) {
-        if (fate == Fate.KEPT || fate == Fate.UNKNOWN) {
+    private boolean isPageCacheGone() {
+        return fate == Fate.REMOUNTED || fate == Fate.REBOOTED;
+    }
+
+    private void requirePageCache(final PageCacheId cache) {
+        if (!isPageCacheGone()) {
             return;
         }
         final String since = fate == Fate.REMOUNTED
@@ -95,43 +102,76 @@ final class StorageScan implements AutoCloseable {
      * Where the fate of the page cache is unknown, a bad batch counts as damage. It may have been
      * acknowledged, so only an operator may drop it.
      */
-    private PreviousRunInfo lastRun(final Fate fate) {
-        final boolean mayHaveLostWrites = fate == Fate.REMOUNTED || fate == Fate.REBOOTED;
-        return new PreviousRunInfo(state.logVersion() == 2, mayHaveLostWrites,
-                state.keptIndex > snapshots.lastIndex() ? state.keptIndex : 0,
+    private PreviousRunInfo lastRun() {
+        return new PreviousRunInfo(state.logVersion() == 2, isPageCacheGone(),
+                keptIndex() > snapshots.lastIndex() ? keptIndex() : 0,
                 state.stop == Stop.CLEAN ? state.endIndex : Long.MAX_VALUE,
                 snapshots.lastIndex(), snapshots.lastTerm());
     }
 
-    /** The last entry that the hard state knows of. */
-    private long expectedEnd() {
-        return state.stop == Stop.NONE ? state.keptIndex
-                : Math.max(state.keptIndex, state.endIndex);
+    private long keptIndex() {
+        return Math.max(state.keptIndex, marks == null ? 0 : marks.keptIndex());
     }
 
-    /** Checks that the log goes as far as the hard state says. */
-    private void requireExpectedEnd() {
-        final long end = expectedEnd();
-        final long found = Math.max(log.lastIndex(), snapshots.lastIndex());
-        final boolean isNewestThere = log.newestFound() >= state.newestSegment;
-        if (isNewestThere && found >= end) {
-            return;
-        }
-        throw StorageException.ofDamage((isNewestThere ? directory.log() + " is truncated"
-                : segments.fileOf(state.newestSegment) + " is missing")
-                + ": the log ends with entry " + found + (found >= end
-                        ? ", but there may have been more entries"
-                        : ", but it had reached at least entry " + end)
-                + "; nothing was changed");
+    /** Whether the marks name the last entry that this member may have acknowledged. */
+    private boolean isEndKnown() {
+        return marks != null && !isPageCacheGone();
+    }
+
+    /** The last entry that the log is known to have had. */
+    private long expectedEnd() {
+        return Math.max(Math.max(keptIndex(), isEndKnown() ? marks.endIndex() : 0),
+                state.stop == Stop.NONE ? 0 : state.endIndex);
+    }
+
+    /** Entries that this one had replaced may have come back, so the index alone does not tell. */
+    private boolean lacks(final long index, final long term) {
+        return index > snapshots.lastIndex() && !log.holds(index, term);
+    }
+
+    private boolean lacksKnownEnd() {
+        return isEndKnown() && lacks(marks.endIndex(), marks.endTerm());
     }
 
     /**
-     * Whether the entry is missing with which the log ended when a sync began. Entries that it had
-     * replaced may have come back, so the index alone does not tell.
+     * Whether acknowledged entries could be missing although {@link #read} has found nothing wrong.
+     * One disk cannot tell a batch that it has lost from one that a power failure has interrupted.
      */
+    boolean isEndInDoubt() {
+        return !opening.isLossAccepted() && state.stop != Stop.CLEAN && state.incarnation > 0
+                && (isPageCacheGone() || hasLostMarks());
+    }
+
+    private boolean hasLostMarks() {
+        return state.hasEndFile && marks == null;
+    }
+
+    /** The marks with which the next run begins. */
+    LogEndFile.Marks marks() {
+        return new LogEndFile.Marks(log.lastIndex(), log.lastTerm(),
+                Math.min(keptIndex(), Math.max(log.lastIndex(), snapshots.lastIndex())));
+    }
+
+    /** Checks that the log goes as far as the hard state and the marks say. */
+    private void requireExpectedEnd() {
+        final long end = expectedEnd();
+        final long found = Math.max(log.lastIndex(), snapshots.lastIndex());
+        if (log.newestFound() >= state.newestSegment && found >= end && !lacksKnownEnd()) {
+            return;
+        }
+        final String known = found < end ? "it had reached at least entry " + end
+                : lacksKnownEnd() ? "it lacks entry " + marks.endIndex() + " of term "
+                        + marks.endTerm() : "there may have been more entries";
+        throw StorageException.ofDamage((state.newestSegment == 0 || log.has(state.newestSegment)
+                ? directory.log() + " is truncated"
+                : segments.fileOf(state.newestSegment) + " is missing")
+                + ": the log ends with entry " + found + ", but " + known
+                + "; nothing was changed");
+    }
+
+    /** Whether the entry is missing with which the log ended when a sync began. */
     private boolean lacksSyncedEnd() {
-        return state.endTerm != 0 && state.endIndex > snapshots.lastIndex()
-                && !log.holds(state.endIndex, state.endTerm);
+        return state.endTerm != 0 && lacks(state.endIndex, state.endTerm);
     }
 
     private void requireSyncedEnd() {
@@ -164,6 +204,11 @@ final class StorageScan implements AutoCloseable {
     List<Loss> losses() {
         final List<Loss> losses = new ArrayList<>(snapshots.losses());
         losses.addAll(log.losses());
+        if (hasLostMarks()) {
+            losses.add(new Loss(directory.logEnd(), log.lastIndex() + 1, 0, directory.logEnd()
+                    + " is missing or damaged, so nothing shows whether the log had entries after "
+                    + log.lastIndex() + "; check the disk"));
+        }
         return losses;
     }
 
@@ -179,15 +224,21 @@ final class StorageScan implements AutoCloseable {
         final long lastIndex = isLogKept ? log.lastIndex() : index;
         final List<Loss> losses = losses();
         if (lacksSyncedEnd() && state.endIndex <= lastIndex) {
-            losses.add(new Loss(directory.log(), state.endIndex, state.endIndex, "entry "
-                    + state.endIndex + " of term " + state.endTerm + " is lost, and possibly some"
-                    + " entries before it; the log holds older entries in their place"));
+            losses.add(replaced(state.endIndex, state.endTerm));
+        } else if (lacksKnownEnd() && marks.endIndex() <= lastIndex) {
+            losses.add(replaced(marks.endIndex(), marks.endTerm()));
         }
         final long reachedIndex = losses.stream().mapToLong(Loss::lastIndex)
                 .reduce(Math.max(lastIndex, expectedEnd()), Math::max);
         return new StorageInspection(index, term, isLogKept ? log.firstIndex() : index + 1,
                 lastIndex, isLogKept ? log.lastTerm() : term,
                 isLogKept ? log.termBeforeLast() : term, reachedIndex, refusal, losses);
+    }
+
+    private Loss replaced(final long index, final long term) {
+        return new Loss(directory.log(), index, index, "entry " + index + " of term " + term
+                + " is lost, and possibly some entries before it; the log holds older entries in"
+                + " their place");
     }
 
     /** Closes all files. Call it if no storage is opened from them. */

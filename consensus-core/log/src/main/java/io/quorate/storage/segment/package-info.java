@@ -28,8 +28,7 @@
  * neither a later header nor the hard state calls it durable ({@code LogDamageClassifier}). Old
  * bytes are not set aside.
  * </ul>
- * The price: damage to the last durable batches passes for a torn tail if the power has failed too.
- * So whatever is dropped, a warning names the file and the entries.
+ * Whatever is dropped, a warning names the file and the entries.
  *
  * <p><b>Nothing durable is deleted before its replacement is durable.</b> A snapshot and its name
  * are synced with every durability, before older snapshots and segments go. For the same reason
@@ -47,8 +46,15 @@
  * written: a store that finds no block raises a signal, possibly after the batch was acknowledged.
  * {@code DiskReserve} holds room there, as filled segments do elsewhere.
  *
- * <p>The file of term and vote records the newest segment and the lower of committed and durable
- * index at each new segment ({@code LogEndRecorder}). A log that ends before that is refused.
+ * <p><b>The log's end is recorded outside the log.</b> {@code LogEndFile} names the last entry that
+ * may have been acknowledged. A start requires that entry, by index and term. Each batch names the
+ * term before it, so that one check proves all earlier entries, whatever has happened to the files.
+ *
+ * <p>A power failure may take that record back. The log must then reach the last committed entry of
+ * which the disk knows: from that file, or from the hard state, which is synced once for each
+ * segment ({@code LogEndRecorder}). Later batches may have been acknowledged and then damaged, or
+ * never finished, and one disk cannot tell which. So the member starts, but {@linkplain
+ * io.quorate.port.VoteStore#isEndInDoubt doubts its end} until it has caught up with a leader.
  *
  * <p>A closed log is synced whatever the durability, and marked as cleanly stopped. Such a
  * directory survives a restart of its host, also with {@code page-cache}.

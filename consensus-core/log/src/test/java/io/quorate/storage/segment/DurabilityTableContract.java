@@ -3,10 +3,12 @@ package io.quorate.storage.segment;
 import static io.quorate.port.Durability.FSYNC;
 import static io.quorate.port.Durability.PAGE_CACHE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.Await;
 import io.quorate.LogLines;
@@ -26,6 +28,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,6 +38,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -217,7 +222,9 @@ public abstract class DurabilityTableContract {
     void fsyncAcknowledgesNothingThatTheDiskFailedToWrite() {
         run(FSYNC);
         failSyncsOfTheLog();
-        assertThrows(StorageException.class, () -> appendBatches(LAST + 10));
+        final String failure =
+                assertThrows(StorageException.class, () -> appendBatches(LAST + 10)).getMessage();
+        assertTrue(failure.contains("check the disk") && !failure.contains("page-cache"), failure);
         host.volume().observe(step -> {});
 
         assertOpensWith(LAST + 10, FSYNC);               // written again from the page cache
@@ -269,7 +276,7 @@ public abstract class DurabilityTableContract {
     }
 
     @Test
-    void pageCacheMissesWhatTheKernelDroppedIfTheMemberWasKilledBeforeItMetTheError()
+    void pageCacheNoticesWhatTheKernelDroppedIfTheMemberWasKilledBeforeItMetTheError()
             throws IOException {
         run(PAGE_CACHE);
         final byte[] onDisk = Files.readAllBytes(host.files().get(1));
@@ -277,7 +284,7 @@ public abstract class DurabilityTableContract {
         suffer(Accident.KILL);
         Files.write(host.files().get(1), onDisk);
 
-        assertOpensWith(LAST, PAGE_CACHE);
+        assertRefused(PAGE_CACHE, "ends with entry 30, but it had reached at least entry 40");
     }
 
     @ParameterizedTest
@@ -395,6 +402,108 @@ public abstract class DurabilityTableContract {
         host.damage(entry(21).mark(), 0);
         host = host.withoutMountId();
         assertRefused(FSYNC, "is damaged");
+    }
+
+    @Test
+    void aPowerFailureLeavesADoubtThatOutlastsRestartsUntilItIsEnded() throws IOException {
+        run(FSYNC);
+        suffer(Accident.POWER_FAILURE);
+        assertOpensWith(LAST, FSYNC);
+        assertOpensWith(LAST, FSYNC);
+        assertTrue(storage.votes().isEndInDoubt());
+        assertEquals(List.of(), warnings.lines());
+
+        storage.votes().endRepair();
+        storage.close();
+        suffer(Accident.POWER_FAILURE);
+        assertOpensWith(LAST, FSYNC);
+        assertFalse(storage.votes().isEndInDoubt());
+    }
+
+    @Test
+    void aLostHeaderOfTheLastBatchIsNamedAfterAPowerFailure() throws IOException {
+        run(FSYNC);
+        suffer(Accident.POWER_FAILURE);
+        final Path segment = host.files().get(1);
+        final UnsafeBuffer bytes = new UnsafeBuffer(Files.readAllBytes(segment));
+        final int last = IntStream.range(0, bytes.capacity())
+                .filter(at -> Batch.claims(bytes, at)).max().orElseThrow();
+        final int prefix = reusesFiles() ? 0 : 8;        // Chronicle's own header
+        bytes.setMemory(last - prefix, prefix + Batch.HEADER_LENGTH, (byte) 0);
+        Files.write(segment, bytes.byteArray());
+        assertOpensWith(20, FSYNC);
+        assertWarned("00000001.* any entries from 21 on");
+    }
+
+    @Test
+    void aLostSegmentIsRefusedAfterAPowerFailureOnceOneOfItsEntriesWasCommitted()
+            throws IOException {
+        run(FSYNC);
+        storage.log().noteCommitted(LAST);
+        storage.votes().store(2, VoteStore.NOBODY, 0);
+        awaitIdleDisk();
+        suffer(Accident.POWER_FAILURE);
+        Files.delete(host.files().get(1));
+        assertRefused(FSYNC, "is missing: the log ends with entry 15, but it had reached at least");
+    }
+
+    @ParameterizedTest
+    @EnumSource(value = Accident.class, names = {"KILL", "POWER_FAILURE"})
+    void committedEntriesThatANewHistoryReplacesAreNotMissed(final Accident accident)
+            throws IOException {
+        run(FSYNC);
+        storage.log().noteCommitted(LAST);
+        assertOpensWith(LAST, FSYNC);
+        storage.log().truncateFrom(21);
+        new TestEntry(21, 5_000).appendTo(storage.log(), PAYLOAD);
+        storage.log().endBatch();
+        Await.until("a durable batch", () -> storage.log().durableIndex() == 21);
+        suffer(accident);
+        storage = host.open(FSYNC);
+        assertEquals(21, storage.log().lastIndex());
+    }
+
+    @Test
+    void aLostRecordOfTheEndIsNamedAndLeavesADoubt() throws IOException {
+        run(FSYNC);
+        suffer(Accident.KILL);
+        Files.delete(host.directory().resolve("log-end"));
+        assertOpensWith(LAST, FSYNC);
+        assertWarned("log-end is missing or damaged");
+        assertTrue(storage.votes().isEndInDoubt());
+    }
+
+    /** Such a build writes the hard state without the values behind the record. */
+    @Test
+    void aRecordOfTheEndFromBeforeARunOfAnOlderBuildIsIgnored() throws IOException {
+        run(FSYNC);
+        final Path marks = host.realDirectory().resolve("log-end");
+        final byte[] outdated = Files.readAllBytes(marks);
+        storage.log().truncateFrom(21);
+        storage.close();
+        Files.write(marks, outdated);
+        final byte[] hardState = Files.readAllBytes(host.files().get(0));
+        Arrays.fill(hardState, 288, 4_096, (byte) 0);
+        Arrays.fill(hardState, 4_096 + 288, 8_192, (byte) 0);
+        Files.write(host.files().get(0), hardState);
+        assertOpensWith(20, FSYNC);
+        assertEquals(List.of(), warnings.lines());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"FSYNC", "PAGE_CACHE"})
+    void aFileThatIsDeletedUnderARunningMemberIsNotBlamedOnTheDisk(final Durability durability)
+            throws IOException {
+        run(durability);
+        assumeTrue(reusesFiles(), "Chronicle's segments are deleted without an error");
+        Files.delete(host.files().get(1));
+        appendBatches(150);
+        storage.log().purgeTo(150);
+        final String failure = assertThrows(StorageException.class,
+                () -> Await.until("a failure", () -> storage.log().durableIndex() < 0))
+                .getMessage();
+        assertTrue(failure.contains("no other program deletes"), failure);
+        assertFalse(failure.contains("page-cache") || failure.contains("check the disk"), failure);
     }
 
     /** In files that were full of zeros, damage does not look like a torn tail. */

@@ -43,12 +43,16 @@ class HardStateFileTest {
     }
 
     private HardStateFile open() throws IOException {
-        return new HardStateFile(file, 2, () -> {});
+        return open(Durability.FSYNC);
+    }
+
+    private HardStateFile open(final Durability durability) throws IOException {
+        return new HardStateFile(file, durability, 2, () -> {});
     }
 
     private byte[] store(final Durability durability, final long term) throws IOException {
-        try (HardStateFile votes = open()) {
-            votes.startRun(durability, BOOT, 0);
+        try (HardStateFile votes = open(durability)) {
+            votes.startRun(BOOT, 0);
             votes.store(term, 3, term * 10);
         }
         return Files.readAllBytes(file);
@@ -113,8 +117,8 @@ class HardStateFileTest {
     void theMarkOfTheUpgradeRaisesTheVersionOfBothSlotsForGood(final Durability durability)
             throws IOException {
         assertEquals(List.of(4, 4), versions(store(durability, 9)));
-        try (HardStateFile votes = open()) {
-            votes.startRun(durability, BOOT, 0);
+        try (HardStateFile votes = open(durability)) {
+            votes.startRun(BOOT, 0);
             Await.until("the mark is durable", votes::markUpgraded);
             assertEquals(List.of(6, 6), versions(Files.readAllBytes(file)));
         }
@@ -127,8 +131,8 @@ class HardStateFileTest {
     @EnumSource(value = Durability.class, names = "MEMORY", mode = EnumSource.Mode.EXCLUDE)
     void aFurtherUpgradeRaisesTheVersionAgainAndAnEarlierOneNeverLowersIt(
             final Durability durability) throws IOException {
-        try (HardStateFile votes = open()) {
-            votes.startRun(durability, BOOT, 0);
+        try (HardStateFile votes = open(durability)) {
+            votes.startRun(BOOT, 0);
             Await.until("the first mark", () -> votes.markUpgraded(5));
             assertEquals(List.of(6, 6), versions(Files.readAllBytes(file)));
             Await.until("the second mark", () -> votes.markUpgraded(6));
@@ -182,9 +186,12 @@ class HardStateFileTest {
     }
 
     @Test
-    void aDamagedLossTermCountsAsTheHighestThatItCanHaveBeen() throws IOException {
+    void aDamagedLossTermOfAnOlderBuildCountsAsTheHighestThatItCanHaveBeen() throws IOException {
         final long term = LossTermFile.blockOf(acceptLoss(5));
-        store(Durability.FSYNC, term + 2_756);
+        final byte[] whole = store(Durability.FSYNC, term + 2_756);
+        Arrays.fill(whole, 288, SLOT, (byte) 0);
+        Arrays.fill(whole, SLOT + 288, 2 * SLOT, (byte) 0);
+        Files.write(file, whole);
         final Path lossTerm = directory.resolve(LossTermFile.FILE);
         Files.writeString(lossTerm, "0" + Files.readString(lossTerm).substring(1));
         try (HardStateFile votes = open()) {
@@ -220,7 +227,7 @@ class HardStateFileTest {
         assertTerm(9);
         try (HardStateFile votes = open()) {
             assertEquals(1, votes.state().logVersion());
-            votes.startRun(Durability.FSYNC, BOOT, 0);
+            votes.startRun(BOOT, 0);
             assertTrue(votes.isFormat2());
         }
         assertEquals(List.of(6, 6), versions(Files.readAllBytes(file)));
@@ -247,7 +254,7 @@ class HardStateFileTest {
     @Test
     void recordingTheLogsEndDelaysNoVote() throws IOException {
         try (HardStateFile votes = open()) {
-            votes.startRun(Durability.FSYNC, BOOT, 0);
+            votes.startRun(BOOT, 0);
             votes.onSegment(7, 4711);
             assertTrue(votes.isDurable());
         }

@@ -57,8 +57,25 @@ final class RandomWorkload {
             case 8 -> appendSynced();
             default -> append();
         }
+        acknowledge();
+    }
+
+    /** Appends entries, and perhaps replaces some, so that their loss brings the old ones back. */
+    void endWithEntries(final boolean areReplaced) {
+        Await.until("the next segment", log::isReadyToReset);
+        append();
+        acknowledge();
+        if (areReplaced) {
+            Await.until("the next segment", log::isReadyToReset);
+            truncate();
+            acknowledge();
+        }
+    }
+
+    private void acknowledge() {
         Await.until("durable entries", () -> log.durableIndex() == log.lastIndex());
         note(() -> {
+            commit(promises.committedIndex);
             promises.acknowledged = last();
             promises.synced = durability == Durability.FSYNC ? last() : promises.synced;
         });

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A disk in memory. Tests can hold back its syncs, make them fail, and cut the power: then each
@@ -104,7 +105,9 @@ final class TestDisk implements Segments {
         }
         return SegmentedLog.open(recovery, this,
                 new LogSettings(identity, durability, maxPayloadLength, "test"),
-                new NoHardState(reusesFiles, syncingMarks));
+                new NoHardState(reusesFiles, syncingMarks),
+                new LogEndFile(null, new UnsafeBuffer(new byte[256]), identity,
+                        new LogEndFile.Marks(recovery.lastIndex(), recovery.lastTerm(), 0)));
     }
 
     private record NoHardState(boolean isFormat2, AtomicInteger syncingMarks)
@@ -122,6 +125,11 @@ final class TestDisk implements Segments {
 
         @Override
         public void onSegment(final int number, final long keptIndex) {
+            // nothing is recorded
+        }
+
+        @Override
+        public void onCommittedCut(final long keptIndex) {
             // nothing is recorded
         }
 

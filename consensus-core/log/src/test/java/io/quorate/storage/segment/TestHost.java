@@ -43,22 +43,31 @@ record TestHost(Segments.Opener opener, int segmentBytes, ForgetfulVolume volume
         return volume.root().resolve("data/member/shard-1");
     }
 
-    private SegmentedStorage storage(final Durability durability, final boolean isLossAccepted) {
+    /** The same directory, for changes that are no steps of the volume. */
+    Path realDirectory() {
+        return Path.of(directory().toString());
+    }
+
+    private SegmentedStorage storage(final Durability durability, final Opening opening) {
         return new SegmentedStorage(new Settings(directory(), SnapshotBytes.CLUSTER, 1, durability,
-                !isLossAccepted, segmentBytes, segmentBytes / 8), "test", opener, any -> cache,
-                isLossAccepted ? Opening.DESPITE_LOSS : Opening.AS_IT_IS);
+                !opening.isLossAccepted(), segmentBytes, segmentBytes / 8), "test", opener,
+                any -> cache, opening);
+    }
+
+    Storage openForRepair(final Durability durability, final int history) {
+        return storage(durability, Opening.FOR_REPAIR).inHistory(history).open();
     }
 
     Storage open(final Durability durability) {
-        return storage(durability, false).open();
+        return storage(durability, Opening.AS_IT_IS).open();
     }
 
     Storage openDespiteLoss(final Durability durability) {
-        return storage(durability, true).open();
+        return storage(durability, Opening.DESPITE_LOSS).open();
     }
 
     StorageInspection inspect() {
-        return storage(Durability.FSYNC, true).examine().requireUsable();
+        return storage(Durability.FSYNC, Opening.DESPITE_LOSS).examine().requireUsable();
     }
 
     /**

@@ -195,7 +195,7 @@ class UsedFileRecoveryTest {
 
     @Test
     void aLastBatchWithoutALengthIsSetAside() throws IOException {
-        kill();
+        losePower();
         final byte[] bytes = Files.readAllBytes(file(5));
         Arrays.fill(bytes, 2 * BATCH, 2 * BATCH + Integer.BYTES, (byte) 0);
         Files.write(file(5), bytes);

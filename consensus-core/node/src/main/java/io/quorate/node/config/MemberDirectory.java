@@ -5,6 +5,7 @@ import io.quorate.FileErrorMessages;
 import io.quorate.Uninterrupted;
 import io.quorate.node.Adapters;
 import io.quorate.node.ConfigException;
+import io.quorate.port.StorageException;
 import io.quorate.raft.LostHistoryException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -21,7 +22,10 @@ public final class MemberDirectory {
 
     /** A file that every member's directory contains. */
     private static final String HARD_STATE = "hard-state";
-    /** Holds the number of shards in decimal. A member without shards has no such file. */
+    /**
+     * Holds the number of shards in decimal. It is written when all shards have their storage. A
+     * member without shards has no such file.
+     */
     private static final String SHARDS = "shards";
     /** Marks a directory until a backup is restored into it completely. */
     private static final String UNFINISHED_RESTORE = "unfinished-restore";
@@ -83,10 +87,25 @@ public final class MemberDirectory {
     }
 
     /**
-     * Checks the shard count as {@link #requireShards} does, and stores it if the directory is new.
+     * Throws if the directory has lost a shard, which would otherwise count as new.
+     *
+     * @throws StorageException naming that shard's directory
      */
+    public static void requireAllShards(final Path directory) {
+        for (int shard = shardsOf(directory) - 1; shard >= 0; shard--) {
+            final Path path = ofShard(directory, shard);
+            final String[] names = path.toFile().list();
+            if (names == null ? Files.notExists(path) : names.length == 0) {
+                throw new StorageException(path + " is missing or empty, so this member's votes in"
+                        + " that shard are unknown; keep " + directory + "; if the other members"
+                        + " have a leader, replace this member's disk, and otherwise follow"
+                        + " docs/operate/repair.md#damaged-data");
+            }
+        }
+    }
+
+    /** Stores the shard count unless it is stored. Call it when all shards have their storage. */
     public static void foundWithShards(final Path directory, final int shards) {
-        requireShards(directory, shards);
         if (directory != null && shardsOf(directory) == 0) {
             Uninterrupted.run(() -> storeShards(directory, shards));
         }
@@ -113,14 +132,15 @@ public final class MemberDirectory {
 
     /** Whether a member with shards was founded there. */
     static boolean hasShards(final Path directory) {
-        return Files.exists(directory.resolve(SHARDS));
+        return Files.exists(directory.resolve(SHARDS))
+                || Files.exists(ofShard(directory, 0).resolve(HARD_STATE));
     }
 
-    /** Returns the shard count that the directory was founded with; 0 if it holds no member. */
+    /** Returns the shard count that the directory was founded with; 0 if none is stored. */
     private static int shardsOf(final Path directory) {
         final Path file = directory.resolve(SHARDS);
         if (!Files.exists(file)) {
-            return holdsMember(directory) ? 1 : 0;
+            return Files.exists(directory.resolve(HARD_STATE)) ? 1 : 0;
         }
         try {
             return Integer.parseInt(Files.readString(file).strip());

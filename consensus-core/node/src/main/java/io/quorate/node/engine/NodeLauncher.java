@@ -160,7 +160,7 @@ final class NodeLauncher {
         agent.watchHealth(config.health());
         agent.watchHeap(HeapGauge.ofJvm(config.limits().admission().heapPercent()));
         agent.limitState(config.limits().maxStateBytes());
-        agent.connectAlsoTo(config.members());
+        agent.connectAlsoTo(StorageOpener.peersOf(config, storage.votes()));
         final LivenessFactory watchers = parts.livenessOf(config);
         if (watchers != null) {
             links = watchers.open(config.transportSettings(),

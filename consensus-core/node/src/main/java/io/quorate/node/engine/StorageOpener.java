@@ -9,12 +9,16 @@ import io.quorate.port.StorageFactory;
 import io.quorate.port.StorageInspection;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
+import io.quorate.port.VoteStore;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.LastResort;
 import io.quorate.raft.Repair;
 import io.quorate.raft.RepairInquiry;
 import java.lang.System.Logger.Level;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -107,25 +111,51 @@ final class StorageOpener {
 
     /** Says why there is no repair; null if another member has answered that it can restore. */
     private String obstacle(final Remains remains, final StorageException damage) {
-        final List<Integer> others = config.members().stream().map(Peer::id)
-                .filter(id -> id != config.memberId()).toList();
+        final List<Peer> others = others(remains);
         final long patienceNs = PATIENCE_TIMEOUTS * config.timing().electionTimeoutNsMax();
         if (!config.disk().isRepaired()) {
             return "It is not repaired, because of repair = false. ";
         } else if (others.isEmpty()) {
-            return "It cannot be repaired, because its file lists no other member. ";
+            return "It cannot be repaired, because it knows no other member. ";
         } else if (remains.markedVersion() < Repair.FIRST_VERSION) {
             return "It is not repaired, because the cluster has not run \"upgrade\". ";
         }
         warn("has found damage, and waits up to " + Units.duration(patienceNs) + " for a leader"
                 + " that can repair it: " + damage.getMessage());
-        inquiry = new RepairInquiry(config.raft(), others, remains.identity(),
-                remains.term(), ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE));
+        transport.peers(others);
+        inquiry = new RepairInquiry(config.raft(), others.stream().map(Peer::id).toList(),
+                remains.identity(), remains.term(),
+                ThreadLocalRandom.current().nextInt(1, Integer.MAX_VALUE));
         if (isRestorable(patienceNs)) {
             return null;
         }
         return "No leader of its own history has answered within " + Units.duration(patienceNs)
                 + "; if the other members are down, start them, and then this one again. ";
+    }
+
+    /** The members that this one would talk to if its log were intact. */
+    private List<Peer> others(final Remains remains) {
+        return withFile(config, LastResort.newest(remains)).stream()
+                .filter(peer -> peer.id() != config.memberId()).toList();
+    }
+
+    /**
+     * The members to connect to, whatever the log says. A repair may have cut off the entry that
+     * has added the leader.
+     */
+    static List<Peer> peersOf(final NodeConfig config, final VoteStore votes) {
+        return withFile(config, Optional.ofNullable(votes.isRepairing() ? votes.members() : null)
+                .map(LastResort::decode));
+    }
+
+    /** Adds the members of a configuration to those of the member's file. */
+    private static List<Peer> withFile(final NodeConfig config,
+            final Optional<Configuration> logged) {
+        final Map<Integer, Peer> peers = new LinkedHashMap<>();
+        config.members().forEach(peer -> peers.put(peer.id(), peer));
+        logged.ifPresent(known -> known.members().forEach(member -> peers.putIfAbsent(member.id(),
+                new Peer(member.id(), member.address()))));
+        return List.copyOf(peers.values());
     }
 
     private boolean isRestorable(final long patienceNs) {
@@ -145,8 +175,8 @@ final class StorageOpener {
     }
 
     private boolean isOnlyVoter(final Remains remains) {
-        final Configuration members = LastResort.logged(remains).stream().findFirst()
-                .orElse(config.raft().configuration());
+        final Configuration members =
+                LastResort.newest(remains).orElse(config.raft().configuration());
         return members.members().stream().filter(Configuration.Member::isVoter)
                 .map(Configuration.Member::id).toList().equals(List.of(config.memberId()));
     }

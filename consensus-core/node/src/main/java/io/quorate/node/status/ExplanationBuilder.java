@@ -124,8 +124,9 @@ final class ExplanationBuilder {
             find(MEMBERS, founding.advice(), List.of());
         }
         if (report.afterLossNs() > 0) {
-            find(LEADER, "a majority would elect this member, but after \"quorate recover\" it may"
-                    + " lack acknowledged writes; it waits " + time(report.afterLossNs())
+            find(LEADER, "a majority would elect this member, but after a power failure or"
+                    + " \"quorate recover\" it may lack acknowledged writes; it waits "
+                    + time(report.afterLossNs())
                     + " more for the other voters, so that the most complete log wins: start them",
                     List.of());
         }

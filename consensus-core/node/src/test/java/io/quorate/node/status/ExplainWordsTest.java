@@ -65,9 +65,9 @@ class ExplainWordsTest {
                 finding(standing(Role.PRE_CANDIDATE, 0, SOUND, List.of(), List.of(), 0), 1,
                         700 * MS).sentence();
 
-        assertEquals("a majority would elect this member, but after \"quorate recover\" it may"
-                + " lack acknowledged writes; it waits 700 ms more for the other voters, so that"
-                + " the most complete log wins: start them", sentence);
+        assertEquals("a majority would elect this member, but after a power failure or"
+                + " \"quorate recover\" it may lack acknowledged writes; it waits 700 ms more for"
+                + " the other voters, so that the most complete log wins: start them", sentence);
     }
 
     @ParameterizedTest
