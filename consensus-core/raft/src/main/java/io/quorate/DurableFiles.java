@@ -14,9 +14,13 @@ import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel.MapMode;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.agrona.BufferUtil;
@@ -60,6 +64,30 @@ public final class DurableFiles {
         createDirectories(parent);
         Files.createDirectories(directory);
         forceDirectory(canForceAncestor(parent) ? parent : directory);
+    }
+
+    /**
+     * Creates a directory like {@link #createDirectories} if it is missing, and lets only its owner
+     * in. That protects every file in it, whatever its own mode is and whichever library creates
+     * it. Without POSIX permissions, the directory keeps the access rules that it inherits.
+     *
+     * @return false if others may still enter, because this user cannot change the mode, as on the
+     *         top directory of a Kubernetes volume
+     */
+    public static boolean makePrivate(final Path directory) throws IOException {
+        createDirectories(directory);
+        if (!directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+            return true;
+        }
+        final Set<PosixFilePermission> mode = Files.getPosixFilePermissions(directory);
+        try {
+            if (mode.retainAll(PosixFilePermissions.fromString("rwx------"))) {
+                Files.setPosixFilePermissions(directory, mode);
+            }
+            return true;
+        } catch (final FileSystemException notTheOwner) {
+            return false;
+        }
     }
 
     /**

@@ -65,8 +65,8 @@ final class BackupRestorer {
         final List<ExclusiveFile> marks = new ArrayList<>();
         try {
             for (final Path directory : directories) {
-                DurableFiles.createDirectories(directory);
                 requireFree(directory);                  // again: the check may have taken long
+                DurableFiles.makePrivate(directory);
                 marks.add(ExclusiveFile.open(MemberDirectory.restoreMarker(directory),
                         "another restore"));
                 marks.getLast().channel().force(true);

@@ -258,6 +258,7 @@ public final class SegmentedStorage {
         FileSnapshotStore files = null;
         try {
             checkOwner(votes.state());
+            directory.makePrivate();
             LocalizedFileNameMigration.rename(directory.log(), directory.snapshots());
             final PageCacheId cache = pageCache.apply(directory);
             if (opening == Opening.FOR_REPAIR) {

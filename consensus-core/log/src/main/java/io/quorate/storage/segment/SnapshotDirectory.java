@@ -210,7 +210,7 @@ final class SnapshotDirectory {
      * necessary. Call {@link #sync} first.
      */
     FileSnapshotStore repair(final Durability durability) throws IOException {
-        DurableFiles.createDirectories(path);
+        DurableFiles.makePrivate(path);
         Files.deleteIfExists(unfinished());
         for (final Path file : older) {
             Files.deleteIfExists(file);

@@ -104,7 +104,7 @@ final class StorageDirectory implements AutoCloseable {
     }
 
     private static boolean holdsFiles(final Path directory) throws IOException {
-        return exists(directory) && !names(directory).isEmpty();
+        return exists(directory) && !Set.of("lost+found").containsAll(names(directory));
     }
 
     /**
@@ -156,10 +156,26 @@ final class StorageDirectory implements AutoCloseable {
 
     /** Creates the subdirectories that must exist before the hard state does. */
     void prepare() throws IOException {
-        Files.createDirectories(log());
-        Files.createDirectories(snapshots());
+        DurableFiles.makePrivate(log());
+        DurableFiles.makePrivate(snapshots());
         Disk.forceDirectory(path);
         forceAncestors();
+    }
+
+    /**
+     * Keeps other users out. The subdirectories with data are closed too, because the directory
+     * itself may be a volume that this user does not own.
+     */
+    void makePrivate() throws IOException {
+        final boolean isClosed = DurableFiles.makePrivate(path);
+        for (final String name : names(path)) {
+            final Path data = path.resolve(name);
+            if (name.matches(LOG + "|" + SNAPSHOTS + "|damaged-\\d+") && Files.isDirectory(data)
+                    && !DurableFiles.makePrivate(data) && !isClosed) {
+                StorageLogger.warn("other users may be able to read " + data + ", because this user"
+                        + " cannot change its mode; make this user its owner");
+            }
+        }
     }
 
     /** Moves log and snapshots into a new directory, and leaves empty ones; returns that. */

@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /** What a member's directory says about the member, before its storage is opened. */
 public final class MemberDirectory {
@@ -104,10 +105,29 @@ public final class MemberDirectory {
         }
     }
 
-    /** Stores the shard count unless it is stored. Call it when all shards have their storage. */
+    /**
+     * Stores the shard count unless it is stored, and keeps other users out. Call it when all
+     * shards have their storage.
+     */
     public static void foundWithShards(final Path directory, final int shards) {
         if (directory != null && shardsOf(directory) == 0) {
             Uninterrupted.run(() -> storeShards(directory, shards));
+        }
+        if (directory != null) {
+            makePrivate(directory);
+        }
+    }
+
+    /** Each shard closes its own directory, so one that also holds other files may stay open. */
+    private static void makePrivate(final Path directory) {
+        try (Stream<Path> files = Files.list(directory)) {
+            if (files.allMatch(file ->
+                    file.getFileName().toString().matches("shard.*|lost\\+found"))) {
+                DurableFiles.makePrivate(directory);
+            }
+        } catch (final IOException e) {
+            throw new ConfigException("cannot use " + directory + " ("
+                    + FileErrorMessages.describe(e) + "); " + FileErrorMessages.remedy(e), e);
         }
     }
 

@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.aeron.CncFileDescriptor;
+import io.quorate.DurableFiles;
 import io.quorate.port.TransportException;
 import io.quorate.transport.aeron.streams.AeronErrors;
 import java.io.Closeable;
@@ -20,6 +21,7 @@ import java.util.Arrays;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
 /**
@@ -90,6 +92,18 @@ public final class AeronDirectory {
         return Long.toHexString(ThreadLocalRandom.current().nextLong());
     }
 
+    /**
+     * Keeps other users from a driver's buffers, before it has any. Aeron creates its directories
+     * anew, so this cannot come first, and somebody may have opened a subdirectory meanwhile.
+     */
+    static void makePrivate(final Path directory) throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            for (final Path each : files.filter(Files::isDirectory).toList()) {
+                DurableFiles.makePrivate(each);
+            }
+        }
+    }
+
     private static void sweep(final Path parent) {
         try (DirectoryStream<Path> remains = Files.newDirectoryStream(parent, PREFIX + "*-*")) {
             for (final Path directory : remains) {
@@ -127,11 +141,14 @@ public final class AeronDirectory {
             if (Files.exists(directory.resolve(LOCK))) {
                 return !isLocked(directory);
             }
+            if (!Files.isReadable(directory)) {
+                return false;   // another user's
+            }
             final long process = Long.parseLong(name.group(1));
             return (process == ProcessHandle.current().pid()
                     || ProcessHandle.of(process).isEmpty()) && !mayBeStarting(directory);
         } catch (final IOException | IllegalStateException unreadable) {
-            return false;   // another user's, or just removed
+            return false;   // just removed
         }
     }
 

@@ -183,6 +183,7 @@ public final class DriverHandle implements AutoCloseable {
         MediaDriver driver = null;
         try {
             driver = MediaDriver.launch(context);
+            AeronDirectory.makePrivate(context.aeronDirectory().toPath());
             SharedMemorySpaceCheck.allocate(LossReportUtil.file(context.aeronDirectoryName())
                     .toPath());
             return driver;

@@ -17,8 +17,10 @@ import java.nio.MappedByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
@@ -28,6 +30,8 @@ import org.agrona.IoUtil;
 import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class AeronDirectoryTest {
@@ -41,6 +45,17 @@ class AeronDirectoryTest {
 
         assertNotEquals(one, AeronDirectory.unused());
         assertTrue(one.contains("quorate-aeron-" + ProcessHandle.current().pid() + "-"), one);
+    }
+
+    @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
+    void onlyItsOwnerCanReadTheBuffersOfADriver() throws IOException {
+        try (DriverHandle driver = DriverHandle.invoked(DriverSettings.SILENCE_NS)) {
+            for (final String name : List.of("", "publications", "images")) {
+                assertEquals("rwx------", PosixFilePermissions.toString(
+                        Files.getPosixFilePermissions(Path.of(driver.directory(), name))));
+            }
+        }
     }
 
     @Test
