@@ -34,6 +34,7 @@ import org.agrona.CloseHelper;
  */
 final class StorageDirectory implements AutoCloseable {
     private static final String HARD_STATE = "hard-state";
+    private static final String COUNTERS = "counters.dat";
     private static final String LOG = "log";
     private static final String LOG_END = "log-end";
     private static final String SNAPSHOTS = "snapshots";
@@ -42,8 +43,7 @@ final class StorageDirectory implements AutoCloseable {
      * by a node with {@code storage = memory}, or present in the top directory of a file system.
      */
     private static final Set<String> BEFORE_BEGINNING = Set.of(DirectoryLock.FILE, LOG, SNAPSHOTS,
-            HARD_STATE + ".new", "counters.dat", "health.probe", "lost+found", "transport",
-            "unfinished-restore");
+            HARD_STATE + ".new", COUNTERS, "health.probe", "lost+found", "unfinished-restore");
 
     private final Path path;
     private DirectoryLock lock;
@@ -89,8 +89,9 @@ final class StorageDirectory implements AutoCloseable {
             throw new StorageException(path + " is not a directory; choose a directory for this"
                     + " member");
         }
-        if (holdsFiles(log()) || holdsFiles(snapshots()) || exists(logEnd())) {
-            throw new StorageException(path + " holds a member's data but no " + HARD_STATE
+        final boolean hasRun = exists(logEnd()) || exists(log()) && exists(path.resolve(COUNTERS));
+        if (hasRun || holdsFiles(log()) || holdsFiles(snapshots())) {
+            throw new StorageException(path + " holds a member's files but no " + HARD_STATE
                     + ", so this member's votes are unknown; " + HardStateSlots.WITHOUT_VOTES);
         }
         final Set<String> others = names(path);

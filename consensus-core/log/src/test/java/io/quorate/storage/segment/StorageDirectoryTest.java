@@ -73,4 +73,13 @@ class StorageDirectoryTest {
         Files.writeString(member.resolve("hard-state"), "");
         assertFalse(directory().isNew());
     }
+
+    @Test
+    void aDirectoryThatHasLostAllFilesOfItsStorageIsNotNew() throws IOException {
+        final Path member = temp.resolve("above").resolve("member");
+        Files.createDirectories(member.resolve("log"));
+        assertTrue(directory().isNew(), "an interrupted first start");
+        Files.writeString(member.resolve("counters.dat"), "");
+        assertThrows(StorageException.class, () -> directory().isNew());
+    }
 }
