@@ -25,7 +25,8 @@ import java.util.concurrent.Executors;
 
 /**
  * One member of a replicated key-value store with an HTTP interface: PUT and GET of /keys/NAME, and
- * GET of /health. Arguments: its number, its HTTP port, then the address of each member.
+ * GET of /health. Arguments: its number, its HTTP port, then the address of each member. To found
+ * the cluster, give the last member -Dfound=true at its first start.
  */
 public final class HttpService {
     private final RaftNode node;
@@ -84,9 +85,17 @@ public final class HttpService {
     public static void main(String[] args) throws IOException {
         ClusterConfig cluster = ClusterConfig.of(2, Arrays.copyOfRange(args, 2, args.length))
                 .storage("chronicle");
-        NodeConfig config = cluster.node(Integer.parseInt(args[0]))
-                .directory(Path.of("data", args[0])).bootstrap(true).build();
+        NodeConfig config =
+                cluster.node(Integer.parseInt(args[0])).directory(Path.of("data", args[0])).build();
         RaftNode node = RaftNode.launch(config, new KeyValueStore());
+        if (Boolean.getBoolean("found")) {
+            try {
+                node.found().join();
+            } catch (CompletionException e) {    // such as a cluster that exists already
+                node.close();
+                throw e;
+            }
+        }
         QuorateClient client = QuorateClient.connect(cluster);
         HttpService service = new HttpService(node, client);
         HttpServer server = HttpServer.create(
