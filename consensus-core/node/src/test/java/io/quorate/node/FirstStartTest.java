@@ -98,6 +98,17 @@ class FirstStartTest {
     }
 
     @Test
+    void aLaterOrderReplacesOneThatWaitsForASilentMember() {
+        cluster.node(1).stop();
+        final CompletableFuture<Void> first = cluster.node(2).found(Set.of());
+        cluster.run(TIMEOUT_MAX);
+
+        found(2, 1);
+
+        assertTrue(first.exceptionNow().getMessage().startsWith("a later order"));
+    }
+
+    @Test
     void aMinorityIsToldHowManyItTakes() {
         cluster.node(1).stop();
         cluster.node(3).stop();

@@ -37,16 +37,22 @@ final class FoundingTask extends AdminTask<Void> {
         this.report = report;
     }
 
-    /** An order that waited for another could take effect long after its sender has given up. */
+    /** Replaces an order that still waits for answers, so that no stale one takes effect later. */
     @Override
     protected boolean waitsFor(final AdminTask<?> underWay) {
-        fail("member " + self + " is still carrying out an earlier order to found the cluster;"
-                + " check the status in a few seconds");
-        return false;
+        if (raft.lastIndex() == 0) {
+            raft.founding().withdrawOrder();
+            ((FoundingTask) underWay).fail("a later order to found the cluster has replaced this"
+                    + " one");
+        }
+        return true;
     }
 
     @Override
     protected void poll() {
+        if (isDone) {
+            return;
+        }
         if (raft.lastIndex() == 0) {
             emptyNs = nowNs.getAsLong();
         }

@@ -1,12 +1,13 @@
 package io.quorate.sim.faults;
 
-import io.quorate.raft.Configuration.Member;
+import io.quorate.raft.ClusterFounding.Answer;
 import io.quorate.sim.Fault;
 import io.quorate.sim.checks.CommittedLogChecker;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.settings.SeededRandom;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -58,12 +59,13 @@ public final class BootstrapFaults extends OptionalFaultInjector {
         final List<SimulatedNode> voters = sim.nodes.stream()
                 .filter(node -> node.isUp() && sim.founders.member(node.id()) != null).toList();
         final boolean isLate = sim.time.nowNs() > TIMEOUTS_MAX * timeoutNs;
-        final Set<Integer> without = sim.founders.members().stream().map(Member::id)
-                .filter(id -> sim.node(id).isAway() || isLate && !sim.node(id).isUp())
-                .collect(Collectors.toSet());
-        if (!voters.isEmpty()
-                && (isLate || !without.isEmpty() || sim.has(Fault.ORDERED_FOUNDING))) {
+        final boolean isAnyAway = sim.nodes.stream().anyMatch(SimulatedNode::isAway);
+        if (!voters.isEmpty() && (isLate || isAnyAway || sim.has(Fault.ORDERED_FOUNDING))) {
             final SimulatedNode asked = voters.get(operator.below(voters.size()));
+            final Set<Integer> without = asked.raft().founding().answers().entrySet().stream()
+                    .filter(other -> sim.node(other.getKey()).isAway()
+                            || isLate && other.getValue() == Answer.SILENT)
+                    .map(Map.Entry::getKey).collect(Collectors.toSet());
             sim.announce(asked.id(), "is told to found the cluster", 0);
             var _ = asked.agent().found(without);    // a refusal is followed by the next order
             asked.wakeSoon();
