@@ -204,6 +204,7 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
         return new BuiltInServices(supportAt(status, STORE), supportAt(status, LOCKS));
     }
 
+    @SuppressWarnings("EnumOrdinal")
     private static Support supportAt(final byte[] status, final int at) {
         return at < status.length ? Support.values()[status[at]] : Support.UNKNOWN;
     }

@@ -150,7 +150,7 @@ final class CountersFile {
                     BufferUtil.allocateDirectAligned(bytes.length, BitUtil.CACHE_LINE_LENGTH));
             file.putBytes(0, bytes);
             readerOf(path, file).forEach((value, id, label) -> values.put(label, value));
-            return values;
+            return Map.copyOf(values);
         } catch (final IOException | RuntimeException noneOrDamaged) {
             return Map.of();
         }
