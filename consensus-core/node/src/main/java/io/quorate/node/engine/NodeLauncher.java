@@ -58,13 +58,13 @@ final class NodeLauncher {
     /** Starts the node. If that fails, it closes what it has opened. */
     NodeRunner launch(final StateMachine stateMachine, final ErrorHandler onFailure) {
         requireOneGroup();
+        final StorageFactory storages = parts.storageOf(config);
+        JvmFlags.requireCore(storages.jdkPackages());       // before anything makes a buffer
         OpenPortCheck.require(config.transportSettings());
         MemberDirectory.requireNoLostHistory(config.disk().directory());
         if (keepsTransport()) {
             TransportNameFile.require(config.disk().directory(), config.wire().transport());
         }
-        final StorageFactory storages = parts.storageOf(config);
-        JvmFlags.requireCore(storages.jdkPackages());
         LoggingPreloader.preload();
         final TransportFactory transports = parts.transportOf(config);
         isLendable = parts.clocks().equals(Clocks.system())
