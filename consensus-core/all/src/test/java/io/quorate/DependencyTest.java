@@ -90,7 +90,7 @@ class DependencyTest {
         hold(noClasses().that().resideInAnyPackage(packages("security"))
                 .should().dependOnClassesThat(ourOwnBut("security")
                         .and(not(belongToAnyOf(FileErrorMessages.class, ThreadJoiner.class,
-                                CharsetDetector.class)))));
+                                TextFiles.class)))));
     }
 
     @Test

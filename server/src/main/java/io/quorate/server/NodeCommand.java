@@ -10,9 +10,9 @@ import io.quorate.node.ProcessReport;
 import io.quorate.node.RaftNode;
 import io.quorate.node.Recovery;
 import io.quorate.node.Threading;
-import io.quorate.node.config.ConfigFileReader;
 import io.quorate.node.config.MemberDirectory;
 import io.quorate.node.config.Settings;
+import io.quorate.node.config.SettingsFile;
 import io.quorate.port.StorageException;
 import io.quorate.port.TransportException;
 import io.quorate.server.cli.RedactedSettings;
@@ -94,8 +94,10 @@ public final class NodeCommand extends Verb {
     }
 
     private void run(final StopSignal signal) {
+        final SettingsFile settings;
         final NodeConfig config;
         try {
+            settings = SettingsFile.read(file);
             config = ClusterConfig.loadNode(file);
             if (isFounding) {
                 requireSoleAndEmpty(config);
@@ -103,11 +105,11 @@ public final class NodeCommand extends Verb {
         } catch (final ConfigException | StorageException e) {
             throw new BadInputException(e.getMessage(), e);
         }
-        ProcessReport.keepSettings(RedactedSettings.of(file));
+        ProcessReport.keepSettings(RedactedSettings.of(settings));
         final boolean isMemberThere = config.disk().holdsMember();
         introduce(config);
         final Optional<MonitoringServer> monitoring =
-                ConfigFileReader.value(file, Settings.METRICS_ADDRESS).map(this::listen);
+                settings.get(Settings.METRICS_ADDRESS).map(this::listen);
         RunningMember node;
         try {
             node = runOnce(config, monitoring, isMemberThere, signal);

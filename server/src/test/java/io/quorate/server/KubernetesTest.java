@@ -23,8 +23,8 @@ import io.quorate.linux.SeccompCallCheck;
 import io.quorate.node.ClusterConfig;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
-import io.quorate.node.config.ConfigFileReader;
 import io.quorate.node.config.Settings;
+import io.quorate.node.config.SettingsFile;
 import io.quorate.security.Keyring;
 import io.quorate.security.SecurityMode;
 import java.io.IOException;
@@ -171,7 +171,7 @@ class KubernetesTest {
         final ContainerPort port = node.getPorts().get(3);
 
         assertEquals("0.0.0.0:" + port.getContainerPort(),
-                ConfigFileReader.value(started(0).file(), Settings.METRICS_ADDRESS).orElseThrow());
+                SettingsFile.read(started(0).file()).get(Settings.METRICS_ADDRESS).orElseThrow());
         assertEquals(List.of("metrics/live", "metrics/live", port.getName() + "/ready"),
                 Stream.of(node.getStartupProbe(), node.getLivenessProbe(), node.getReadinessProbe())
                         .map(probe -> probe.getHttpGet().getPort().getStrVal()

@@ -8,6 +8,7 @@ import io.quorate.Quorate;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.ProcessReport;
+import io.quorate.node.config.SettingsFile;
 import io.quorate.server.cli.RedactedSettings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -170,7 +171,8 @@ class ScriptedClientTest {
             assertTrue(read(report, "member-2/platform.txt").contains("processors"));
             assertEquals("the newest line\n", read(report, "member-2/log.txt"));
         }
-        assertTrue(RedactedSettings.of(withSecret()).endsWith("secret-key = (left out)\n"));
+        assertTrue(RedactedSettings.of(SettingsFile.read(withSecret()))
+                .endsWith("secret-key = (left out)\n"));
         assertEquals(2, client("report " + cluster.file()).code());
     }
 

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.ClusterConfig;
 import io.quorate.node.NodeConfig;
-import io.quorate.node.config.ConfigFileReader;
 import io.quorate.node.config.Settings;
+import io.quorate.node.config.SettingsFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,10 +38,10 @@ class ServiceFilesTest {
     @Test
     void theAnnotatedFileHasTheSettingsOfInit() {
         final Map<String, String> annotated =
-                ConfigFileReader.lines(Path.of("src", "dist", "conf", "member.properties"));
+                SettingsFile.read(Path.of("src", "dist", "conf", "member.properties")).texts();
         annotated.put("cluster.id", Long.toString(config.clusterId()));
 
-        assertEquals(ConfigFileReader.lines(member), annotated);
+        assertEquals(SettingsFile.read(member).texts(), annotated);
     }
 
     @Test
@@ -61,7 +61,7 @@ class ServiceFilesTest {
         final String text = Files.readString(Path.of(file))
                 .replaceAll("(?s).*(docker run .*?member\\.properties).*", "$1");
         final String[] own = config.members().get(config.memberId() - 1).address().split(":", 2);
-        final String metrics = ConfigFileReader.value(member, Settings.METRICS_ADDRESS)
+        final String metrics = SettingsFile.read(member).get(Settings.METRICS_ADDRESS)
                 .orElseThrow().split(":", 2)[1];
 
         assertEquals(List.of(), Stream.of("--hostname " + own[0], ":" + own[1] + "/udp",

@@ -2,10 +2,8 @@ package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.node.ConfigException;
-import io.quorate.node.NodeConfig;
-import io.quorate.node.config.ConfigFileReader;
-import io.quorate.node.config.Setting;
 import io.quorate.node.config.Settings;
+import io.quorate.node.config.SettingsFile;
 import io.quorate.results.run.Spellings;
 import io.quorate.server.BadInputException;
 import java.nio.file.Path;
@@ -16,7 +14,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 
 /** Reads a member's own file as the parameters of benchmarks. */
 final class MemberFile {
@@ -94,13 +91,9 @@ final class MemberFile {
 
     private static Map<String, String> lines(final Path file) {
         try {
-            ConfigFileReader.load(file, true, NodeConfig.builder(), () -> null);
-            final Map<String, String> settings = new TreeMap<>();
-            ConfigFileReader.lines(file).forEach((key, text) -> settings.put(key,
-                    key.matches(".*directory|security\\.keys?") ? text : ConfigFileReader
-                            .value(file, new Setting<>(key, "", null, "",
-                                    Function.<String>identity()))
-                            .orElseThrow()));
+            final SettingsFile read = SettingsFile.read(file);
+            final Map<String, String> settings = new TreeMap<>(read.texts());
+            settings.putAll(read.without(Settings.DIRECTORY).values());
             return settings;
         } catch (final ConfigException e) {
             throw new BadInputException(e.getMessage(), e);

@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.input;
 
-import io.quorate.node.SettingsText;
+import io.quorate.TextFiles;
+import io.quorate.node.ConfigException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -35,8 +36,16 @@ public final class TomlFiles {
         }
     }
 
-    /** Reads as {@link SettingsText} does, and ends all lines in LF, as TOML forbids a lone CR. */
+    /**
+     * Reads a file, and ends all lines in LF, as TOML forbids a lone CR.
+     *
+     * @throws ConfigException naming the file, the cause and the remedy
+     */
     public static String read(final Path file) {
-        return SettingsText.read(file).replaceAll("\r\n?", "\n");
+        try {
+            return TextFiles.read(file).replaceAll("\r\n?", "\n");
+        } catch (final IOException e) {
+            throw new ConfigException(e.getMessage(), e);
+        }
     }
 }

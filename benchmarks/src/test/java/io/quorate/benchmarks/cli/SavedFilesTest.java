@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.quorate.benchmarks.scenario.ScenarioFinder;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,11 +18,9 @@ class SavedFilesTest {
     @TempDir
     private Path folder;
 
-    private String save(final String name, final String text, final String charset)
-            throws IOException {
+    private String save(final String name, final String text) throws IOException {
         final String saved = "\uFEFF" + text.replace("\n", "\r\n");
-        return Files.write(folder.resolve(name + ".toml"), saved.getBytes(Charset.forName(charset)))
-                .toString();
+        return Files.writeString(folder.resolve(name + ".toml"), saved).toString();
     }
 
     @ParameterizedTest
@@ -39,23 +37,20 @@ class SavedFilesTest {
                 ParameterPreset.of(preset.toString()));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void aScenarioMeansTheSameInAnyUnicodeEncoding(final String charset) throws IOException {
+    @Test
+    void aScenarioMeansTheSameWithAByteOrderMark() throws IOException {
         assertEquals(ScenarioFinder.of("leader-lost"),
-                ScenarioFinder.of(save("leader-lost", ScenarioFinder.text("leader-lost"),
-                        charset)));
+                ScenarioFinder.of(save("leader-lost", ScenarioFinder.text("leader-lost"))));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
-    void aPresetMeansTheSameInAnyUnicodeEncoding(final String charset) throws IOException {
+    @Test
+    void aPresetMeansTheSameWithAByteOrderMark() throws IOException {
         final String text;
         try (InputStream in = ParameterPreset.class.getResourceAsStream(
                 "/io/quorate/benchmarks/presets/raft-fast.toml")) {
             text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
         }
         assertEquals(ParameterPreset.of("raft-fast"),
-                ParameterPreset.of(save("raft-fast", text, charset)));
+                ParameterPreset.of(save("raft-fast", text)));
     }
 }

@@ -1,7 +1,8 @@
 package io.quorate.node;
 
 import io.quorate.Internal;
-import io.quorate.node.config.ConfigFileReader;
+import io.quorate.node.config.Settings;
+import io.quorate.node.config.SettingsFile;
 import io.quorate.port.Durability;
 import io.quorate.security.Keyring;
 import java.nio.file.Path;
@@ -46,10 +47,10 @@ public final class ClusterConfig {
      * @throws ConfigException naming file, line, key and remedy
      */
     public static ClusterConfig load(final Path file) {
-        final NodeConfigBuilder settings = linked();
-        final ClusterConfig cluster = new ClusterConfig(settings);
-        ConfigFileReader.load(file, true, settings, cluster::client);
-        return cluster;
+        return SettingsFile.read(file).without(Settings.DIRECTORY).load(settings -> {
+            var _ = settings.copy().forClient().build();
+            return new ClusterConfig(settings.linkByDefault());
+        });
     }
 
     /**
@@ -59,8 +60,7 @@ public final class ClusterConfig {
      * @throws ConfigException naming file, line, key and remedy
      */
     public static NodeConfig loadNode(final Path file) {
-        final NodeConfigBuilder settings = linked();
-        return ConfigFileReader.load(file, false, settings, settings::build);
+        return SettingsFile.read(file).load(settings -> settings.linkByDefault().build());
     }
 
     private static NodeConfigBuilder linked() {

@@ -3,9 +3,9 @@ package io.quorate.node;
 import io.quorate.Idle;
 import io.quorate.Internal;
 import io.quorate.detector.Detection;
-import io.quorate.node.config.ConfigFileReader;
 import io.quorate.node.config.MemberDirectory;
 import io.quorate.node.config.Settings;
+import io.quorate.node.config.SettingsFile;
 import io.quorate.port.Durability;
 import io.quorate.port.StorageFactory;
 import io.quorate.port.TransportFactory.Peer;
@@ -261,8 +261,7 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
      * @throws ConfigException naming file, line, key and remedy
      */
     public static NodeConfig load(final Path file) {
-        final NodeConfigBuilder builder = new NodeConfigBuilder();
-        return ConfigFileReader.load(file, false, builder, builder::build);
+        return SettingsFile.read(file).load(NodeConfigBuilder::build);
     }
 
     /**
@@ -272,8 +271,8 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
      * @throws ConfigException naming file, key and remedy
      */
     public static NodeConfig loadCluster(final Path file) {
-        final NodeConfigBuilder builder = new NodeConfigBuilder();
-        return ConfigFileReader.load(file, true, builder, () -> builder.forClient().build());
+        return SettingsFile.read(file).without(Settings.DIRECTORY)
+                .load(builder -> builder.forClient().build());
     }
 
     /** The part of this configuration that the Raft core needs. */

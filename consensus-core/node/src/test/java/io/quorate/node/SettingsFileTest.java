@@ -6,13 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Idle;
-import io.quorate.LogLines;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Map;
+import java.util.Properties;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -68,6 +69,7 @@ class SettingsFileTest {
         "/disk \\#1/data              | /disk #1/data",
         "/my disk/data                | /my disk/data",
         "~/data                       | HOME/data",
+        "${here}/data                 | HERE/data",
         "\"~/data\"                   | HOME/data",
         "${user.home}/data            | HOME/data",
         "/data/~old                   | /data/~old",
@@ -75,7 +77,8 @@ class SettingsFileTest {
         "/d\\u00e4ta                  | /d\u00e4ta",
     })
     void aPathIsReadAsItIsMeant(final String text, final String meant) {
-        assertEquals(Path.of(meant.replace("HOME", HOME)).toString(), directory(text));
+        assertEquals(Path.of(meant.replace("HOME", HOME).replace("HERE", folder.toString())),
+                Path.of(directory(text)));
     }
 
     @ParameterizedTest
@@ -94,6 +97,8 @@ class SettingsFileTest {
         "~anna/data              | another user's home directory",
         "${NO_SUCH_VARIABLE}/x   | variable is unset or empty",
         "$NO_SUCH_VARIABLE/x     | variable is unset or empty",
+        "${}/data                | variable is unset or empty",
+        "${DATA/1                | as ${NAME}",
         "$(pwd)/data             | write the value itself",
         "%APPDATA%/x             | as ${NAME}",
         "C:\\quorate\\data       | write the backslash twice",
@@ -136,42 +141,56 @@ class SettingsFileTest {
     }
 
     @Test
-    void aMemberThatLiesInADirectoryNamedLikeTheTextIsOpenedWithAWarning() throws IOException {
-        final Path named = begun("data # our disk");
-        final List<String> warnings;
-        try (LogLines log = LogLines.of("io.quorate.node")) {
-            assertEquals(named.toString(), directory(named.toString()));
-            warnings = log.lines();
-        }
-        assertEquals(1, warnings.size());
-        assertTrue(warnings.get(0).contains("line 3: ") && warnings.get(0).contains(
-                named.toString()), warnings.get(0));
-    }
-
-    @Test
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX paths")
-    void whereMembersLieInBothDirectoriesThatMayBeMeantNoneIsOpened() throws IOException {
+    void aMemberInADirectoryNamedLikeTheTextIsNotPassedOver() throws IOException {
         final Path named = begun("data # our disk");
-        final Path meant = begun("data");
+        final Path meant = folder.resolve("data");
         final String said = refusal(NODE + "directory = " + named);
-        assertTrue(said.contains(meant + " or " + named), said);
+        assertTrue(said.contains("line 3: ") && said.contains(named + ", which contains"), said);
         assertEquals(named.toString(), directory('"' + named.toString() + '"'));
         assertEquals(meant.toString(), directory('"' + meant.toString() + '"'));
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE", "UTF-32LE", "UTF-32BE"})
-    void aFileOfAnyUnicodeEncodingIsReadWithAByteOrderMark(final String name) {
-        final String text = "\uFEFF" + NODE + "directory = /d\u00e4ta\n";
-        final NodeConfig config = NodeConfig.load(write(text.getBytes(Charset.forName(name))));
-        assertEquals(Path.of("/d\u00e4ta"), config.disk().directory());
+    @Test
+    void aByteOrderMarkIsLeftOut() {
+        assertEquals(Path.of("/d\u00e4ta"),
+                load("\uFEFF" + NODE + "directory = /d\u00e4ta\n").disk().directory());
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"UTF-16LE", "UTF-16BE"})
-    void aFileInUtf16WithoutAMarkIsReadToo(final String name) {
-        final String text = NODE + "directory = /data\n";
-        assertEquals(1, NodeConfig.load(write(text.getBytes(Charset.forName(name)))).clusterId());
+    @ValueSource(strings = {"UTF-16", "x-UTF-16LE-BOM", "UTF-16LE", "UTF-16BE", "UTF-32"})
+    void aFileInAWiderEncodingIsRefused(final Charset charset) {
+        final Path file = write((NODE + "directory = /data\n").getBytes(charset));
+        assertEquals(file + ": line 1 is not UTF-8 text; save the file as UTF-8",
+                assertThrows(ConfigException.class, () -> NodeConfig.load(file)).getMessage());
+    }
+
+    @Test
+    void aFileMayHaveOneMebibyte() {
+        final String start = NODE + "directory = d\n#";
+        final String longest = start + " ".repeat((1 << 20) - start.length());
+        assertEquals(1, load(longest).clusterId());
+        assertTrue(refusal(longest + " ").contains("is larger than 1 MiB"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {" ", "k", "${", "\\"})
+    void anOverlongLineIsRefusedInAShortMessage(final String filler) {
+        final String said = refusal(NODE + "heartbeat = 1" + filler.repeat(400_000) + "x");
+        assertTrue(said.contains("line 3: a setting must not be longer") && said.length() < 500);
+    }
+
+    @Test
+    void aFileThatJavaHasStoredIsRead() throws IOException {
+        final Properties settings = new Properties();
+        settings.putAll(Map.of("cluster.id", "1", "member.1", "[::1]:9001", "directory",
+                "/d\u00e4ta #1"));
+        final ByteArrayOutputStream stored = new ByteArrayOutputStream();
+        settings.store(stored, "ours");
+        final NodeConfig config = NodeConfig.load(write(stored.toByteArray()));
+
+        assertEquals("[::1]:9001", config.members().getFirst().address());
+        assertEquals(Path.of("/d\u00e4ta #1"), config.disk().directory());
     }
 
     @Test
@@ -194,9 +213,7 @@ class SettingsFileTest {
     @Test
     void aBackslashAtTheEndOfALineDoesNotSwallowTheNextSetting() {
         final String said = refusal(NODE + "directory = /data\\\nbootstrap = true\n");
-        assertTrue(said.contains("line 3 ends in a backslash") && said.contains("bootstrap"),
-                said);
-        assertEquals(Path.of("/data/1").toString(), directory("/data\\\n   /1"));
+        assertTrue(said.contains("line 3: directory") && said.contains("on one line"), said);
     }
 
     @Test

@@ -8,8 +8,8 @@ import static java.nio.file.attribute.PosixFilePermission.OTHERS_WRITE;
 import static java.nio.file.attribute.PosixFilePermission.OWNER_READ;
 import static java.nio.file.attribute.PosixFilePermission.OWNER_WRITE;
 
-import io.quorate.CharsetDetector;
 import io.quorate.FileErrorMessages;
+import io.quorate.TextFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -24,9 +24,6 @@ import java.util.Set;
 
 /** Reads and writes the files of keys, and refuses those that are open to everybody. */
 final class KeyFiles {
-    private static final int BYTES_MAX = 16 << 20;
-    private static final String BYTE_ORDER_MARK = "\uFEFF";
-
     private KeyFiles() {
     }
 
@@ -48,21 +45,19 @@ final class KeyFiles {
             throw new KeyException("a private key was given instead of a file name; give the path"
                     + " of the key's file");
         }
+        if (Files.exists(file) && !Files.isRegularFile(file)) {
+            throw new KeyException(file + " is not a key file, because it is not a regular file;"
+                    + " give the path of a key file");
+        }
         try {
-            if (Files.exists(file)
-                    && (!Files.isRegularFile(file) || Files.size(file) > BYTES_MAX)) {
-                throw new KeyException(file + " is not a key file, because it is too large or not a"
-                        + " regular file; give the path of a key file");
-            }
+            final String text = TextFiles.read(file);
             if (hasPermissions(file)
                     && !Collections.disjoint(Files.getPosixFilePermissions(file), forbidden)) {
                 throw new KeyException(file + " " + otherwise);
             }
-            final byte[] bytes = Files.readAllBytes(file);
-            return new String(bytes, CharsetDetector.detect(bytes)).replace(BYTE_ORDER_MARK, "");
+            return text;
         } catch (final IOException e) {
-            throw new KeyException(FileErrorMessages.describe(FileErrorMessages.naming(file, e))
-                    + "; give the path of a key file that this user can read", e);
+            throw new KeyException(FileErrorMessages.describe(e), e);
         }
     }
 

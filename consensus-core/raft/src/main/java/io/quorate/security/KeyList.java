@@ -57,9 +57,7 @@ public final class KeyList {
                     list.add(TrustedKey.parse(content));
                 }
             } catch (final KeyException e) {
-                throw new KeyException("line " + number + ": " + (content.contains("\0")
-                        ? "its encoding differs from the first line's; save the file as UTF-8"
-                        : e.getMessage()), e);
+                throw new KeyException("line " + number + ": " + e.getMessage(), e);
             }
         }
         return list;

@@ -9,7 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.Await;
 import io.quorate.security.KeyListReloader.KeyListFile;
 import java.io.IOException;
-import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -167,14 +166,13 @@ class ListFileTest {
         assertEquals(List.of(MEMBER, SHOP, MILL), current.list().keys());
     }
 
-    @ParameterizedTest
-    @CsvSource({"UTF-16", "x-UTF-16LE-BOM", "UTF-16LE", "UTF-16BE", "X-UTF-32LE-BOM", "ISO-8859-1"})
-    void keysAndListsAreReadAsEditorsSaveThem(final Charset charset) throws IOException {
+    @Test
+    void keysAndListsAreReadAsEditorsSaveThem() throws IOException {
         final Path key = directory.resolve("own.key");
         OWN.store(key);
-        Files.writeString(key, Files.readString(key), charset);
+        Files.writeString(key, "\uFEFF" + Files.readString(key).replace("\n", "\r\n"));
         final Path list = Files.writeString(directory.resolve("keys"),
-                MEMBER + " # Zürich\r\n" + SHOP + "\r\n", charset);
+                "\uFEFF" + MEMBER + " # Zürich\r\n" + SHOP + "\r\n");
 
         assertEquals(OWN.publicKey(), OwnKey.load(key).publicKey());
         assertEquals(List.of(MEMBER, SHOP), KeyList.load(list).keys());
@@ -186,6 +184,6 @@ class ListFileTest {
                 StandardCharsets.UTF_16LE, StandardOpenOption.APPEND);
 
         assertTrue(assertThrows(KeyException.class, () -> KeyList.load(list)).getMessage()
-                .contains("line 2: its encoding differs"));
+                .contains("line 2 is not UTF-8 text"));
     }
 }

@@ -1,7 +1,6 @@
 package io.quorate.server.cli;
 
-import io.quorate.node.config.ConfigFileReader;
-import java.nio.file.Path;
+import io.quorate.node.config.SettingsFile;
 import java.util.regex.Pattern;
 
 /** The settings of a file as others may see them: without keys and other secrets. */
@@ -11,10 +10,10 @@ public final class RedactedSettings {
     private RedactedSettings() {
     }
 
-    /** Returns a line for each setting of an already validated file, with secrets hidden. */
-    public static String of(final Path file) {
+    /** Returns a line for each setting of the file, with secrets hidden. */
+    public static String of(final SettingsFile file) {
         final StringBuilder lines = new StringBuilder();
-        ConfigFileReader.lines(file).forEach((key, text) -> lines.append(key).append(" = ")
+        file.texts().forEach((key, text) -> lines.append(key).append(" = ")
                 .append(SECRET.matcher(key).find() ? "(left out)" : text)
                 .append('\n'));
         return lines.toString();

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.client.QuorateClient;
 import io.quorate.node.ProcessReport;
+import io.quorate.node.config.SettingsFile;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.server.BadInputException;
 import io.quorate.server.cli.CommandOutput;
@@ -62,7 +63,7 @@ public final class BugReportCommand extends ClientVerb {
         final List<Integer> shards = IntStream.range(0, cluster.shards()).boxed().toList();
         files.put("client.txt", Version.line() + "\n" + Instant.now() + "\n"
                 + ProcessReport.ofThisProcess().platform() + "\n\n"
-                + RedactedSettings.of(client().file()));
+                + RedactedSettings.of(SettingsFile.read(client().file())));
         files.put("status.txt", printed(status::print));
         files.put("explain.txt", ExplainCommand.text(
                 new ParallelMemberQuery<>(cluster, members, shards, QuorateClient::explain)

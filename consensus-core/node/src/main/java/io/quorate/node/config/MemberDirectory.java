@@ -7,6 +7,7 @@ import io.quorate.node.Adapters;
 import io.quorate.node.ConfigException;
 import io.quorate.port.StorageException;
 import io.quorate.raft.LostHistoryException;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -53,6 +54,18 @@ public final class MemberDirectory {
     /** Whether a member has used this directory. */
     public static boolean holdsMember(final Path directory) {
         return Files.exists(directory.resolve(HARD_STATE)) || hasShards(directory);
+    }
+
+    /**
+     * Throws if a member lives in a directory whose name is the raw {@code text} of a setting, such
+     * as {@code data # our disk}. It would otherwise start empty in the directory {@code data}.
+     */
+    static void requireNoMemberNamed(final String text) {
+        if (new File(text, HARD_STATE).exists()) {
+            throw new ConfigException("directory = " + text + " does not mean "
+                    + new File(text).getAbsolutePath() + ", which contains a member's files; rename"
+                    + " that directory, or put quotes around the path that you mean");
+        }
     }
 
     /**

@@ -29,14 +29,9 @@ final class SecuritySettings {
     private SecuritySettings() {
     }
 
-    /** Whether that key names a file. */
-    static boolean isPath(final String key) {
-        return key.equals(KEY.key()) || key.equals(KEYS.key());
-    }
-
     /** Throws if a line contains a private key. Call it first, as other errors quote the line. */
-    static void requireNoSecret(final SettingLine line) {
-        if ((line.key() + line.text()).contains("x25519-private")) {
+    static void requireNoSecret(final String line) {
+        if (line.contains("x25519-private")) {
             throw new ConfigException("a private key does not belong in a configuration file; set "
                     + KEY.key() + " to the path of the key's file");
         }

@@ -424,6 +424,11 @@ public final class Settings {
                 || !key.equals(MEMBERS.key()) && !key.equals(PRIORITIES.key()) && isListed(key);
     }
 
+    /** Whether the value of that key names a file or a directory. */
+    static boolean isPath(final String key) {
+        return key.matches("directory|security\\.keys?|transport\\..*dir(ectory)?");
+    }
+
     /** Throws if the text is outside the range of the setting with that key. */
     public static void check(final String key, final String text) {
         ALL.stream().filter(setting -> setting.key().equals(key))
