@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
-import io.quorate.node.NodeConfig;
+import io.quorate.node.ClusterConfig;
 import io.quorate.node.ReadLevel;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -32,7 +32,7 @@ public final class QuorateBinding extends DB {
         if (file == null) {
             throw new DBException("name the cluster's settings with -p quorate.file=FILE");
         }
-        client = QuorateClient.connect(NodeConfig.loadCluster(Path.of(file)));
+        client = QuorateClient.connect(ClusterConfig.load(Path.of(file)));
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.kv.KeyValue;
 import io.quorate.kv.KeyValueMachine;
 import io.quorate.node.FreePorts;
+import io.quorate.node.Link;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeConfigBuilder;
 import io.quorate.node.RaftNode;
@@ -141,7 +142,7 @@ public class ShardsBenchmark {
     private NodeConfig config(final List<Peer> peers, final int member) {
         final NodeConfigBuilder config = NodeConfig.builder().cluster(1).self(member)
                 .set("directory", directory.path().resolve("member-" + member).toString())
-                .set("bootstrap", "true")
+                .bootstrap(true).link(Link.NONE)
                 .set("transport.aeron.mtu", Links.ofOneJvm(links).datagramBytes() + "B");
         ofMembers.forEach(config::set);
         peers.forEach(peer -> config.member(peer.id(), peer.address()));

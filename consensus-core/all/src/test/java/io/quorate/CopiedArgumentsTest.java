@@ -39,10 +39,10 @@ class CopiedArgumentsTest {
         final NodeConfig config =
                 ClusterConfig.of(1, "").transport("loopback").storage("memory").node(1).build();
         return List.of(config, config.wire(), config.limits(), config.roles(), config.ingress(),
-                config.transportSettings(), new KeyPage(List.of(), false),
+                config.client(), config.transportSettings(), new KeyPage(List.of(), false),
                 new BackupInfo(Instant.EPOCH, List.of()),
                 new Verdict(Verdict.Result.LINEARIZABLE, 0, 0, null, List.of()),
-                new DetectorSettings(List.of(DetectorKind.values()), 1, 1, 1, 8, 1, 1),
+                new DetectorSettings(List.of(DetectorKind.values()), 1, 1, 1, 8, 1, 1, ""),
                 new Explanation("", ClusterHealth.RED, List.of()),
                 new Explanation.Finding(Explanation.Subject.LEADER, "", List.of()),
                 new StorageInspection(0, 0, 0, 0, 0, 0, 0, "", List.of()),

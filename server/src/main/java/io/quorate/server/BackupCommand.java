@@ -2,7 +2,6 @@ package io.quorate.server;
 
 import io.quorate.backup.Backup;
 import io.quorate.backup.BackupException;
-import io.quorate.node.ClusterConfig;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.server.admin.BackupInfoPrinter;
@@ -97,7 +96,7 @@ public final class BackupCommand extends Verb {
 
         @Override
         void run(final Backup backup, final CommandOutput out) {
-            final List<NodeConfig> members = files.stream().map(ClusterConfig::loadNode).toList();
+            final List<NodeConfig> members = files.stream().map(NodeConfig::load).toList();
             BackupInfoPrinter.print("restored", withFloor(backup).restore(members, name), out);
             for (final NodeConfig member : members) {
                 final String directory = member.disk().directory().toString();

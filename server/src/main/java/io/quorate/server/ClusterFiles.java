@@ -3,7 +3,6 @@ package io.quorate.server;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeConfigBuilder;
-import io.quorate.node.config.Settings;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.security.KeyList;
 import io.quorate.security.Keyring;
@@ -56,7 +55,6 @@ final class ClusterFiles {
     private void check() {
         final NodeConfigBuilder builder = NodeConfig.builder().self(1).security(Keyring.OFF);
         settings.forEach(builder::set);
-        settings.forEach(Settings::check);
         final NodeConfig config = builder.build();
         final List<String> addresses = config.members().stream().map(Peer::address).toList();
         for (final String address : addresses) {

@@ -3,9 +3,9 @@ package io.quorate.server;
 import io.quorate.CompilerThreads;
 import io.quorate.Quorate;
 import io.quorate.liveness.LinkRehearsal;
-import io.quorate.node.ClusterConfig;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
+import io.quorate.node.NodeConfigBuilder;
 import io.quorate.node.ProcessReport;
 import io.quorate.node.RaftNode;
 import io.quorate.node.Recovery;
@@ -98,7 +98,7 @@ public final class NodeCommand extends Verb {
         final NodeConfig config;
         try {
             settings = SettingsFile.read(file);
-            config = ClusterConfig.loadNode(file);
+            config = settings.load(NodeConfigBuilder::build);
             if (isFounding) {
                 requireSoleAndEmpty(config);
             }

@@ -5,6 +5,7 @@ import io.quorate.client.AdminClient;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.Adapters;
+import io.quorate.node.ClientConfig;
 import io.quorate.node.ClusterConfig;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
@@ -29,13 +30,13 @@ import java.util.Optional;
 public final class RemoteCluster {
     private final Path file;
     private final ClusterConfig description;
-    private final NodeConfig config;
+    private final ClientConfig config;
 
     private RemoteCluster(final Path file, final ClusterConfig description) {
         this.file = file;
         this.description = description;
         config = description.client();
-        Adapters.clientTransportOf(transport(), config.wire().options());    // refuses a mismatch
+        Adapters.clientTransportOf(transport(), config.options());    // refuses a mismatch
     }
 
     /**
@@ -46,7 +47,7 @@ public final class RemoteCluster {
     public static RemoteCluster of(final Path file) {
         try {
             final ClusterConfig loaded = ClusterConfig.load(file);
-            final Map<String, String> options = loaded.client().wire().options();
+            final Map<String, String> options = loaded.client().options();
             return new RemoteCluster(file,
                     TcpSettings.isOffered(options) && !options.containsKey(TcpSettings.CLIENT)
                             ? loaded.set("transport." + TcpSettings.CLIENT, TcpSettings.AUTO)
@@ -63,7 +64,7 @@ public final class RemoteCluster {
      */
     @Internal
     public RemoteCluster withMembers(final Duration timeout) {
-        if (description.listsMembers()) {
+        if (!members().isEmpty()) {
             return this;
         }
         try (QuorateClient client = connect(client().callTimeout(timeout), members())) {
@@ -86,20 +87,20 @@ public final class RemoteCluster {
     /** Whether clients reach all members through {@code transport.tcp.connect}. */
     @Internal
     public boolean hasEntrance() {
-        return config.wire().options().containsKey(TcpSettings.CONNECT);
+        return config.options().containsKey(TcpSettings.CONNECT);
     }
 
     /** Whether a client starts a media driver only when a member does not answer by TCP. */
     @Internal
     public boolean mayFallBack() {
-        return Adapters.clientTransportOf(transport(), config.wire().options())
+        return Adapters.clientTransportOf(transport(), config.options())
                 .equals(TcpSettings.AUTO);
     }
 
     /** Returns the member's TCP port for clients, if the file says that there is one. */
     @Internal
     public Optional<String> tcpPortOf(final Peer member) {
-        return TcpSettings.portOf(transport(), config.wire().options(), member.address());
+        return TcpSettings.portOf(transport(), config.options(), member.address());
     }
 
     /** The file that describes the cluster. */
@@ -107,7 +108,7 @@ public final class RemoteCluster {
         return file;
     }
 
-    /** All members that the file names. */
+    /** All members that the file names; none if it names only where to connect. */
     public List<Peer> members() {
         return config.members();
     }
@@ -135,7 +136,7 @@ public final class RemoteCluster {
 
     /** The name of the transport. */
     public String transport() {
-        return config.wire().transport();
+        return config.transport();
     }
 
     /** Returns the number of shards; 1 for an unsharded cluster. */
@@ -155,7 +156,7 @@ public final class RemoteCluster {
     @Internal
     public ClientBuilder client(final int shard) {
         return ShardConfig.client(config, shard)
-                .link(shards() == 1 ? config.wire().linkOfClients() : NodeConfig.Wire.NO_LINK);
+                .link(shards() == 1 ? config.ownLink() : NodeConfig.Wire.NO_LINK);
     }
 
     /**

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Quorate;
 import io.quorate.kv.KeyValueStore;
-import io.quorate.node.ClusterConfig;
 import io.quorate.node.FreePorts;
+import io.quorate.node.NodeConfig;
 import io.quorate.node.RaftNode;
 import io.quorate.server.admin.BackupInfoPrinter;
 import io.quorate.server.cli.CommandOutput;
@@ -46,7 +46,7 @@ class BackupCommandTest {
     }
 
     private static Run client(final Path member, final String... calls) {
-        final RaftNode node = RaftNode.launch(ClusterConfig.loadNode(member), new KeyValueStore());
+        final RaftNode node = RaftNode.launch(NodeConfig.load(member), new KeyValueStore());
         try (node) {
             return Stream.of(calls).map(words -> Run.client(member, words + " --timeout 1m"))
                     .toList().get(calls.length - 1);

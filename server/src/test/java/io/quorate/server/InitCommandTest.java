@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.locks.Coordinator;
-import io.quorate.node.ClusterConfig;
 import io.quorate.node.FreePorts;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.RaftNode;
@@ -46,7 +45,7 @@ class InitCommandTest {
     }
 
     private NodeConfig member(final String folder) {
-        return ClusterConfig.loadNode(home.resolve(folder, "member.properties"));
+        return NodeConfig.load(home.resolve(folder, "member.properties"));
     }
 
     @Test

@@ -1,7 +1,7 @@
 package io.quorate.server;
 
 import io.quorate.locks.Coordinator;
-import io.quorate.node.ClusterConfig;
+import io.quorate.node.NodeConfig;
 import io.quorate.shard.ShardedNode;
 import io.quorate.typed.Codec;
 import io.quorate.typed.Command;
@@ -44,7 +44,7 @@ final class JournalMember extends TypedStateMachine {
     public static void main(final String[] arguments) throws IOException {
         System.setProperty("java.util.logging.SimpleFormatter.format",
                 "%1$tT.%1$tL %4$s %5$s%6$s%n");
-        final ShardedNode node = ShardedNode.launch(ClusterConfig.loadNode(Path.of(arguments[0])),
+        final ShardedNode node = ShardedNode.launch(NodeConfig.load(Path.of(arguments[0])),
                 shard -> Coordinator.around(new JournalMember()));
         try (node) {
             System.in.transferTo(OutputStream.nullOutputStream());

@@ -20,7 +20,6 @@ import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.quorate.linux.SeccompCallCheck;
-import io.quorate.node.ClusterConfig;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.config.Settings;
@@ -101,7 +100,7 @@ class KubernetesTest {
         final List<String> names = IntStream.range(0, replicas).mapToObj(this::nameOf).toList();
 
         for (int ordinal = 0; ordinal < replicas; ordinal++) {
-            final NodeConfig config = ClusterConfig.loadNode(started(ordinal).file());
+            final NodeConfig config = NodeConfig.load(started(ordinal).file());
 
             assertEquals(ordinal + 1, config.memberId());
             assertEquals(names, config.members().stream().map(member -> hostOf(member.address()))

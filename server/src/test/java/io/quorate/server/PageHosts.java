@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Quorate;
-import io.quorate.node.ClusterConfig;
 import io.quorate.node.FreePorts;
+import io.quorate.node.NodeConfig;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -57,7 +57,7 @@ final class PageHosts implements AutoCloseable {
             Files.move(home.resolve("cluster", "member-" + (NAMES.indexOf(host) + 1)), etc(host),
                     StandardCopyOption.REPLACE_EXISTING);
         }
-        clusterId = ClusterConfig.loadNode(etc("alpha").resolve(FILE)).clusterId();
+        clusterId = NodeConfig.load(etc("alpha").resolve(FILE)).clusterId();
     }
 
     /** Gives member 4 on delta a key, and adds it to all lists. */

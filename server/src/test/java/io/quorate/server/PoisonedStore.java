@@ -6,7 +6,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.locks.Coordinator;
 import io.quorate.node.ApplyException;
-import io.quorate.node.ClusterConfig;
+import io.quorate.node.NodeConfig;
 import io.quorate.node.RaftNode;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.server.client.ClusterAccess;
@@ -41,7 +41,7 @@ final class PoisonedStore extends ForwardingStateMachine {
     static long stop(final List<Path> files) {
         final CompletableFuture<Throwable> failure = new CompletableFuture<>();
         final List<RaftNode> nodes = files.stream().map(file -> RaftNode
-                .launch(ClusterConfig.loadNode(file), new PoisonedStore(), failure::complete))
+                .launch(NodeConfig.load(file), new PoisonedStore(), failure::complete))
                 .toList();
         try (QuorateClient client =
                 new ClusterAccess(files.getFirst(), Duration.ofMinutes(2)).connect()) {

@@ -3,7 +3,6 @@ package io.quorate.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.ClusterConfig;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.config.Settings;
 import io.quorate.node.config.SettingsFile;
@@ -31,7 +30,7 @@ class ServiceFilesTest {
     void initAsTheGuideDoes(@TempDir final Path home) throws IOException {
         OperationsPage.init("alpha", home.resolve("cluster"));
         member = home.resolve("cluster/member-1/member.properties");
-        config = ClusterConfig.loadNode(member);
+        config = NodeConfig.load(member);
         volume = config.disk().directory().getParent();
     }
 

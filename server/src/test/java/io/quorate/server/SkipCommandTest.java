@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.locks.Coordinator;
-import io.quorate.node.ClusterConfig;
 import io.quorate.node.FreePorts;
+import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.RaftNode;
 import io.quorate.port.ForwardingStateMachine;
@@ -40,7 +40,7 @@ class SkipCommandTest {
     }
 
     private RaftNode launch(final StateMachine machine, final String line) throws IOException {
-        return RaftNode.launch(ClusterConfig.loadNode(Files.writeString(
+        return RaftNode.launch(NodeConfig.load(Files.writeString(
                 home.resolve("run.properties"), Files.readString(file) + line)), machine);
     }
 

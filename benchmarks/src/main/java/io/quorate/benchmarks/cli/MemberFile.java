@@ -17,7 +17,6 @@ import java.util.TreeMap;
 
 /** Reads a member's own file as the parameters of benchmarks. */
 final class MemberFile {
-    private static final String PRIORITY = "priority.";
     private static final String SUFFIX = ".properties";
 
     private MemberFile() {
@@ -44,14 +43,14 @@ final class MemberFile {
         final List<String> leftOut = settings.keySet().stream()
                 .filter(key -> MemberSettings.whyNever(key).isPresent()).toList();
         settings.keySet().removeAll(leftOut);
-        settings.putIfAbsent(MemberSettings.LINK, "tcp");
         if ("memory".equals(settings.get("storage"))) {
             settings.putIfAbsent("durability", "memory");
         }
         final boolean hasChecks =
                 MemberSettings.hasChecks(settings.getOrDefault(MemberSettings.DETECTOR, ""));
-        Settings.ALL.stream().filter(setting -> setting.key().matches("heartbeat|election-timeout"
-                + "|detector|storage|durability" + (hasChecks ? "|check.(interval|timeout)" : "")))
+        final String defaulted = "heartbeat|election-timeout|detector(.link)?|storage|durability"
+                + (hasChecks ? "|check.(interval|timeout)" : "");
+        Settings.ALL.stream().filter(setting -> setting.key().matches(defaulted))
                 .forEach(setting -> settings.putIfAbsent(setting.key(), setting.defaultText()));
         final SortedMap<String, List<String>> params = new TreeMap<>();
         settings.forEach((key, value) ->
@@ -83,8 +82,8 @@ final class MemberFile {
             final List<String> voters) {
         final Map<String, String> renumbered = new TreeMap<>();
         for (final String id : voters) {
-            Optional.ofNullable(settings.remove(PRIORITY + id)).ifPresent(
-                    priority -> renumbered.put(PRIORITY + (voters.indexOf(id) + 1), priority));
+            Optional.ofNullable(settings.remove(Settings.PRIORITY + id)).ifPresent(priority ->
+                    renumbered.put(Settings.PRIORITY + (voters.indexOf(id) + 1), priority));
         }
         settings.putAll(renumbered);
     }

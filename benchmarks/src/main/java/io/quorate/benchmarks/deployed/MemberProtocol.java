@@ -5,6 +5,7 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import io.quorate.benchmarks.load.StoreProtocol;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.kv.KeyValue;
+import io.quorate.node.ClientConfig;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
@@ -60,8 +61,8 @@ public final class MemberProtocol implements StoreProtocol {
      */
     public static List<MemberProtocol> of(final ProcessCluster cluster, final int count,
             final boolean areSpread) {
-        final NodeConfig config = NodeConfig.loadCluster(cluster.remote().file());
-        final TcpSettings tcp = TcpSettings.of(config.wire().options());
+        final ClientConfig config = NodeConfig.loadCluster(cluster.remote().file());
+        final TcpSettings tcp = TcpSettings.of(config.options());
         final List<InetSocketAddress> ports = cluster.remote().members().stream()
                 .map(member -> AddressResolver.resolve(tcp.addressOf(member.address()))).toList();
         final int leader = cluster.members().indexOf(cluster.awaitLeader());

@@ -54,7 +54,7 @@ public record ComparedDetector(String label, DetectorSettings settings, int time
             final long timeout, final int retries, final int phi, final long pause,
             final int losses) {
         return new DetectorSettings(DetectorKind.parse(kinds), interval * MS, timeout * MS,
-                retries, phi, pause * MS, losses);
+                retries, phi, pause * MS, losses, "");
     }
 
     /** Returns the detector with the given label. */

@@ -183,10 +183,7 @@ public final class MemberSettings {
             final NodeConfigBuilder builder = NodeConfig.builder().cluster(1).self(1)
                     .set("directory", "unused").security(Keyring.OFF);
             IntStream.rangeClosed(1, voters).forEach(id -> builder.member(id, "localhost:" + id));
-            settings.forEach((key, value) -> {
-                Settings.check(key, value);
-                builder.set(key, value);
-            });
+            settings.forEach(builder::set);
             final NodeConfig config = builder.build();
             if (!config.wire().transport().equals("tcp")) {
                 AeronOptions.parse(config.wire().options());

@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.network;
 
 import io.quorate.node.Adapters;
+import io.quorate.node.ClientConfig;
 import io.quorate.node.NodeConfig;
 import io.quorate.port.ClientTransport;
 import io.quorate.port.Liveness;
@@ -29,18 +30,14 @@ public final class DistantClient implements TransportFactory, LivenessFactory {
     private static final String BARE = "bare.";
 
     /** Returns a copy of a client's configuration that crosses that network. */
-    public static NodeConfig over(final Network network, final long seed, final NodeConfig bare) {
-        final NodeConfig.Wire wire = bare.wire();
-        final String link = wire.linkOfClients();
+    public static ClientConfig over(final Network network, final long seed,
+            final ClientConfig bare) {
+        final String link = bare.ownLink();
         final Map<String, String> options = new HashMap<>(network.params());
-        options.putAll(Map.of(SEED, Long.toString(seed), TRANSPORT, wire.transport(), LINK, link));
-        wire.options().forEach((key, value) -> options.put(BARE + key, value));
-        return new NodeConfig(bare.clusterId(), bare.memberId(), bare.members(), bare.roles(),
-                bare.timing(), bare.disk(),
-                new NodeConfig.Wire(NAME, options, wire.windowMessages(), wire.windowBytes(),
-                        link.equals(NodeConfig.Wire.NO_LINK) ? link : NAME),
-                bare.limits(), bare.snapshots(), bare.health(), bare.threading(), bare.idle(),
-                bare.seed(), bare.shards(), bare.keyring());
+        options.putAll(Map.of(SEED, Long.toString(seed), TRANSPORT, bare.transport(), LINK, link));
+        bare.options().forEach((key, value) -> options.put(BARE + key, value));
+        return new ClientConfig(bare.clusterId(), bare.members(), bare.roles(), NAME, options,
+                link.equals(NodeConfig.Wire.NO_LINK) ? link : NAME, bare.shards(), bare.keyring());
     }
 
     @Override

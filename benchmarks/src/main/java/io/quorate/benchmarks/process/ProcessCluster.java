@@ -12,6 +12,7 @@ import io.quorate.client.AdminClient;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.ClientException;
 import io.quorate.client.QuorateClient;
+import io.quorate.node.ClientConfig;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.raft.MemberRole;
@@ -105,7 +106,7 @@ public final class ProcessCluster implements ClusterUnderTest {
         try {
             return new Relay(IntStream.range(0, ports.size())
                     .mapToObj(i -> new InetSocketAddress(hosts.get(i).address(), ports.get(i)))
-                    .toList(), NodeConfig.loadCluster(remote.file()).wire(), plan.network,
+                    .toList(), NodeConfig.loadCluster(remote.file()), plan.network,
                     seeds.nextLong());
         } catch (final IOException e) {
             throw new BadInputException("cannot cut or delay the links between processes, because"
@@ -332,14 +333,14 @@ public final class ProcessCluster implements ClusterUnderTest {
         if (plan.network.client().isEmpty()) {
             return direct(remote.client());
         }
-        final NodeConfig config = clientConfig();
+        final ClientConfig config = clientConfig();
         return direct(ShardedClient.builder(config, 0)
-                .link(plan.shards() == 1 ? config.wire().link() : NodeConfig.Wire.NO_LINK));
+                .link(plan.shards() == 1 ? config.link() : NodeConfig.Wire.NO_LINK));
     }
 
     /** Returns the configuration of one more client, at its site if the network gives it one. */
-    private NodeConfig clientConfig() {
-        final NodeConfig bare = NodeConfig.loadCluster(remote.file());
+    private ClientConfig clientConfig() {
+        final ClientConfig bare = NodeConfig.loadCluster(remote.file());
         return plan.network.client().isEmpty() ? bare
                 : DistantClient.over(plan.network, seeds.nextLong(), bare);
     }

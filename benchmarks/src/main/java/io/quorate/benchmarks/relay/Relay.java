@@ -3,6 +3,7 @@ package io.quorate.benchmarks.relay;
 import io.quorate.ThreadJoiner;
 import io.quorate.benchmarks.cluster.LossyLinks;
 import io.quorate.benchmarks.network.Arrivals;
+import io.quorate.node.ClientConfig;
 import io.quorate.node.NodeConfig;
 import io.quorate.results.network.Network;
 import io.quorate.sockets.TcpSettings;
@@ -69,7 +70,7 @@ public final class Relay implements AutoCloseable {
      * @param seed    decides jitter and loss
      * @throws IOException if this host has no other addresses than 127.0.0.1 to lend
      */
-    public Relay(final List<InetSocketAddress> members, final NodeConfig.Wire wire,
+    public Relay(final List<InetSocketAddress> members, final ClientConfig config,
             final Network network, final long seed) throws IOException {
         this.network = network;
         seeds = new SplittableRandom(seed);
@@ -80,7 +81,7 @@ public final class Relay implements AutoCloseable {
             for (int from = 1; from <= members.size(); from++) {
                 for (int to = 1; to <= members.size(); to++) {
                     if (from != to) {
-                        open(from, to, wire);
+                        open(from, to, config);
                     }
                 }
             }
@@ -92,18 +93,18 @@ public final class Relay implements AutoCloseable {
         thread.start();
     }
 
-    private void open(final int from, final int to, final NodeConfig.Wire wire) throws IOException {
+    private void open(final int from, final int to, final ClientConfig config) throws IOException {
         final InetSocketAddress front = at(meeting(from, to), to);
         final InetSocketAddress back = members.get(to - 1);
         ways.add(new RelayedDatagrams(selector, links, arrivals(), from, to, front, back));
-        if (wire.hasLinks()) {
+        if (!config.link().equals(NodeConfig.Wire.NO_LINK)) {
             // A watcher believes an end once its next connection is refused. That takes a round
             // trip, but this kernel refuses at once, so the end itself comes that much later.
             doors.add(new RelayedTcpLink(selector, links, this::arrivals, from, to, front, back,
                     network.link(from, to).roundTripNs()));
         }
-        if (wire.transport().equals(TcpSettings.TRANSPORT)) {
-            final int port = front.getPort() + TcpSettings.of(wire.options()).offset();
+        if (config.transport().equals(TcpSettings.TRANSPORT)) {
+            final int port = front.getPort() + TcpSettings.of(config.options()).offset();
             doors.add(new RelayedTcpLink(selector, links, this::arrivals, from, to,
                     new InetSocketAddress(front.getAddress(), port),
                     new InetSocketAddress(back.getAddress(), port), 0));

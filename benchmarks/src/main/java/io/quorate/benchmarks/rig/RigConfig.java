@@ -40,7 +40,7 @@ public record RigConfig(int nodes, int observers, int spares, NodeConfig member,
         Network network, Links links) {
     private static final Map<String, String> DEFAULTS = Map.of(MemberSettings.HEARTBEAT, "10ms",
             Spellings.TIMEOUT, "50ms..100ms", "storage", "chronicle", "durability", "page-cache",
-            "threading", "inline", "max-reply", "0B");
+            "threading", "inline", "max-reply", "0B", MemberSettings.LINK, NodeConfig.Wire.NO_LINK);
     private static final Map<String, String> NO_BREAKERS = Map.of("breaker.in-flight", "0B",
             "breaker.uncommitted", "0B", "breaker.backlog", "0B", "breaker.total", "0B",
             "breaker.heap", "100");

@@ -1,6 +1,7 @@
 package io.quorate.benchmarks.scenario;
 
 import io.quorate.benchmarks.cluster.Fault;
+import io.quorate.node.Link;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeConfigBuilder;
 import io.quorate.results.network.Network;
@@ -76,7 +77,7 @@ public record Scenario(String name, String title, int nodes, int observers,
     /** The same, with one setting at its default. */
     NodeConfig configWithout(final String omitted) {
         final NodeConfigBuilder builder = NodeConfig.builder().cluster(CLUSTER_ID).self(1)
-                .directory(Path.of("unused")).bootstrap(true);
+                .directory(Path.of("unused")).bootstrap(true).link(Link.NONE);
         for (int member = 1; member <= members(); member++) {
             final String address = "127.0.0.1:" + (9000 + member);
             if (member <= nodes) {

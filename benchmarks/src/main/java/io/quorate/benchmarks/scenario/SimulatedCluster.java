@@ -53,7 +53,8 @@ final class SimulatedCluster implements ClusterUnderTest {
         final NodeConfig group = ShardConfig.of(node, shard);
         return new NodeConfig(group.clusterId(), group.memberId(), group.members(), group.roles(),
                 group.timing(), group.disk(), node.wire(), group.limits(), group.snapshots(),
-                group.health(), group.threading(), group.idle(), group.seed());
+                group.health(), group.threading(), group.idle(), group.seed(), group.shards(),
+                group.keyring());
     }
 
     @Override

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.network.NetworkFiles;
+import io.quorate.node.ClusterConfig;
 import io.quorate.node.FreePorts;
-import io.quorate.node.NodeConfig;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.DatagramPacket;
@@ -18,7 +18,6 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -41,7 +40,7 @@ class RelayNetworkTest {
         return new Relay(ports.stream()
                 .map(port -> new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
                 .toList(),
-                new NodeConfig.Wire("aeron-udp", Map.of(), 1, 1, tcpLinks, false),
+                ClusterConfig.of(1, "localhost:1").set("detector.link", tcpLinks).client(),
                 NetworkFiles.find("n:a+b:0/0/0:0/0/0:a~b~" + link), 7);
     }
 

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.liveness.TcpLiveness;
+import io.quorate.node.ClusterConfig;
 import io.quorate.node.FreePorts;
-import io.quorate.node.NodeConfig;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.results.network.Network;
 import java.io.IOException;
@@ -18,7 +18,6 @@ import java.net.InetSocketAddress;
 import java.net.SocketTimeoutException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -44,7 +43,7 @@ class RelayTest {
     void open() throws IOException {
         relay = new Relay(ports.stream()
                 .map(port -> new InetSocketAddress(InetAddress.getLoopbackAddress(), port))
-                .toList(), new NodeConfig.Wire("aeron-udp", Map.of(), 1, 1, "tcp", false),
+                .toList(), ClusterConfig.of(1, "localhost:1").client(),
                 Network.NONE, 0);
     }
 

@@ -5,6 +5,7 @@ import io.quorate.JvmFlags;
 import io.quorate.LoggingPreloader;
 import io.quorate.client.MemberListPoller.Learning;
 import io.quorate.node.Adapters;
+import io.quorate.node.ClientConfig;
 import io.quorate.node.ConfigException;
 import io.quorate.node.Link;
 import io.quorate.node.NodeConfig;
@@ -53,17 +54,17 @@ public final class ClientBuilder {
         this.clusterId = clusterId;
     }
 
-    static ClientBuilder of(final NodeConfig config) {
+    static ClientBuilder of(final ClientConfig config) {
         if (config.shards() != 1) {
             throw new ConfigException("shards = " + config.shards() + " spreads the keys over"
                     + " several Raft groups; connect with ShardedClient");
         }
         final ClientBuilder builder = new ClientBuilder(config.clusterId())
                 .security(config.keyring());
-        builder.linkOfMembers = config.wire().link();
-        builder.transport = config.wire().transport();
+        builder.linkOfMembers = config.link();
+        builder.transport = config.transport();
         config.members().forEach(member -> builder.member(member.id(), member.address()));
-        config.wire().options().forEach(builder::option);
+        config.options().forEach(builder::option);
         return builder;
     }
 

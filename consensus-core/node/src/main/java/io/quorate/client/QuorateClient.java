@@ -3,13 +3,12 @@ package io.quorate.client;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.Internal;
-import io.quorate.node.ClusterConfig;
 import io.quorate.node.ConfigException;
+import io.quorate.node.Connectable;
 import io.quorate.node.Explanation;
 import io.quorate.node.LocalCluster;
 import io.quorate.node.MemberStatus;
 import io.quorate.node.MembershipView;
-import io.quorate.node.NodeConfig;
 import io.quorate.node.Outcome;
 import io.quorate.node.ProcessReport;
 import io.quorate.node.RaftNode;
@@ -91,28 +90,18 @@ public final class QuorateClient implements AutoCloseable {
         return new ClientBuilder(clusterId);
     }
 
-    /** Starts to set up a client with the members, transport and link of that description. */
-    public static ClientBuilder builder(final ClusterConfig cluster) {
-        return builder(cluster.client());
-    }
-
     /**
-     * Starts to set up a client with the members, transport and link of a member's configuration.
+     * Starts to set up a client with the members, transport, link and keys of that configuration.
      *
      * @throws ConfigException if the cluster has shards
      */
-    public static ClientBuilder builder(final NodeConfig config) {
-        return ClientBuilder.of(config);
+    public static ClientBuilder builder(final Connectable cluster) {
+        return ClientBuilder.of(cluster.client());
     }
 
     /** Connects to that cluster over the network, as {@link ClientBuilder#connect()} does. */
-    public static QuorateClient connect(final ClusterConfig cluster) {
+    public static QuorateClient connect(final Connectable cluster) {
         return builder(cluster).connect();
-    }
-
-    /** Connects to the cluster of a member with that configuration. */
-    public static QuorateClient connect(final NodeConfig config) {
-        return builder(config).connect();
     }
 
     /** Connects to a cluster in this process. */

@@ -1,7 +1,7 @@
 package io.quorate.node;
 
-import io.quorate.node.config.Setting;
-import io.quorate.node.config.Settings;
+import io.quorate.node.config.SettingValues;
+import java.util.Map;
 
 /**
  * Limits of the circuit breakers, in bytes; 0 turns one off.
@@ -43,13 +43,7 @@ public record AdmissionLimits(long inFlightBytes, long uncommittedBytes, long ba
 
     /** The default limits. */
     public static AdmissionLimits usual() {
-        return new AdmissionLimits(usual(Settings.IN_FLIGHT), usual(Settings.UNCOMMITTED),
-                usual(Settings.BACKLOG), usual(Settings.TOTAL),
-                Math.toIntExact(usual(Settings.HEAP)));
-    }
-
-    private static long usual(final Setting<Long> setting) {
-        return setting.parse(setting.defaultText());
+        return new SettingValues(Map.of(), null).admission();
     }
 
     /** The limit of a breaker that counts bytes; {@link Long#MAX_VALUE} if it is off. */

@@ -1,6 +1,5 @@
 package io.quorate.node;
 
-import io.quorate.Internal;
 import io.quorate.node.config.Settings;
 import io.quorate.node.config.SettingsFile;
 import io.quorate.port.Durability;
@@ -16,10 +15,10 @@ import java.util.function.Consumer;
  *   RaftNode node = RaftNode.launch(cluster.node(2).directory(path).build(), stateMachine);
  *   QuorateClient client = QuorateClient.connect(cluster);
  * </pre>
- * If all members have addresses, the link is {@link Link#TCP} unless it is set. So a member needs
- * its port for both UDP and TCP. All other defaults are those of docs/reference/settings.md.
+ * The defaults are those of docs/reference/settings.md. With them, a member needs its port for both
+ * UDP and TCP.
  */
-public final class ClusterConfig {
+public final class ClusterConfig implements Connectable {
     private final NodeConfigBuilder settings;            // never changed, never handed out
 
     private ClusterConfig(final NodeConfigBuilder settings) {
@@ -33,7 +32,7 @@ public final class ClusterConfig {
      * @param addresses {@code host:port} of each member, in the order of their ids
      */
     public static ClusterConfig of(final long clusterId, final String... addresses) {
-        final NodeConfigBuilder settings = linked().cluster(clusterId);
+        final NodeConfigBuilder settings = NodeConfig.builder().cluster(clusterId);
         for (int i = 0; i < addresses.length; i++) {
             settings.member(i + 1, addresses[i]);
         }
@@ -48,23 +47,9 @@ public final class ClusterConfig {
      */
     public static ClusterConfig load(final Path file) {
         return SettingsFile.read(file).without(Settings.DIRECTORY).load(settings -> {
-            var _ = settings.copy().forClient().build();
-            return new ClusterConfig(settings.linkByDefault());
+            var _ = settings.buildClient();              // so that a refusal names the file
+            return new ClusterConfig(settings);
         });
-    }
-
-    /**
-     * Reads one member's configuration file, as {@code quorate node} does. Only the default of
-     * {@code detector.link} differs from {@link NodeConfig#load}.
-     *
-     * @throws ConfigException naming file, line, key and remedy
-     */
-    public static NodeConfig loadNode(final Path file) {
-        return SettingsFile.read(file).load(settings -> settings.linkByDefault().build());
-    }
-
-    private static NodeConfigBuilder linked() {
-        return NodeConfig.builder().linkByDefault();
     }
 
     /** Adds a member or changes its address, which may be empty if the transport needs none. */
@@ -117,12 +102,6 @@ public final class ClusterConfig {
         return new ClusterConfig(copy);
     }
 
-    /** Whether any member is listed. A client with {@code transport.tcp.connect} needs none. */
-    @Internal
-    public boolean listsMembers() {
-        return settings.listsMembers();
-    }
-
     /**
      * Returns a builder for member {@code id}. Add the member's own settings, such as its
      * directory.
@@ -131,12 +110,8 @@ public final class ClusterConfig {
         return settings.copy().self(id);
     }
 
-    /**
-     * Returns the client's settings, in the form that {@code ShardedClient.connect} takes.
-     *
-     * @throws ConfigException naming key and remedy
-     */
-    public NodeConfig client() {
-        return settings.copy().forClient().build();
+    @Override
+    public ClientConfig client() {
+        return settings.buildClient();
     }
 }

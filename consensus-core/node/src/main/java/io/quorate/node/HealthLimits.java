@@ -49,10 +49,4 @@ public record HealthLimits(long diskNs, long applyNs, long loopNs, long delayNs,
         return new HealthLimits(electionTimeoutNsMax, electionTimeoutNsMax, electionTimeoutNsMin,
                 electionTimeoutNsMin, QUIET_TIMEOUTS * electionTimeoutNsMax, STAND_AFTER);
     }
-
-    /** @deprecated use {@link #delayNs} */
-    @Deprecated
-    public long patienceNs() {
-        return delayNs;
-    }
 }

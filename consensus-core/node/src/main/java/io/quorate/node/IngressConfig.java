@@ -63,34 +63,21 @@ public record IngressConfig(int maxCommandLength, int maxReplyLength, int ringBy
         held = List.copyOf(held);
     }
 
-    /** Creates limits whose longest reply is the same before and after the cluster's upgrade. */
-    public IngressConfig(final int maxCommandLength, final int maxReplyLength, final int ringBytes,
-            final SessionLimits sessions, final long stalenessNs, final boolean isForwarding,
-            final AdmissionLimits admission, final List<Long> held) {
-        this(maxCommandLength, maxReplyLength, ringBytes, sessions, stalenessNs, isForwarding,
-                admission, held, maxReplyLength);
-    }
-
-    /** Creates limits with no entry held. */
-    public IngressConfig(final int maxCommandLength, final int maxReplyLength, final int ringBytes,
-            final SessionLimits sessions, final long stalenessNs, final boolean isForwarding,
-            final AdmissionLimits admission) {
-        this(maxCommandLength, maxReplyLength, ringBytes, sessions, stalenessNs, isForwarding,
-                admission, List.of());
-    }
-
     /** Creates limits with default sessions, a staleness of one second, and no circuit breakers. */
     public IngressConfig(final int maxCommandLength, final int maxReplyLength,
             final int ringBytes) {
         this(maxCommandLength, maxReplyLength, ringBytes, SessionLimits.usual(), STALENESS_NS,
-                true, AdmissionLimits.off());
+                true, AdmissionLimits.off(), List.of(), maxReplyLength);
     }
 
     /** Creates limits for commands and replies of that length, with the smallest suitable ring. */
     public static IngressConfig of(final int maxCommandLength, final int maxReplyLength) {
+        return new IngressConfig(maxCommandLength, maxReplyLength, ringBytesFor(maxCommandLength));
+    }
+
+    static int ringBytesFor(final int maxCommandLength) {
         final long needed = 8L * (maxCommandLength + OVERHEAD);
-        final long ring = Math.max(1 << 20, BitUtil.findNextPositivePowerOfTwo(needed));
-        return new IngressConfig(maxCommandLength, maxReplyLength, Math.toIntExact(ring));
+        return Math.toIntExact(Math.max(1 << 20, BitUtil.findNextPositivePowerOfTwo(needed)));
     }
 
     /** A copy with other limits of sessions. */
@@ -124,15 +111,6 @@ public record IngressConfig(int maxCommandLength, int maxReplyLength, int ringBy
     public IngressConfig holding(final List<Long> entries) {
         return new IngressConfig(maxCommandLength, maxReplyLength, ringBytes, sessions,
                 stalenessNs, isForwarding, admission, entries, oldMaxReply);
-    }
-
-    /**
-     * Returns a copy in which a command's reply may be at most {@code bytes} long while the cluster
-     * is not upgraded.
-     */
-    public IngressConfig withOldMaxReply(final int bytes) {
-        return new IngressConfig(maxCommandLength, maxReplyLength, ringBytes, sessions,
-                stalenessNs, isForwarding, admission, held, bytes);
     }
 
     /** The longest reply to a command in bytes, before or after the cluster's upgrade. */

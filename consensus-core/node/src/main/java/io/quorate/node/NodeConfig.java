@@ -16,10 +16,8 @@ import io.quorate.security.Keyring;
 import io.quorate.session.SessionLimits;
 import io.quorate.wire.EntryFrame;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * The configuration of a node. Create it by {@link #builder} or read it from a file by
@@ -46,7 +44,7 @@ import java.util.Set;
 public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles roles,
         Timing timing, Disk disk, Wire wire, Limits limits, SnapshotPolicy snapshots,
         HealthLimits health, Threading threading, Idle idle, long seed, int shards,
-        Keyring keyring) {
+        Keyring keyring) implements Connectable {
 
     /**
      * How a leader serves reads and keeps leadership.
@@ -58,11 +56,6 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
      */
     public record Leading(int leasePercent, long stalenessNs, long preferenceHoldNs,
             boolean isClockTrusted) {
-        /** Holds leases on bare metal only. */
-        public Leading(final int leasePercent, final long stalenessNs,
-                final long preferenceHoldNs) {
-            this(leasePercent, stalenessNs, preferenceHoldNs, false);
-        }
     }
 
     /** Heartbeats and election timeouts, in nanoseconds; see docs/reference/settings.md. */
@@ -104,12 +97,6 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
             }
         }
 
-        /** The same with repairs. */
-        public Disk(final String storage, final Path directory, final Durability durability,
-                final boolean isBootstrap, final int segmentBytes, final long probeNs) {
-            this(storage, directory, durability, isBootstrap, segmentBytes, probeNs, true);
-        }
-
         /** Whether the directory contains a member's files; if not, a new member begins there. */
         public boolean holdsMember() {
             return directory != null && MemberDirectory.holdsMember(directory);
@@ -131,24 +118,9 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
             options = Map.copyOf(options);
         }
 
-        /** Creates a transport with unshared links. */
-        public Wire(final String transport, final Map<String, String> options,
-                final int windowMessages, final int windowBytes, final String link) {
-            this(transport, options, windowMessages, windowBytes, link, true);
-        }
-
         /** Whether members watch each other's processes. */
         public boolean hasLinks() {
             return !link.equals(NO_LINK);
-        }
-
-        /**
-         * The link by which a client watches the members. A TCP client needs none, because members
-         * tell it of a new leader, and it may not even reach their own ports.
-         */
-        @Internal
-        public String linkOfClients() {
-            return Adapters.isTcpClient(transport, options) ? NO_LINK : link;
         }
     }
 
@@ -174,74 +146,20 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
                                 + ", or set 0B to turn it off");
             }
         }
-
-        /** Creates limits whose longest reply is the same before and after the upgrade. */
-        public Limits(final int maxUncommitted, final int maxCommandLength,
-                final int maxReplyLength, final SessionLimits sessions,
-                final boolean isForwarding, final AdmissionLimits admission,
-                final List<Long> held) {
-            this(maxUncommitted, maxCommandLength, maxReplyLength, sessions, isForwarding,
-                    admission, held, maxReplyLength, usualMaxStateBytes());
-        }
-
-        /** Returns the default of {@code max-state}: half the maximum heap, in whole MiB. */
-        static long usualMaxStateBytes() {
-            return Runtime.getRuntime().maxMemory() / 2 >> 20 << 20;
-        }
-
-        /** Creates limits with no entry held. */
-        public Limits(final int maxUncommitted, final int maxCommandLength,
-                final int maxReplyLength, final SessionLimits sessions,
-                final boolean isForwarding, final AdmissionLimits admission) {
-            this(maxUncommitted, maxCommandLength, maxReplyLength, sessions, isForwarding,
-                    admission, List.of());
-        }
     }
 
-    /** Checks that the members are distinct and that this node is one of them. */
+    /** Checks that the members can form a cluster, and that this node is one of them. */
     public NodeConfig {
         members = List.copyOf(members);
-        require(!members.isEmpty(), "no member is listed; add a line for each member, including"
-                + " this one, such as member.1 = localhost:9001");
-        require(members.size() <= Configuration.MEMBERS_MAX, members.size()
-                + " members are listed; keep " + Configuration.MEMBERS_MAX + " at most");
+        roles.check(members, memberId);
+        final List<Integer> ids = members.stream().map(Peer::id).sorted().toList();
+        require(ids.contains(memberId), "member.id = " + memberId + " is not one of the members"
+                + " listed; add member." + memberId + " = host:port, or choose from " + ids);
         require(disk.segmentBytes / 4 >= limits.maxCommandLength, "segment = "
                 + Units.size(disk.segmentBytes) + " must be at least 4 times max-command = "
                 + Units.size(limits.maxCommandLength) + "; make it larger, such as segment = "
                 + Units.size(StorageFactory.segmentBytesFor(
                         Math.max(limits.maxCommandLength, Configuration.LENGTH_MAX))));
-        final Set<Integer> ids = new HashSet<>();
-        final Set<String> addresses = new HashSet<>();
-        for (final Peer member : members) {
-            require(ids.add(member.id()), "member." + member.id()
-                    + " is listed twice; give every member an id of its own");
-            require(member.address().isEmpty() || addresses.add(member.address()),
-                    "member." + member.id() + " = " + member.address()
-                            + " is also the address of another member; give each member its own"
-                            + " address");
-        }
-        require(ids.contains(memberId), "member.id = " + memberId + " is not one of the"
-                + " members listed; add member." + memberId + " = host:port, or choose from "
-                + ids.stream().sorted().toList());
-        roles.check(members, memberId);
-    }
-
-    /** The same without keys. */
-    public NodeConfig(final long clusterId, final int memberId, final List<Peer> members,
-            final Roles roles, final Timing timing, final Disk disk, final Wire wire,
-            final Limits limits, final SnapshotPolicy snapshots, final HealthLimits health,
-            final Threading threading, final Idle idle, final long seed, final int shards) {
-        this(clusterId, memberId, members, roles, timing, disk, wire, limits, snapshots, health,
-                threading, idle, seed, shards, Keyring.LOOPBACK_ONLY);
-    }
-
-    /** The same without keys, and with one shard. */
-    public NodeConfig(final long clusterId, final int memberId, final List<Peer> members,
-            final Roles roles, final Timing timing, final Disk disk, final Wire wire,
-            final Limits limits, final SnapshotPolicy snapshots, final HealthLimits health,
-            final Threading threading, final Idle idle, final long seed) {
-        this(clusterId, memberId, members, roles, timing, disk, wire, limits, snapshots, health,
-                threading, idle, seed, 1);
     }
 
     private static void require(final boolean holds, final String otherwise) {
@@ -256,7 +174,7 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
     }
 
     /**
-     * Reads a {@code .properties} file; see docs/reference/settings.md.
+     * Reads a member's {@code .properties} file, as {@code quorate node} does.
      *
      * @throws ConfigException naming file, line, key and remedy
      */
@@ -265,34 +183,37 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
     }
 
     /**
-     * Reads a client's settings from a node's file, or from a file without node-specific keys.
-     * Settings that concern only a node are ignored.
+     * Reads a client's settings from its own file or a member's; see {@link ClusterConfig#load}.
      *
-     * @throws ConfigException naming file, key and remedy
+     * @throws ConfigException naming file, line, key and remedy
      */
-    public static NodeConfig loadCluster(final Path file) {
-        return SettingsFile.read(file).without(Settings.DIRECTORY)
-                .load(builder -> builder.forClient().build());
+    public static ClientConfig loadCluster(final Path file) {
+        return ClusterConfig.load(file).client();
+    }
+
+    /** Returns the settings for a client that uses this member's keys. */
+    @Override
+    public ClientConfig client() {
+        return new ClientConfig(clusterId, members, roles, wire.transport,
+                wire.options, wire.link, shards, keyring);
     }
 
     /** The part of this configuration that the Raft core needs. */
     @Internal
     public RaftConfig raft() {
-        return RaftConfig.of(clusterId, memberId, roles.of(members, memberId), timing.heartbeatNs,
-                timing.electionTimeoutNsMin, timing.electionTimeoutNsMax, seed)
-                .withPromise(timing.promiseNs)
-                .withLimits(wire.windowMessages, wire.windowBytes, limits.maxUncommitted)
-                .with(timing.detection)
-                .waitingForOrder(!disk.isBootstrap && !disk.storage.equals(Disk.MEMORY))
-                .withLeading(timing.leading.leasePercent, timing.leading.preferenceHoldNs);
+        return new RaftConfig(clusterId, memberId, roles.of(members, memberId), timing.heartbeatNs,
+                timing.electionTimeoutNsMin, timing.electionTimeoutNsMax, timing.promiseNs,
+                wire.windowMessages, wire.windowBytes, limits.maxUncommitted, seed,
+                timing.leading.leasePercent, timing.leading.preferenceHoldNs, timing.detection,
+                !disk.isBootstrap && !disk.storage.equals(Disk.MEMORY));
     }
 
     /** The limits for requests. */
     public IngressConfig ingress() {
-        return IngressConfig.of(limits.maxCommandLength, limits.maxReplyLength)
-                .with(limits.sessions).forwarding(limits.isForwarding).with(limits.admission)
-                .withStaleness(timing.leading.stalenessNs).holding(limits.held)
-                .withOldMaxReply(limits.oldMaxReply);
+        return new IngressConfig(limits.maxCommandLength, limits.maxReplyLength,
+                IngressConfig.ringBytesFor(limits.maxCommandLength), limits.sessions,
+                timing.leading.stalenessNs, limits.isForwarding, limits.admission, limits.held,
+                limits.oldMaxReply);
     }
 
     /** Whether a disk probe is used: there is a disk, and a limit for its response time. */

@@ -3,6 +3,7 @@ package io.quorate.node;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -37,7 +38,9 @@ public record Roles(Set<Integer> observers, Map<Integer, Integer> priorities, bo
                 peer.address());
     }
 
+    /** Throws unless these members and roles can form a cluster with {@code self} in it. */
     void check(final List<Peer> members, final int self) {
+        requireDistinct(members);
         for (final int id : priorities.keySet()) {
             require(members.stream().anyMatch(peer -> peer.id() == id), "priority." + id
                     + " does not refer to a listed member; add member." + id
@@ -56,6 +59,24 @@ public record Roles(Set<Integer> observers, Map<Integer, Integer> priorities, bo
         require(voters.stream().anyMatch(id -> priorities.getOrDefault(id, 1) > 0),
                 "every voter has priority 0, but at least one needs a higher priority; raise one,"
                         + " such as priority." + voters.get(0) + " = 1");
+    }
+
+    /** Throws unless there are members, each with an id and an address of its own. */
+    static void requireDistinct(final List<Peer> members) {
+        require(!members.isEmpty(), "no member is listed; add a line for each member, such as"
+                + " member.1 = localhost:9001");
+        require(members.size() <= Configuration.MEMBERS_MAX, members.size()
+                + " members are listed; keep " + Configuration.MEMBERS_MAX + " at most");
+        final Set<Integer> ids = new HashSet<>();
+        final Set<String> addresses = new HashSet<>();
+        for (final Peer member : members) {
+            require(ids.add(member.id()), "member." + member.id()
+                    + " is listed twice; give every member an id of its own");
+            require(member.address().isEmpty() || addresses.add(member.address()),
+                    "member." + member.id() + " = " + member.address()
+                            + " is also the address of another member; give each member its own"
+                            + " address");
+        }
     }
 
     private static void require(final boolean holds, final String otherwise) {

@@ -55,11 +55,6 @@ public record SnapshotPolicy(long entries, long bytes, long intervalNs, long kee
         this(entries, bytes, intervalNs, keep, Scaling.NONE);
     }
 
-    /** Whether a snapshot is due, assuming a small state. The arguments count from the last one. */
-    public boolean isDue(final long entriesSince, final long bytesSince, final long nsSince) {
-        return isDue(entriesSince, bytesSince, nsSince, 0);
-    }
-
     /**
      * Whether a snapshot is due, given the entries, bytes and time since the newest one, whose size
      * is {@code snapshotBytes}.

@@ -37,15 +37,9 @@ public record SessionLimits(int maxSessions, int window, long timeoutMs, int rep
         }
     }
 
-    /** Creates limits under which a session that holds locks has a timeout of a minute at most. */
-    public SessionLimits(final int maxSessions, final int window, final long timeoutMs,
-            final int replyBytes) {
-        this(maxSessions, window, timeoutMs, replyBytes, LOCK_TIMEOUT_MS_USUAL);
-    }
-
-    /** Creates limits with 64 MiB of replies. */
+    /** Creates limits with 64 MiB of replies, and a minute at most for sessions with locks. */
     public SessionLimits(final int maxSessions, final int window, final long timeoutMs) {
-        this(maxSessions, window, timeoutMs, REPLY_BYTES);
+        this(maxSessions, window, timeoutMs, REPLY_BYTES, LOCK_TIMEOUT_MS_USUAL);
     }
 
     static boolean areSound(final int maxSessions, final int window, final long timeoutMs) {

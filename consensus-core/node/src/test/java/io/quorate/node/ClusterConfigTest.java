@@ -9,6 +9,7 @@ import io.quorate.port.Durability;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -28,16 +29,18 @@ class ClusterConfigTest {
         assertEquals(Durability.PAGE_CACHE, node.disk().durability());
         assertEquals("mapped", node.disk().storage());
         assertEquals("beta:9001", node.members().get(1).address());
-        assertEquals(node.members(), THREE.client().members());
+        assertEquals(node.client(), THREE.client());
         assertEquals("tcp", node.wire().link());
-        assertEquals("tcp", THREE.client().wire().link());
+        assertEquals("tcp", THREE.client().link());
     }
 
     @Test
-    void thereIsNoLinkIfThatIsSetOrIfMembersHaveNoAddresses() {
+    void thereIsNoLinkIfThatIsSetOrIfMembersHaveNoAddressesOrShareAProcess() {
         assertEquals("none", second(THREE.link(Link.NONE)).wire().link());
         assertEquals("none",
-                second(ClusterConfig.of(7, "", "").transport("loopback")).wire().link());
+                second(ClusterConfig.of(7, "", "").transport("aeron-ipc")).wire().link());
+        assertEquals("none", second(THREE.transport("loopback")).wire().link());
+        assertEquals("tcp", second(THREE.transport("loopback").link(Link.TCP)).wire().link());
     }
 
     @Test
@@ -49,20 +52,42 @@ class ClusterConfigTest {
     }
 
     @Test
-    void onlyTheOlderLoadersLeaveTheLinkOff(@TempDir final Path folder) throws IOException {
+    void filesAndProgramsHaveTheSameDefaults(@TempDir final Path folder) throws IOException {
         final Path file = Files.writeString(folder.resolve("member.properties"), """
                 cluster.id = 7
                 member.id = 1
                 member.1 = alpha:9001
                 member.2 = beta:9001
-                directory = /var/lib/quorate
+                directory = data
+                seed = 5
                 """);
 
-        assertEquals("none", NodeConfig.load(file).wire().link());
-        assertEquals("none", NodeConfig.loadCluster(file).wire().link());
-        assertEquals("tcp", ClusterConfig.loadNode(file).wire().link());
-        assertEquals("tcp", second(ClusterConfig.load(file)).wire().link());
-        assertEquals(2, second(ClusterConfig.load(file)).memberId());
+        final NodeConfig member = NodeConfig.load(file);
+        final ClusterConfig cluster = ClusterConfig.of(7, "alpha:9001", "beta:9001");
+        assertTrue(member.wire().hasLinks());
+        assertEquals(member, NodeConfig.builder().cluster(7).self(1).member(1, "alpha:9001")
+                .member(2, "beta:9001").directory(Path.of("data")).set("seed", "5").build());
+        assertEquals(second(cluster.set("seed", "5")), second(ClusterConfig.load(file)));
+        assertEquals(cluster.client(), member.client());
+        assertEquals(cluster.client(), NodeConfig.loadCluster(file));
+    }
+
+    @Test
+    void aClientNeedsMembersUnlessItIsToldWhereToConnect() {
+        final ClusterConfig none = ClusterConfig.of(7);
+
+        assertTrue(assertThrows(ConfigException.class, none::client).getMessage()
+                .startsWith("no member is listed"));
+        assertEquals(List.of(),
+                none.set("transport.tcp.connect", "localhost:10001").client().members());
+    }
+
+    @Test
+    void aValueThatNothingReadsIsCheckedToo() {
+        final ClusterConfig wrong = THREE.set("metrics.address", "8001");
+
+        assertThrows(ConfigException.class, wrong::client);
+        assertThrows(ConfigException.class, () -> second(wrong));
     }
 
     @Test

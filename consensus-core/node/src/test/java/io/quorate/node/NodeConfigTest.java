@@ -92,7 +92,7 @@ class NodeConfigTest {
                 election.duration = 50ms
                 """).raft().detection();
         assertEquals(new DetectorSettings(List.of(DetectorKind.PHI, DetectorKind.LEADER_CHECK),
-                100_000_000, 250_000_000, 4, 10, 1_000_000_000, 5), detection.detector());
+                100_000_000, 250_000_000, 4, 10, 1_000_000_000, 5, ""), detection.detector());
         assertEquals(new ElectionSettings(ElectionSettings.Kind.BACK_OFF, 10_000_000, 20_000_000,
                 2_000_000_000, 50_000_000), detection.election());
     }
@@ -105,13 +105,13 @@ class NodeConfigTest {
         assertEquals(List.of(new Peer(1, "alpha:9001"), new Peer(2, "beta:9001"),
                 new Peer(3, "[::1]:9001")), config.members());
         assertEquals(new NodeConfig.Timing(50_000_000, 500_000_000, 1_000_000_000, 0,
-                new NodeConfig.Leading(90, 1_000_000_000, 10_000_000_000L),
+                new NodeConfig.Leading(90, 1_000_000_000, 10_000_000_000L, false),
                 new Detection(DetectorSettings.ELECTION_TIMEOUT, ElectionSettings.RANKED)),
                 config.timing());
         assertEquals(new NodeConfig.Disk("mapped", Path.of("data"), Durability.FSYNC, false,
-                64 << 20, 1_000_000_000), config.disk());
-        assertEquals(new NodeConfig.Wire("aeron-udp", Map.of(), 256, 4 << 20,
-                "none"), config.wire());
+                64 << 20, 1_000_000_000, true), config.disk());
+        assertEquals(new NodeConfig.Wire("aeron-udp", Map.of(), 256, 4 << 20, "tcp", true),
+                config.wire());
         assertEquals(Threading.THREAD_PER_NODE, config.threading());
         assertEquals(Idle.BACKOFF, config.idle());
     }
@@ -193,7 +193,7 @@ class NodeConfigTest {
         "member.4=gamma:0      | member.4 = gamma:0   | 1 to 65535              | localhost:9001",
         "member.4=gamma:99999  | member.4 = gamma:99999 | 1 to 65535            | localhost:9001",
         "member.4=alpha:9001   | member.4 = alpha:9001 | address of another member    | own",
-        "member.0=gamma:9001   | member.id = 0        | out of range                  | 1 to",
+        "member.0=gamma:9001   | member.0             | valid id                      | 1 to",
         "member.01=gamma:9001  | member.01            | leading zeros                 | id",
     })
     void aBadSettingIsRefusedInOneSentence(final String line, final String key, final String what,

@@ -228,7 +228,7 @@ class SettingsFileTest {
     void aClientTakesNoNoticeOfTheDirectory() {
         final Path file = write((NODE + "directory = ${NO_SUCH_VARIABLE}/data")
                 .getBytes(StandardCharsets.UTF_8));
-        assertFalse(NodeConfig.loadCluster(file).disk().holdsMember());
+        assertEquals(1, NodeConfig.loadCluster(file).clusterId());
     }
 
     /** The file that tells is named by the storage: this holds the two together. */

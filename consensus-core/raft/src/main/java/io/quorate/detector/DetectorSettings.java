@@ -27,7 +27,7 @@ public record DetectorSettings(List<DetectorKind> kinds, long checkIntervalNs, l
 
     /** Raft's own detector. */
     public static final DetectorSettings ELECTION_TIMEOUT = new DetectorSettings(
-            List.of(DetectorKind.ELECTION_TIMEOUT), 1000 * MS, 10_000 * MS, 3, 8, 0, 3);
+            List.of(DetectorKind.ELECTION_TIMEOUT), 1000 * MS, 10_000 * MS, 3, 8, 0, 3, "");
 
     /** Keeps a copy of the kinds, and checks the ranges. */
     public DetectorSettings {
@@ -39,14 +39,6 @@ public record DetectorSettings(List<DetectorKind> kinds, long checkIntervalNs, l
         require(phiThreshold >= 1 && phiThreshold <= 16, "the phi threshold must be 1 to 16");
         require(phiPauseNs >= 0, "the phi pause must be 0 or more");
         require(rttLosses >= 0, "the number of heartbeats that may be lost must be 0 or more");
-    }
-
-    /** Creates settings without a detector of your own. */
-    public DetectorSettings(final List<DetectorKind> kinds, final long checkIntervalNs,
-            final long checkTimeoutNs, final int checkRetries, final double phiThreshold,
-            final long phiPauseNs, final int rttLosses) {
-        this(kinds, checkIntervalNs, checkTimeoutNs, checkRetries, phiThreshold, phiPauseNs,
-                rttLosses, "");
     }
 
     /**

@@ -23,7 +23,7 @@ class ConnectionLossTest {
 
     private static TestCluster cluster(final int n, final String detector, final long promiseNs) {
         final Detection detection = new Detection(new DetectorSettings(
-                DetectorKind.parse(detector), 20 * MS, 30 * MS, 3, 8, 0, 3),
+                DetectorKind.parse(detector), 20 * MS, 30 * MS, 3, 8, 0, 3, ""),
                 ElectionSettings.RANDOM);
         return TestCluster.of(IntStream.rangeClosed(1, n).mapToObj(id -> new TestMember(id,
                 TestMember.config(id, n, id, promiseNs).with(detection)))

@@ -30,7 +30,7 @@ class DetectionTest {
 
     private static Detection detection(final String detector) {
         return new Detection(new DetectorSettings(DetectorKind.parse(detector), INTERVAL, TIMEOUT,
-                RETRIES, 8, 0, 3), ElectionSettings.RANDOM);
+                RETRIES, 8, 0, 3, ""), ElectionSettings.RANDOM);
     }
 
     private static TestCluster cluster(final int n, final String detector) {

@@ -30,7 +30,8 @@ class RankedElectionTest {
         return new TestMember(id, RaftConfig.of(TestMember.CLUSTER, id, members, HEARTBEAT,
                 TIMEOUT_MIN, TIMEOUT_MAX, id).with(new Detection(
                         new DetectorSettings(DetectorSettings.ELECTION_TIMEOUT.kinds(), 20 * MS,
-                                30 * MS, 1, 8, 0, 3).named(detector), ElectionSettings.RANKED)));
+                                30 * MS, 1, 8, 0, 3, "").named(detector),
+                        ElectionSettings.RANKED)));
     }
 
     private static TestCluster cluster(final int n, final String detector,

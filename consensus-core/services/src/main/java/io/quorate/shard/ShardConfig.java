@@ -4,6 +4,7 @@ import io.quorate.Internal;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.AdmissionLimits;
+import io.quorate.node.ClientConfig;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.Roles;
 import io.quorate.node.Threading;
@@ -64,13 +65,12 @@ public final class ShardConfig {
     }
 
     /** Returns a builder for the client of one shard. The caller must add the members. */
-    public static ClientBuilder client(final NodeConfig cluster, final int shard) {
+    public static ClientBuilder client(final ClientConfig cluster, final int shard) {
         final ClientBuilder builder = QuorateClient
                 .builder(ShardMap.groupId(cluster.clusterId(), shard, cluster.shards()))
-                .transport(cluster.wire().transport(),
-                        new SingleGroupClientTransport(cluster.clusterId()))
+                .transport(cluster.transport(), new SingleGroupClientTransport(cluster.clusterId()))
                 .security(cluster.keyring());
-        cluster.wire().options().forEach(builder::option);
+        cluster.options().forEach(builder::option);
         return builder;
     }
 

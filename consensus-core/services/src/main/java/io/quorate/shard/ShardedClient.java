@@ -6,6 +6,8 @@ import io.quorate.WaitingIdleStrategy;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.Adapters;
+import io.quorate.node.ClientConfig;
+import io.quorate.node.Connectable;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
@@ -23,7 +25,7 @@ import org.agrona.concurrent.AgentTerminationException;
  * finds by itself. Each shard is linearizable and executes each command once; commands of different
  * shards have no order.
  * <pre>
- *   try (ShardedClient client = ShardedClient.connect(NodeConfig.loadCluster(file))) {
+ *   try (ShardedClient client = ShardedClient.connect(ClusterConfig.load(file))) {
  *       client.submit(key, KeyValue.put(key, value)).join();
  *   }
  * </pre>
@@ -38,7 +40,7 @@ public final class ShardedClient implements AutoCloseable {
     private volatile boolean isClosed;
 
     private ShardedClient(final SharedClientTransport transport, final List<QuorateClient> clients,
-            final NodeConfig cluster) {
+            final ClientConfig cluster) {
         this.transport = transport;
         this.clients = clients;
         runners = new ShardRunner[clients.size()];
@@ -65,44 +67,47 @@ public final class ShardedClient implements AutoCloseable {
     /**
      * Connects to the cluster that the configuration names; a member's own configuration will do.
      */
-    public static ShardedClient connect(final NodeConfig cluster) {
+    public static ShardedClient connect(final Connectable cluster) {
         return connect(cluster, UnaryOperator.identity());
     }
 
     /** Connects with other settings, such as timeouts, for the client of each shard. */
-    public static ShardedClient connect(final NodeConfig cluster,
+    public static ShardedClient connect(final Connectable cluster,
             final UnaryOperator<ClientBuilder> settings) {
-        return connect(cluster, cluster.members(), settings);
+        final ClientConfig config = cluster.client();
+        return connect(config, config.members(), settings);
     }
 
     /** Connects to only some of the members, such as one whose status is wanted. */
-    public static ShardedClient connect(final NodeConfig cluster, final List<Peer> members,
+    public static ShardedClient connect(final Connectable cluster, final List<Peer> members,
             final UnaryOperator<ClientBuilder> settings) {
-        final String link = cluster.wire().linkOfClients();
+        final ClientConfig config = cluster.client();
+        final String link = config.ownLink();
         final SharedLivenessLinks links = link.equals(NodeConfig.Wire.NO_LINK) ? null
-                : new SharedLivenessLinks(Adapters.liveness(link), cluster.clusterId());
+                : new SharedLivenessLinks(Adapters.liveness(link), config.clusterId());
         final SharedClientTransport transport =
-                new SharedClientTransport(new SingleGroupClientTransport(cluster.clusterId()));
+                new SharedClientTransport(new SingleGroupClientTransport(config.clusterId()));
         final List<QuorateClient> clients = new ArrayList<>();
         try {
-            for (int shard = 0; shard < cluster.shards(); shard++) {
-                final ClientBuilder builder = settings.apply(builder(cluster, members, shard))
-                        .inline().transport(cluster.wire().transport(), transport);
+            for (int shard = 0; shard < config.shards(); shard++) {
+                final ClientBuilder builder = settings.apply(builder(config, members, shard))
+                        .inline().transport(config.transport(), transport);
                 clients.add((links == null ? builder : builder.link(links)).connect());
             }
         } catch (final RuntimeException | Error e) {
             CloseHelper.quietCloseAll(clients);
             throw e;
         }
-        return new ShardedClient(transport, List.copyOf(clients), cluster);
+        return new ShardedClient(transport, List.copyOf(clients), config);
     }
 
     /** Returns a builder for the client of one shard, without liveness links to the members. */
-    public static ClientBuilder builder(final NodeConfig cluster, final int shard) {
-        return builder(cluster, cluster.members(), shard);
+    public static ClientBuilder builder(final Connectable cluster, final int shard) {
+        final ClientConfig config = cluster.client();
+        return builder(config, config.members(), shard);
     }
 
-    private static ClientBuilder builder(final NodeConfig cluster, final List<Peer> members,
+    private static ClientBuilder builder(final ClientConfig cluster, final List<Peer> members,
             final int shard) {
         final ClientBuilder builder = ShardConfig.client(cluster, shard);
         for (final Peer member : members) {

@@ -43,7 +43,7 @@ class RestoreAccidentTest {
         final Path directory = volume.root().resolve(MEMBER);
         final NodeConfig plain = config(directory);
         final NodeConfig.Disk disk = new NodeConfig.Disk("mapped", directory, Durability.PAGE_CACHE,
-                false, plain.disk().segmentBytes(), plain.disk().probeNs());
+                false, plain.disk().segmentBytes(), plain.disk().probeNs(), true);
         return new NodeConfig(plain.clusterId(), plain.memberId(), plain.members(), plain.roles(),
                 plain.timing(), disk, plain.wire(), plain.limits(), plain.snapshots(),
                 plain.health(), plain.threading(), plain.idle(), plain.seed(), plain.shards(),

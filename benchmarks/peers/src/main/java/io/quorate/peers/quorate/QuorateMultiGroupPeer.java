@@ -4,6 +4,7 @@ import io.quorate.Idle;
 import io.quorate.node.Answer;
 import io.quorate.node.AnswerHandler;
 import io.quorate.node.FreePorts;
+import io.quorate.node.Link;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeConfigBuilder;
 import io.quorate.node.Outcome;
@@ -80,7 +81,7 @@ public final class QuorateMultiGroupPeer extends MultiGroupPeer {
     private void start(final PeerConfig config, final List<Peer> peers, final int member) {
         final NodeConfigBuilder builder = NodeConfig.builder().cluster(1).self(member + 1)
                 .set("directory", config.directory(member).toString())
-                .set("bootstrap", "true").set("storage", "mapped")
+                .bootstrap(true).storage("mapped").link(Link.NONE)
                 .set("durability", config.durability().label())
                 .set("heartbeat", config.heartbeatMs() + "ms")
                 .set("election-timeout",

@@ -37,7 +37,7 @@ final class SecuritySettings {
         }
     }
 
-    /** See {@link Settings#keyring}. */
+    /** Loads the files that the settings name; reads none with {@code security = off}. */
     static Keyring read(final Map<String, String> given) {
         if (Stream.of(MODE, CLIENTS, KEY, KEYS).map(Setting::key).noneMatch(given::containsKey)) {
             return Keyring.LOOPBACK_ONLY;

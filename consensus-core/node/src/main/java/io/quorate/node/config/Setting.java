@@ -20,8 +20,17 @@ import java.util.stream.Stream;
 public record Setting<T>(String key, String range, String defaultText, String meaning,
         Function<String, T> parser) {
 
+    /** Whether that key sets it. A setting such as {@code member.N} has a key for each number. */
+    boolean hasKey(final String name) {
+        if (!key.endsWith(".N")) {
+            return name.equals(key);
+        }
+        final String prefix = key.substring(0, key.length() - 1);
+        return name.startsWith(prefix) && name.substring(prefix.length()).matches("\\d+");
+    }
+
     /** The same setting with one concrete key, such as {@code member.1} for {@code member.N}. */
-    public Setting<T> named(final String oneKey) {
+    Setting<T> named(final String oneKey) {
         return new Setting<>(oneKey, range, defaultText, meaning, parser);
     }
 
@@ -85,6 +94,11 @@ public record Setting<T>(String key, String range, String defaultText, String me
             }
             throw new IllegalArgumentException("must be " + labels);
         });
+    }
+
+    static Setting<Boolean> flag(final String key, final boolean usual, final String meaning) {
+        return choice(key, new Boolean[] {false, true}, String::valueOf, String.valueOf(usual),
+                meaning);
     }
 
     static Setting<String> text(final String key, final String range, final String defaultText,

@@ -1,7 +1,6 @@
 package io.quorate.node.config;
 
 import io.quorate.Idle;
-import io.quorate.detector.Detection;
 import io.quorate.detector.DetectorSettings;
 import io.quorate.detector.ElectionSettings;
 import io.quorate.node.ConfigException;
@@ -9,7 +8,6 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.Threading;
 import io.quorate.node.Units;
 import io.quorate.port.Durability;
-import io.quorate.security.Keyring;
 import io.quorate.sockets.ListenAddress;
 import io.quorate.sockets.TcpSettings;
 import java.util.List;
@@ -23,10 +21,9 @@ import java.util.function.Function;
  * page is generated from it.
  */
 public final class Settings {
-    /**
-     * Prefixes: {@code member.N} names a member, {@code transport.X} is an option of the transport.
-     */
+    /** Prefixes of {@code member.N}, {@code priority.N} and the options of the transport. */
     public static final String MEMBER = "member.";
+    public static final String PRIORITY = "priority.";
     public static final String TRANSPORT_OPTION = "transport.";
 
     public static final Setting<Long> CLUSTER_ID = Setting.number("cluster.id", 1, Long.MAX_VALUE,
@@ -36,17 +33,17 @@ public final class Settings {
             null, "The number of this member. Required if the file lists more than one member.");
     /** Follows the address of an observer in {@code member.N}. */
     public static final String OBSERVER = "observer";
-    static final Setting<String> MEMBERS = Setting.text("member.N",
+    static final Setting<MemberLine> MEMBERS = new Setting<>(MEMBER + "N",
             "host:port or host:port observer", null, "The address of member N, where N is 1 or"
                     + " more. Write one line for every member, including this one. Add `observer`"
                     + " for a member that receives the log but never votes. Once the cluster"
-                    + " exists, the members in its log override these lines.");
-    public static final Setting<Long> PRIORITIES = Setting.number("priority.N", 0,
+                    + " exists, the members in its log override these lines.", MemberLine::parse);
+    public static final Setting<Long> PRIORITIES = Setting.number(PRIORITY + "N", 0,
             Integer.MAX_VALUE, "1", "How strongly member N is preferred as the leader. A member"
                     + " with a higher priority starts elections sooner, and is given leadership"
                     + " once it has caught up. Set the same values on every member.");
-    public static final Setting<Boolean> JOIN = Setting.choice("join", new Boolean[] {false, true},
-            String::valueOf, "false", "Whether this member can only be added to an existing"
+    public static final Setting<Boolean> JOIN = Setting.flag("join", false,
+            "Whether this member can only be added to an existing"
                     + " cluster, so that `found` fails while it is empty. This overrides"
                     + " `bootstrap`, and has no effect on a member with data.");
     public static final Setting<String> DIRECTORY = Setting.text("directory", "a path", null,
@@ -65,20 +62,20 @@ public final class Settings {
                     + " before it suspects that the leader has failed. `election` decides"
                     + " whether that is MIN or a random time up to MAX. The default tolerates"
                     + " nine lost heartbeats, or a pause of half a second.", Range::parse);
-    static final Setting<String> DETECTOR = new Setting<>("detector",
+    static final Setting<DetectorSettings> DETECTOR = new Setting<>("detector",
             "election-timeout or leader-check or phi or rtt or a class, or any(a,b)",
             "election-timeout", "How a member decides that its leader has failed. A class is the"
                     + " full name of your own `CustomDetector`. With `any(a,b)`, the member"
                     + " suspects the leader as soon as one of the listed detectors does.",
-            text -> DetectorSettings.ELECTION_TIMEOUT.named(text).toString());
+            DetectorSettings.ELECTION_TIMEOUT::named);
 
     public static final Setting<String> LINK = Setting.choice("detector.link",
-            new String[] {NodeConfig.Wire.NO_LINK, "tcp"}, String::valueOf, NodeConfig.Wire.NO_LINK,
+            new String[] {NodeConfig.Wire.NO_LINK, "tcp"}, String::valueOf, "tcp",
             "Whether members and clients keep a TCP connection to each member, to notice at once"
-                    + " when its process ends. For `quorate node`, its clients and `ClusterConfig`,"
-                    + " the default is `tcp` if all members have addresses.");
-    public static final Setting<Boolean> LINK_UNSHARE = Setting.choice("detector.link-unshare",
-            new Boolean[] {false, true}, String::valueOf, "true", "Whether a thread with its own"
+                    + " when its process ends. The default is `none` if a member has no address,"
+                    + " or with `transport = loopback`.");
+    public static final Setting<Boolean> LINK_UNSHARE = Setting.flag("detector.link-unshare", true,
+            "Whether a thread with its own"
                     + " table of file descriptors holds the connections of `detector.link`. If the"
                     + " process is killed, they then close before its memory is freed. This needs"
                     + " Linux 5.9 and all of Quorate's JVM flags, and has no effect without them.");
@@ -122,8 +119,8 @@ public final class Settings {
     public static final Setting<Long> LEASE = Setting.number("lease", 1, 99, "90",
             "The percentage of `promise` during which the leader may answer reads without asking"
                     + " the others. The rest allows for clocks that run at different rates.");
-    public static final Setting<Boolean> TRUST_CLOCK = Setting.choice("lease.trust-clock",
-            new Boolean[] {false, true}, String::valueOf, "false", "Whether this member uses leases"
+    public static final Setting<Boolean> TRUST_CLOCK = Setting.flag("lease.trust-clock", false,
+            "Whether this member uses leases"
                     + " even if its host may be a virtual machine. Set it only if the host is never"
                     + " paused, saved or migrated, because lease reads could then return old"
                     + " values.");
@@ -143,13 +140,13 @@ public final class Settings {
                     + " With `memory` it survives no failure, with `page-cache` a crash of the"
                     + " process, and with `fsync` also a power failure. If `storage` is `memory`,"
                     + " the default is `memory`.");
-    public static final Setting<Boolean> BOOTSTRAP = Setting.choice("bootstrap",
-            new Boolean[] {false, true}, String::valueOf, "false", "Whether empty members found a"
+    public static final Setting<Boolean> BOOTSTRAP = Setting.flag("bootstrap", false,
+            "Whether empty members found a"
                     + " cluster by themselves, without `found`. That suits tests. Elsewhere,"
                     + " members that start without their disks would found a new, empty cluster."
                     + " With `storage = memory` they always do.");
-    public static final Setting<Boolean> REPAIR = Setting.choice("repair",
-            new Boolean[] {false, true}, String::valueOf, "true", "Whether this member repairs a"
+    public static final Setting<Boolean> REPAIR = Setting.flag("repair", true,
+            "Whether this member repairs a"
                     + " damaged log or snapshot from the other members. With `false` it stops, and"
                     + " leaves its directory as it is.");
     public static final Setting<Long> SEGMENT = Setting.size("segment", "64KiB", "1GiB", "64MiB",
@@ -316,20 +313,9 @@ public final class Settings {
     private Settings() {
     }
 
-    /**
-     * Loads the keyring from the files that the settings name; reads none with
-     * {@code security = off}.
-     *
-     * @param given the text of each key that was set
-     */
-    public static Keyring keyring(final Map<String, String> given) {
-        return SecuritySettings.read(given);
-    }
-
     /** Refuses options of TCP that are wrong, or would have no effect. */
-    public static void checkTcp(final String transport, final Map<String, String> options,
+    static void checkTcp(final String transport, final Map<String, String> options,
             final String link) {
-        options.forEach((key, text) -> check(TRANSPORT_OPTION + key, text));
         final boolean isTcp = transport.equals(TcpSettings.TRANSPORT);
         final String client = options.getOrDefault(TcpSettings.CLIENT, transport);
         if (!List.of(transport, TcpSettings.TRANSPORT, TcpSettings.AUTO).contains(client)) {
@@ -337,7 +323,7 @@ public final class Settings {
                     + " members' transport, which is " + transport);
         }
         for (final String key : options.keySet()) {
-            if (key.startsWith("tcp.") && !isTcp && !isListed(TRANSPORT_OPTION + key)) {
+            if (key.startsWith("tcp.") && !isTcp && find(TRANSPORT_OPTION + key).isEmpty()) {
                 throw new ConfigException(TRANSPORT_OPTION + key + " is not a known key; "
                         + remedy(TRANSPORT_OPTION + key));
             }
@@ -352,10 +338,6 @@ public final class Settings {
             throw new ConfigException(TCP_OFFSET.key() + " = 0 selects the port that detector.link"
                     + " = tcp uses; choose another offset, or set detector.link = none");
         }
-    }
-
-    private static boolean isListed(final String key) {
-        return ALL.stream().anyMatch(setting -> setting.key().equals(key));
     }
 
     private static String address(final String text) {
@@ -388,29 +370,6 @@ public final class Settings {
         }
     }
 
-    /** Reads the value of a setting. */
-    public interface Values {
-        <T> T get(Setting<T> setting);
-    }
-
-    /** Reads the settings of failure detection and elections. */
-    public static Detection detection(final Values values) {
-        final long initialNs = values.get(ELECTION_INITIAL);
-        final long maxNs = values.get(ELECTION_MAX);
-        if (maxNs < initialNs) {
-            throw new ConfigException("election.max = " + Units.duration(maxNs)
-                    + " must not be below election.initial = " + Units.duration(initialNs));
-        }
-        return new Detection(
-                new DetectorSettings(DetectorSettings.ELECTION_TIMEOUT.kinds(),
-                        values.get(CHECK_INTERVAL),
-                        values.get(CHECK_TIMEOUT), values.get(CHECK_RETRIES).intValue(),
-                        values.get(PHI_THRESHOLD), values.get(PHI_PAUSE),
-                        values.get(RTT_LOSSES).intValue()).named(values.get(DETECTOR)),
-                new ElectionSettings(values.get(ELECTION), initialNs,
-                        values.get(ELECTION_BACK_OFF), maxNs, values.get(ELECTION_DURATION)));
-    }
-
     /** Throws unless the key exists; the message names the most similar key. */
     public static void requireKnown(final String key) {
         if (!isKnown(key)) {
@@ -420,8 +379,21 @@ public final class Settings {
 
     /** Returns whether a file may have that key. */
     public static boolean isKnown(final String key) {
-        return key.startsWith(TRANSPORT_OPTION) || key.matches("(member|priority)\\.\\d+")
-                || !key.equals(MEMBERS.key()) && !key.equals(PRIORITIES.key()) && isListed(key);
+        return key.startsWith(TRANSPORT_OPTION) || find(key).isPresent();
+    }
+
+    private static Optional<Setting<?>> find(final String key) {
+        return ALL.stream().filter(setting -> setting.hasKey(key)).findFirst();
+    }
+
+    /** Returns the N of {@code member.N} or {@code priority.N}. */
+    static int memberOf(final String key) {
+        final String digits = key.substring(key.indexOf('.') + 1);
+        if (!digits.matches("[1-9]\\d{0,9}") || Long.parseLong(digits) > Integer.MAX_VALUE) {
+            throw new ConfigException(key + " does not end in a valid id; write a number from "
+                    + MEMBER_ID.range() + ", without leading zeros");
+        }
+        return Integer.parseInt(digits);
     }
 
     /** Whether the value of that key names a file or a directory. */
@@ -431,8 +403,7 @@ public final class Settings {
 
     /** Throws if the text is outside the range of the setting with that key. */
     public static void check(final String key, final String text) {
-        ALL.stream().filter(setting -> setting.key().equals(key))
-                .forEach(setting -> setting.parse(text));
+        find(key).ifPresent(setting -> setting.named(key).parse(text));
     }
 
     private static String remedy(final String key) {

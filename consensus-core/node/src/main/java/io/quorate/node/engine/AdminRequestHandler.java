@@ -8,12 +8,12 @@ import io.quorate.node.ChangeAnswer;
 import io.quorate.node.ConfigException;
 import io.quorate.node.Explanation;
 import io.quorate.node.MemberStatus;
-import io.quorate.node.NodeConfigBuilder;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.Outcome;
 import io.quorate.node.ProcessReport;
 import io.quorate.node.addresses.PeerAddresses;
+import io.quorate.node.config.MemberLine;
 import io.quorate.node.engine.AdminTask.LeadershipTransferTask;
 import io.quorate.node.engine.AdminTask.MembershipChangeTask;
 import io.quorate.node.engine.AdminTask.SkipEntryTask;
@@ -285,7 +285,7 @@ final class AdminRequestHandler {
         final boolean needsAddress = member != null && !member.address().isEmpty();
         for (final MembershipChange.Wanted wanted : change.members()) {
             if (needsAddress || !wanted.address().isEmpty()) {
-                NodeConfigBuilder.requireAddress(wanted.id(), wanted.address());
+                MemberLine.requireAddress(wanted.id(), wanted.address());
             }
         }
     }

@@ -150,7 +150,8 @@ public final class MemberSettings {
     private SessionLimits sessions(final SessionLimits usual) {
         return new SessionLimits(usual.maxSessions() + ofLimits.below(3) - 1,
                 SESSION_WINDOW_MIN + ofLimits.below(8),
-                ofLimits.between(usual.timeoutMs() / 2, usual.timeoutMs()), usual.replyBytes());
+                ofLimits.between(usual.timeoutMs() / 2, usual.timeoutMs()), usual.replyBytes(),
+                usual.lockTimeoutMsMax());
     }
 
     /**

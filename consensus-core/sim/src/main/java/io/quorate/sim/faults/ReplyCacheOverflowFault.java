@@ -26,7 +26,7 @@ public final class ReplyCacheOverflowFault extends OptionalFaultInjector {
     /** Returns the session limits {@code usual}, with a small reply cache if this fault is on. */
     public SessionLimits limit(final SessionLimits usual) {
         return !isOn() ? usual : new SessionLimits(usual.maxSessions(), usual.window(),
-                usual.timeoutMs(), KEPT_BYTES);
+                usual.timeoutMs(), KEPT_BYTES, usual.lockTimeoutMsMax());
     }
 
     /** Pads the reply if command {@code number} belongs to a session; returns the new length. */

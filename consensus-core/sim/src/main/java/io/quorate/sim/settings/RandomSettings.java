@@ -68,7 +68,7 @@ public final class RandomSettings {
                 2 * cluster.heartbeatNs());
         return new DetectorSettings(drawKinds(random), intervalNs,
                 cluster.electionNsMin() / retries, retries, random.factor(4, 12),
-                random.chance(0.5) ? cluster.heartbeatNs() : 0, 1 + random.below(4));
+                random.chance(0.5) ? cluster.heartbeatNs() : 0, 1 + random.below(4), "");
     }
 
     private static List<DetectorKind> drawKinds(final SeededRandom random) {

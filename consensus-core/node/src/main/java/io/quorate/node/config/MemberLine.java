@@ -1,0 +1,30 @@
+package io.quorate.node.config;
+
+import io.quorate.node.ConfigException;
+
+/**
+ * The value of {@code member.N}.
+ *
+ * @param address may be empty if the transport needs none
+ */
+public record MemberLine(String address, boolean isObserver) {
+    static MemberLine parse(final String text) {
+        final String[] words = text.split("\\s+", 2);
+        if (words.length > 1 && !words[1].equals(Settings.OBSERVER)) {
+            throw new IllegalArgumentException("must be host:port, or host:port "
+                    + Settings.OBSERVER);
+        }
+        return new MemberLine(words[0], words.length > 1);
+    }
+
+    /** Throws unless the address of that member is {@code host:port}. */
+    public static void requireAddress(final int id, final String address) {
+        final int colon = address.lastIndexOf(':');
+        final String port = address.substring(colon + 1);
+        if (colon < 1 || !port.matches("\\d{1,5}") || Integer.parseInt(port) < 1
+                || Integer.parseInt(port) > 65_535) {
+            throw new ConfigException(Settings.MEMBER + id + " = " + address
+                    + " must be host:port with a port from 1 to 65535, such as localhost:9001");
+        }
+    }
+}
