@@ -1,32 +1,24 @@
 package io.quorate.server;
 
+import io.quorate.node.Units;
 import java.time.Duration;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
-/** Reads a duration in whole seconds, minutes or hours, such as 90s, 15m or 2h. */
+/** Reads the value of an option as a duration, which is written as in a settings file. */
 public final class Durations {
-    private static final Pattern DURATION = Pattern.compile("(\\d{1,6})(s|m|h)");
-
     private Durations() {
     }
 
     /**
-     * Reads a number of seconds, minutes or hours.
+     * Reads a duration such as 500ms, 90s, 15m or 2h.
      *
      * @throws BadInputException for any other text
      */
     public static Duration parse(final String text) {
-        final Matcher duration = DURATION.matcher(text);
-        if (!duration.matches()) {
-            throw new BadInputException("'" + text + "' is not a duration; use a value such as 90s,"
-                    + " 15m or 2h");
+        try {
+            return Duration.ofNanos(Units.parseDuration(text));
+        } catch (final IllegalArgumentException e) {
+            throw new BadInputException("'" + text + "' is not a duration, as it " + e.getMessage(),
+                    e);
         }
-        final long number = Long.parseLong(duration.group(1));
-        return switch (duration.group(2)) {
-            case "s" -> Duration.ofSeconds(number);
-            case "m" -> Duration.ofMinutes(number);
-            default -> Duration.ofHours(number);
-        };
     }
 }

@@ -176,7 +176,7 @@ class ClientCommandTest {
         "get                        | Missing required parameter: 'KEY'",
         "get key --level newest     | --level newest is not a read level; use linearizable, lease",
         "put key                    | Missing required parameter: 'VALUE'",
-        "get key --timeout soon     | 'soon' is not a duration; use a value such as 90s, 15m",
+        "get key --timeout soon     | 'soon' is not a duration, as it must be a whole number",
         "get key --timeout 0s       | --timeout 0s leaves no time for an answer; use at least 1s",
         "snapshot 9                 | member 9 is not listed in the file; choose",
         "members add 4 here learner | 'learner' is not a valid role; use observer, or omit it",

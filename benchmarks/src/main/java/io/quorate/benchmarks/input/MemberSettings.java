@@ -158,7 +158,7 @@ public final class MemberSettings {
 
     /** Returns whether a check interval turns the checks off. */
     public static boolean isNoInterval(final String value) {
-        return value.matches("0([num]?s|min)?");
+        return value.matches("0([num]?s|m|min|h)?");
     }
 
     /** Throws an {@link IllegalArgumentException} if the value is out of the setting's range. */

@@ -106,7 +106,7 @@ class QuorateTest {
         "compare no-a no-b             | no-a is not a preset, a .toml or .properties file, or a",
         "compare raft-default .        | cannot compare recorded runs with configurations: raft-d",
         "compare . .                   | . is not a run folder: it has no run.json; name a folder",
-        "compare wan wan --budget soon | 'soon' is not a duration; use a value such as 90s, 15m",
+        "compare wan wan --budget soon | 'soon' is not a duration, as it must be a whole number",
         "compare wan wan --ab-forks 1  | --ab-forks must be 2 or more",
         "compare wan nodes=2           | nodes=2 has no majority once a member is down: use 3 ",
         "sweep hearbeat=5 timeout=50   | there is no key hearbeat to sweep; did you mean heartb",

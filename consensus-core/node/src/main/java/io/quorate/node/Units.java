@@ -5,17 +5,18 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Parses and prints durations and sizes: a whole number and its unit. */
+/** Parses and prints the durations and sizes of files and options: a whole number and its unit. */
 @Internal
 public final class Units {
     private static final Pattern QUANTITY = Pattern.compile("(\\d{1,18})\\s*([A-Za-z]+)");
-    private static final List<Unit> DURATIONS = List.of(new Unit("min", 60_000_000_000L),
+    private static final List<Unit> DURATIONS = List.of(new Unit("h", 3_600_000_000_000L),
+            new Unit("min", 60_000_000_000L), new Unit("m", 60_000_000_000L),
             new Unit("s", 1_000_000_000), new Unit("ms", 1_000_000), new Unit("us", 1_000),
             new Unit("ns", 1));
     private static final List<Unit> SIZES = List.of(new Unit("GiB", 1 << 30),
             new Unit("MiB", 1 << 20), new Unit("KiB", 1 << 10), new Unit("B", 1));
 
-    /** A unit, and how many of the smallest one it has. The tables list the largest first. */
+    /** A unit, and how many of the smallest one it has. The first that fits is printed. */
     private record Unit(String name, long factor) {
     }
 
@@ -29,7 +30,7 @@ public final class Units {
      */
     public static long parseDuration(final String text) {
         return text.equals("0") ? 0
-                : parse(text, DURATIONS, "ns, us, ms, s or min, such as 50ms");
+                : parse(text, DURATIONS, "ns, us, ms, s, min or h, such as 50ms or 2min");
     }
 
     /**

@@ -16,8 +16,8 @@ public record Quantity(BigDecimal amount, String unit) {
     public static final String MILLISECONDS = "ms";
 
     private static final Pattern TEXT = Pattern.compile("(\\d{1,18}(?:\\.\\d{1,9})?) ?([A-Za-z]*)");
-    private static final Map<String, String> MILLIS =
-            Map.of("ns", "0.000001", "us", "0.001", "ms", "1", "s", "1000", "min", "60000");
+    private static final Map<String, String> MILLIS = Map.of("ns", "0.000001", "us", "0.001",
+            "ms", "1", "s", "1000", "m", "60000", "min", "60000", "h", "3600000");
     private static final Map<String, Integer> BYTES =
             Map.of("B", 1, "KiB", 1 << 10, "MiB", 1 << 20, "GiB", 1 << 30);
 

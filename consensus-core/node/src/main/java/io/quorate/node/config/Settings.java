@@ -128,7 +128,7 @@ public final class Settings {
             "1s", "How old the data of a `BOUNDED` read may be, measured by the clock of the member"
                     + " that answers.");
     public static final Setting<Long> PREFERENCE_HOLD = Setting.duration("priority.hold", "1ms",
-            "60min", "10s", "How long a member with a higher priority must keep up before it is"
+            "1h", "10s", "How long a member with a higher priority must keep up before it is"
                     + " given leadership. This is also the shortest time between two attempts. Each"
                     + " failed attempt doubles it, up to 16 times this value.");
     public static final Setting<String> STORAGE = Setting.text("storage",
@@ -218,7 +218,7 @@ public final class Settings {
                     + " at least 64MiB. Members take turns: each begins at its own entry in the"
                     + " last quarter before an automatic limit.").orAuto();
     public static final Setting<Long> SNAPSHOT_INTERVAL = Setting.duration("snapshot.interval", "0",
-            "1440min", "0",
+            "24h", "0",
             "Takes a snapshot this long after the last one, if any entry has been applied since.");
     public static final Setting<Optional<Long>> SNAPSHOT_KEEP = Setting.number("snapshot.keep", 0,
             Long.MAX_VALUE, null, "How many entries stay in the log although a snapshot covers"
@@ -254,7 +254,7 @@ public final class Settings {
     public static final Setting<Long> SESSIONS = Setting.number("session.max", 1, 1 << 24, "10000",
             "How many sessions may be open at the same time.");
     public static final Setting<Long> SESSION_TIMEOUT = Setting.duration("session.timeout", "100ms",
-            "1440min", "1min", "How long a client may be silent before its session ends.");
+            "24h", "1min", "How long a client may be silent before its session ends.");
     public static final Setting<Long> SESSION_WINDOW = Setting.number("session.window", 1, 1 << 16,
             "1024", "How many commands of one session may be unanswered at the same time.");
     public static final Setting<Long> SESSION_REPLIES = Setting.size("session.replies", "1KiB",
@@ -262,7 +262,7 @@ public final class Settings {
                     + " repeats a command. Replies of up to 32 bytes do not count. A reply that"
                     + " does not fit is sent once, but cannot be sent again.");
     public static final Setting<Long> LOCKS_MAX_TIMEOUT = Setting.duration("locks.max-timeout",
-            "100ms", "1440min", "1min", "The longest timeout that a session with locks may have."
+            "100ms", "24h", "1min", "The longest timeout that a session with locks may have."
                     + " After a recovery or a restore, the cluster grants no lock for this long."
                     + " Use the same value on all members.");
     public static final Setting<Long> HEALTH_DISK = Setting.duration("health.disk", "0", "10min",
@@ -279,7 +279,7 @@ public final class Settings {
             null, "How late the member's main loop may run. The default is the shortest election"
                     + " timeout.");
     public static final Setting<Long> HEALTH_QUIET = Setting.duration("health.quiet", "1ms",
-            "60min", null, "How long an unhealthy member must stay within its limits to be healthy"
+            "1h", null, "How long an unhealthy member must stay within its limits to be healthy"
                     + " again. This is also the shortest time between two transfers of leadership"
                     + " for bad health. It must exceed the shortest election timeout, and the"
                     + " default is 10 times the longest.");
