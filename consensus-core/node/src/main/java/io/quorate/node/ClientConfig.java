@@ -22,7 +22,8 @@ import java.util.Map;
  */
 public record ClientConfig(long clusterId, List<Peer> members, Roles roles, String transport,
         Map<String, String> options, String link, int shards, Keyring keyring)
-        implements Connectable {
+        implements
+            Connectable {
 
     /** Checks that there is somebody to ask, and that the members are distinct. */
     public ClientConfig {

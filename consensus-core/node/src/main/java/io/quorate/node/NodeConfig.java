@@ -194,8 +194,8 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
     /** Returns the settings for a client that uses this member's keys. */
     @Override
     public ClientConfig client() {
-        return new ClientConfig(clusterId, members, roles, wire.transport,
-                wire.options, wire.link, shards, keyring);
+        return new ClientConfig(clusterId, members, roles, wire.transport, wire.options, wire.link,
+                shards, keyring);
     }
 
     /** The part of this configuration that the Raft core needs. */

@@ -193,7 +193,7 @@ class NodeConfigTest {
         "member.4=gamma:0      | member.4 = gamma:0   | 1 to 65535              | localhost:9001",
         "member.4=gamma:99999  | member.4 = gamma:99999 | 1 to 65535            | localhost:9001",
         "member.4=alpha:9001   | member.4 = alpha:9001 | address of another member    | own",
-        "member.0=gamma:9001   | member.0             | valid id                      | 1 to",
+        "member.0=gamma:9001   | line 7: member.0     | valid id                      | 1 to",
         "member.01=gamma:9001  | member.01            | leading zeros                 | id",
     })
     void aBadSettingIsRefusedInOneSentence(final String line, final String key, final String what,

@@ -43,9 +43,9 @@ public final class Settings {
                     + " with a higher priority starts elections sooner, and is given leadership"
                     + " once it has caught up. Set the same values on every member.");
     public static final Setting<Boolean> JOIN = Setting.flag("join", false,
-            "Whether this member can only be added to an existing"
-                    + " cluster, so that `found` fails while it is empty. This overrides"
-                    + " `bootstrap`, and has no effect on a member with data.");
+            "Whether this member can only be added to an existing cluster, so that `found` fails"
+                    + " while it is empty. This overrides `bootstrap`, and has no effect on a"
+                    + " member with data.");
     public static final Setting<String> DIRECTORY = Setting.text("directory", "a path", null,
             "The directory for this member's files, which no other member may share. A relative"
                     + " path starts at the process's working directory. Required unless `storage`"
@@ -75,10 +75,10 @@ public final class Settings {
                     + " when its process ends. The default is `none` if a member has no address,"
                     + " or with `transport = loopback`.");
     public static final Setting<Boolean> LINK_UNSHARE = Setting.flag("detector.link-unshare", true,
-            "Whether a thread with its own"
-                    + " table of file descriptors holds the connections of `detector.link`. If the"
-                    + " process is killed, they then close before its memory is freed. This needs"
-                    + " Linux 5.9 and all of Quorate's JVM flags, and has no effect without them.");
+            "Whether a thread with its own table of file descriptors holds the connections of"
+                    + " `detector.link`. If the process is killed, they then close before its"
+                    + " memory is freed. This needs Linux 5.9 and all of Quorate's JVM flags, and"
+                    + " has no effect without them.");
     static final Setting<Long> CHECK_INTERVAL = Setting.duration("check.interval", "100us",
             "10min", "1s", "For `leader-check` and `rtt`: the time from the end of one check to the"
                     + " start of the next.");
@@ -120,10 +120,9 @@ public final class Settings {
             "The percentage of `promise` during which the leader may answer reads without asking"
                     + " the others. The rest allows for clocks that run at different rates.");
     public static final Setting<Boolean> TRUST_CLOCK = Setting.flag("lease.trust-clock", false,
-            "Whether this member uses leases"
-                    + " even if its host may be a virtual machine. Set it only if the host is never"
-                    + " paused, saved or migrated, because lease reads could then return old"
-                    + " values.");
+            "Whether this member uses leases even if its host may be a virtual machine. Set it"
+                    + " only if the host is never paused, saved or migrated, because lease reads"
+                    + " could then return old values.");
     public static final Setting<Long> STALENESS = Setting.duration("read.staleness", "0", "10min",
             "1s", "How old the data of a `BOUNDED` read may be, measured by the clock of the member"
                     + " that answers.");
@@ -141,14 +140,12 @@ public final class Settings {
                     + " process, and with `fsync` also a power failure. If `storage` is `memory`,"
                     + " the default is `memory`.");
     public static final Setting<Boolean> BOOTSTRAP = Setting.flag("bootstrap", false,
-            "Whether empty members found a"
-                    + " cluster by themselves, without `found`. That suits tests. Elsewhere,"
-                    + " members that start without their disks would found a new, empty cluster."
-                    + " With `storage = memory` they always do.");
+            "Whether empty members found a cluster by themselves, without `found`. That suits"
+                    + " tests. Elsewhere, members that start without their disks would found a"
+                    + " new, empty cluster. With `storage = memory` they always do.");
     public static final Setting<Boolean> REPAIR = Setting.flag("repair", true,
-            "Whether this member repairs a"
-                    + " damaged log or snapshot from the other members. With `false` it stops, and"
-                    + " leaves its directory as it is.");
+            "Whether this member repairs a damaged log or snapshot from the other members. With"
+                    + " `false` it stops, and leaves its directory as it is.");
     public static final Setting<Long> SEGMENT = Setting.size("segment", "64KiB", "1GiB", "64MiB",
             "The size of each file of the log. It must be at least four times `max-command`.")
             .powerOfTwo();
@@ -374,6 +371,9 @@ public final class Settings {
     public static void requireKnown(final String key) {
         if (!isKnown(key)) {
             throw new ConfigException(key + " is not a known key; " + remedy(key));
+        }
+        if (MEMBERS.hasKey(key) || PRIORITIES.hasKey(key)) {
+            var _ = memberOf(key);
         }
     }
 
