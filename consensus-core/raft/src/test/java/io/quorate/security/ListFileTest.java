@@ -102,7 +102,7 @@ class ListFileTest {
         Files.delete(directory.resolve("keys"));
         current.read(false);
 
-        assertTrue(current.refusal().contains("No such file"), current.refusal());
+        assertTrue(current.refusal().contains("does not exist"), current.refusal());
         assertTrue(current.list().contains(SHOP));
     }
 
