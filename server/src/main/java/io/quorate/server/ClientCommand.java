@@ -117,7 +117,7 @@ public final class ClientCommand extends Verb {
         final Duration given = Durations.parse(timeout);
         if (given.isZero()) {
             throw new BadInputException("--timeout " + timeout + " leaves no time for an answer;"
-                    + " use more, such as 1s");
+                    + " use at least 1s");
         }
         return given;
     }
