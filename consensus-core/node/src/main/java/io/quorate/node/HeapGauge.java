@@ -82,11 +82,4 @@ public final class HeapGauge {
     int garbageBytes() {
         return garbage instanceof byte[] bytes ? bytes.length : 0;
     }
-
-    /** @deprecated use {@link #measureIfDue} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public void settle(final long nowNs) {
-        measureIfDue(nowNs);
-    }
 }

@@ -6,6 +6,8 @@ import io.quorate.Internal;
 import io.quorate.Uninterrupted;
 import io.quorate.node.engine.Loan;
 import io.quorate.node.engine.MemberThread;
+import io.quorate.node.engine.NodeAgent;
+import io.quorate.node.engine.NodeLauncher;
 import io.quorate.node.engine.NodeRunner;
 import io.quorate.port.StateMachine;
 import io.quorate.raft.MembershipChange;
@@ -49,7 +51,7 @@ public final class RaftNode implements AutoCloseable {
         hasSystemClock = parts.clocks().monotonic().equals(Clocks.system().monotonic());
         this.runner = runner;
         agent = runner.agent();
-        counters = runner.counters();
+        counters = agent.counters();
         metrics = new NodeMetrics(parts.groupOf(config), config.memberId(), counters,
                 agent.sampler());
         transferNsMax = 2 * config.timing().electionTimeoutNsMin();
@@ -93,15 +95,9 @@ public final class RaftNode implements AutoCloseable {
      */
     public static RaftNode launch(final NodeConfig config, final StateMachine stateMachine,
             final NodeParts parts, final ErrorHandler onFailure) {
-        final RaftNode node;
-        try {
-            node = Uninterrupted.get(() -> new RaftNode(config, parts,
-                    NodeRunner.launch(config, parts, stateMachine, onFailure)));
-        } catch (final RuntimeException | Error e) {
-            NodeRunner.closeAfterFailure(stateMachine, e);
-            throw e;
-        }
-        return node.announceTo(stateMachine.ability(LaunchListener.class));
+        return new RaftNode(config, parts,
+                NodeLauncher.launch(config, parts, stateMachine, onFailure))
+                .announceTo(stateMachine.ability(LaunchListener.class));
     }
 
     private RaftNode announceTo(final LaunchListener listener) {
@@ -150,7 +146,7 @@ public final class RaftNode implements AutoCloseable {
      * before the first submitter is created.
      */
     public void wakeBy(final Runnable waker) {
-        agent.wakeBy(waker);
+        agent.cycle().wakeBy(waker);
     }
 
     /**
@@ -221,7 +217,8 @@ public final class RaftNode implements AutoCloseable {
                         + TimeUnit.NANOSECONDS.toMillis(ageNs) + " ms"
                 : leaderId() == 0 ? "no leader is known"
                 : counters.get(NodeCounter.REPAIRING) == 1 ? "the member is repairing its log"
-                : agent.hasCaughtUp() ? null : "the member has not caught up since it started");
+                : agent.cycle().hasCaughtUp() ? null
+                : "the member has not caught up since it started");
     }
 
     /** Whether the node hangs in a call, and no thread may stand in and keep its counters true. */
@@ -369,7 +366,7 @@ public final class RaftNode implements AutoCloseable {
      * {@link Clocks}. An idle node runs many cycles a second, so an old value means that it hangs.
      */
     public long lastCycleNs() {
-        return agent.lastCycleNs();
+        return agent.cycle().lastCycleNs();
     }
 
     /** Why the node stopped; null while it runs, or if it was closed normally. */

@@ -4,6 +4,7 @@ import static io.quorate.node.InlineCluster.MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.engine.NodeAgent;
 import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotView;
 import io.quorate.storage.memory.MemoryLog;
@@ -80,7 +81,7 @@ class BackgroundSnapshotTest {
     void aMemberThatPausesMayWaitInTheKernelButNotUntilItsHeartbeat() {
         beginLargeSnapshot();
         finishWork();
-        final long idleNs = cluster.node(1).idleNs();
+        final long idleNs = cluster.node(1).cycle().idleNs();
         assertTrue(idleNs > MS && idleNs <= 2 * MS, idleNs + " ns");
     }
 

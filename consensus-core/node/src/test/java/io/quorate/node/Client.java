@@ -1,5 +1,6 @@
 package io.quorate.node;
 
+import io.quorate.node.engine.NodeAgent;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

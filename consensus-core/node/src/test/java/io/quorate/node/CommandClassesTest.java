@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.Await;
 import io.quorate.ClassRecorder;
+import io.quorate.node.engine.NodeAgent;
 import io.quorate.port.ClientHandler;
 import io.quorate.port.Durability;
 import io.quorate.port.ForwardingTransport;

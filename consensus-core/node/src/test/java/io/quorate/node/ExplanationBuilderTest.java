@@ -8,6 +8,7 @@ import static io.quorate.node.InlineCluster.TIMEOUT_MIN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.engine.NodeAgent;
 import io.quorate.port.StateMachine;
 import io.quorate.raft.ChangeState;
 import io.quorate.raft.MemberRole;

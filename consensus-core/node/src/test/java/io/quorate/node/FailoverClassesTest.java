@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.ClassRecorder;
+import io.quorate.node.engine.NodeAgent;
 import io.quorate.port.Storage;
 import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Role;

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.engine.NodeAgent;
 import io.quorate.port.DiskProbe;
 import io.quorate.port.StateMachine;
 import io.quorate.raft.Role;
@@ -259,8 +260,8 @@ class HealthyLeaderPolicyTest {
             }
         });
         cluster.cycle();
-        assertTrue(idle.nextDeadlineNs() - cluster.nowNs() <= MS,
-                idle.nextDeadlineNs() - cluster.nowNs() + " ns");
+        assertTrue(idle.cycle().nextDeadlineNs() - cluster.nowNs() <= MS,
+                idle.cycle().nextDeadlineNs() - cluster.nowNs() + " ns");
     }
 
     @Test

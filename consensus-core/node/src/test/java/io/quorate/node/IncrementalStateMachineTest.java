@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.checkpoint.RecordDatabase;
+import io.quorate.node.engine.NodeAgent;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.IncrementalStateMachine;
 import io.quorate.port.NodeState;

@@ -1,6 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.Await;
+import io.quorate.node.engine.NodeAgent;
 import io.quorate.port.LogStorage;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Storage;

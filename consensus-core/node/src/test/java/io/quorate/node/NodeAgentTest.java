@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.engine.NodeAgent;
 import io.quorate.port.StateMachine;
 import io.quorate.raft.Role;
 import io.quorate.storage.memory.MemoryLog;
@@ -239,7 +240,7 @@ class NodeAgentTest {
             final NodeAgent leader = cluster.lead();
             cluster.transportOf(leader).duringPoll(() -> cluster.pass(HEARTBEAT));
             leader.doWork();
-            assertEquals(cluster.nowNs() + HEARTBEAT, leader.nextDeadlineNs());
+            assertEquals(cluster.nowNs() + HEARTBEAT, leader.cycle().nextDeadlineNs());
         }
     }
 

@@ -3,6 +3,7 @@ package io.quorate.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.engine.NodeAgent;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.StateMachine;
 import io.quorate.storage.memory.MemoryLog;

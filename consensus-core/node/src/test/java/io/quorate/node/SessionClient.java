@@ -2,6 +2,7 @@ package io.quorate.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.quorate.node.engine.NodeAgent;
 import io.quorate.wire.ClientRequest;
 import java.util.HashMap;
 import java.util.Map;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.engine.NodeAgent;
 import io.quorate.port.StateMachine;
 import io.quorate.raft.ChangeState;
 import io.quorate.raft.MemberRole;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.engine.NodeAgent;
 import io.quorate.raft.Refusal;
 import io.quorate.wire.EntryType;
 import io.quorate.wire.MemberProblem;

@@ -3,11 +3,11 @@ package io.quorate.warmup;
 import io.quorate.kv.KeyValue;
 import io.quorate.kv.KeyValueStore;
 import io.quorate.node.Clocks;
-import io.quorate.node.NodeAgent;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeConfigBuilder;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.Outcome;
+import io.quorate.node.engine.NodeAgent;
 import io.quorate.port.ForwardingTransport;
 import io.quorate.port.ForwardingVotes;
 import io.quorate.port.Storage;
@@ -187,6 +187,6 @@ public final class ElectionWarmup {
         if (lost != null) {
             member.raft().onConnectionLost(members.indexOf(lost) + 1);
         }
-        return member.doWork() > 0 ? 0 : member.nextDeadlineNs() - nowNs;
+        return member.doWork() > 0 ? 0 : member.cycle().nextDeadlineNs() - nowNs;
     }
 }

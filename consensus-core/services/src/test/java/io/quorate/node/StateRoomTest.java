@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.kv.KeyValue;
 import io.quorate.kv.KeyValueStore;
+import io.quorate.node.engine.NodeAgent;
 import io.quorate.wire.ClientRequest;
 import java.util.ArrayList;
 import java.util.Collections;

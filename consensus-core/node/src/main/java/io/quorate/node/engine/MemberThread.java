@@ -1,6 +1,5 @@
 package io.quorate.node.engine;
 
-import io.quorate.node.NodeAgent;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.ReadLevel;
 import io.quorate.port.TransportFactory.Peer;

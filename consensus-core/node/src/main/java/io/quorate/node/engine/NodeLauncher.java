@@ -11,13 +11,13 @@ import io.quorate.node.Clocks;
 import io.quorate.node.ConfigException;
 import io.quorate.node.FileProbe;
 import io.quorate.node.HeapGauge;
-import io.quorate.node.NodeAgent;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.NodeParts;
 import io.quorate.node.Threading;
 import io.quorate.node.config.HeldEntry;
 import io.quorate.node.config.MemberDirectory;
+import io.quorate.node.engine.ApplyPipeline.StateMachineCloser;
 import io.quorate.node.status.NodeEventLogger;
 import io.quorate.port.Durability;
 import io.quorate.port.Lendable;
@@ -43,20 +43,31 @@ import org.agrona.ErrorHandler;
 import org.agrona.concurrent.IdleStrategy;
 
 /** Opens the transport, storage and other parts that a configuration names, and starts a node. */
-final class NodeLauncher {
+public final class NodeLauncher {
     private final NodeConfig config;
     private final NodeParts parts;
     private Liveness links = Liveness.NONE;
     private NodeCounters counters;
     private boolean isLendable;                  // of all parts so far
 
-    NodeLauncher(final NodeConfig config, final NodeParts parts) {
+    private NodeLauncher(final NodeConfig config, final NodeParts parts) {
         this.config = config;
         this.parts = parts;
     }
 
-    /** Starts the node. If that fails, it closes what it has opened. */
-    NodeRunner launch(final StateMachine stateMachine, final ErrorHandler onFailure) {
+    /** Starts a node. If that fails, it closes the state machine and what it has opened. */
+    public static NodeRunner launch(final NodeConfig config, final NodeParts parts,
+            final StateMachine stateMachine, final ErrorHandler onFailure) {
+        try {
+            return Uninterrupted.get(
+                    () -> new NodeLauncher(config, parts).open(stateMachine, onFailure));
+        } catch (final RuntimeException | Error e) {
+            CloseHelper.close(e::addSuppressed, new StateMachineCloser(stateMachine));
+            throw e;
+        }
+    }
+
+    private NodeRunner open(final StateMachine stateMachine, final ErrorHandler onFailure) {
         requireOneGroup();
         final StorageFactory storages = parts.storageOf(config);
         JvmFlags.requireCore(storages.jdkPackages());       // before anything makes a buffer
@@ -182,14 +193,15 @@ final class NodeLauncher {
     private NodeRunner run(final NodeAgent agent, final NodeEventLogger events,
             final ErrorHandler onFailure) {
         final MemberThread member = new MemberThread(config, parts.groupOf(config), agent);
-        final NodeRunner runner = new NodeRunner(agent, counters, member, events, reason -> {
+        final NodeRunner runner = new NodeRunner(agent, member, events, reason -> {
             Uninterrupted.run(
                     () -> MemberDirectory.markIfHistoryLost(config.disk().directory(), reason));
             onFailure.onError(reason);
         });
         if (config.threading() != Threading.INLINE) {
             final IdleStrategy idle = config.idle().strategy();
-            runner.start(parts.threads(), config.idle() == Idle.BACKOFF ? agent.idle(idle) : idle);
+            runner.start(parts.threads(),
+                    config.idle() == Idle.BACKOFF ? agent.cycle().idle(idle) : idle);
         }
         return runner;
     }

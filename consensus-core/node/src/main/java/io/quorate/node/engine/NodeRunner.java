@@ -2,13 +2,7 @@ package io.quorate.node.engine;
 
 import io.quorate.ThreadJoiner;
 import io.quorate.Uninterrupted;
-import io.quorate.node.NodeAgent;
-import io.quorate.node.NodeConfig;
-import io.quorate.node.NodeCounters;
-import io.quorate.node.NodeParts;
-import io.quorate.node.engine.ApplyPipeline.StateMachineCloser;
 import io.quorate.node.status.NodeEventLogger;
-import io.quorate.port.StateMachine;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.ErrorHandler;
@@ -25,7 +19,6 @@ import org.agrona.concurrent.IdleStrategy;
  */
 public final class NodeRunner {
     private final NodeAgent agent;
-    private final NodeCounters counters;
     private final MemberThread member;
     private final NodeEventLogger events;
     private final ErrorHandler onFailure;
@@ -35,28 +28,12 @@ public final class NodeRunner {
     private boolean isInCycle;                           // of an inline node
 
     /** Creates a runner without a thread: {@link #doWork} runs the node, unless it is started. */
-    NodeRunner(final NodeAgent agent, final NodeCounters counters, final MemberThread member,
+    NodeRunner(final NodeAgent agent, final MemberThread member,
             final NodeEventLogger events, final ErrorHandler onFailure) {
         this.agent = agent;
-        this.counters = counters;
         this.member = member;
         this.events = events;
         this.onFailure = onFailure;
-    }
-
-    /** Opens a node's parts and starts it. If that fails, it closes what it has opened. */
-    public static NodeRunner launch(final NodeConfig config, final NodeParts parts,
-            final StateMachine stateMachine, final ErrorHandler onFailure) {
-        return new NodeLauncher(config, parts).launch(stateMachine, onFailure);
-    }
-
-    /** Closes the state machine of a failed launch; adds any exception to {@code failure}. */
-    public static void closeAfterFailure(final StateMachine stateMachine, final Throwable failure) {
-        try {
-            new StateMachineCloser(stateMachine).close();
-        } catch (final IllegalStateException e) {
-            failure.addSuppressed(e);
-        }
     }
 
     /** Starts a thread that runs the node. */
@@ -68,10 +45,6 @@ public final class NodeRunner {
 
     public NodeAgent agent() {
         return agent;
-    }
-
-    public NodeCounters counters() {
-        return counters;
     }
 
     public boolean isInline() {
@@ -106,7 +79,7 @@ public final class NodeRunner {
      */
     public long idleNs() {
         try {
-            return agent.isStopped() ? Long.MAX_VALUE : agent.idleNs();
+            return agent.isStopped() ? Long.MAX_VALUE : agent.cycle().idleNs();
         } catch (final Throwable reason) {
             Uninterrupted.run(() -> fail(reason));
             return Long.MAX_VALUE;

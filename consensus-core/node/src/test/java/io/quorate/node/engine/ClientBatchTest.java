@@ -8,7 +8,6 @@ import io.quorate.node.AdmissionLimits;
 import io.quorate.node.CuttableTransport;
 import io.quorate.node.IngressConfig;
 import io.quorate.node.InlineCluster;
-import io.quorate.node.NodeAgent;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.Outcome;

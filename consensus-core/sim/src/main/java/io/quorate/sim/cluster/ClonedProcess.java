@@ -1,8 +1,8 @@
 package io.quorate.sim.cluster;
 
 import io.quorate.node.Clocks;
-import io.quorate.node.NodeAgent;
 import io.quorate.node.NodeCounters;
+import io.quorate.node.engine.NodeAgent;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Storage;
 import io.quorate.port.TransportFactory.Peer;

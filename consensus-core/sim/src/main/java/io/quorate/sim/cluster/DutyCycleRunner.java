@@ -84,7 +84,7 @@ public final class DutyCycleRunner {
     }
 
     private long dueNs() {
-        return node.agent().nextDeadlineNs() - clock.nanoTime();
+        return node.agent().cycle().nextDeadlineNs() - clock.nanoTime();
     }
 
     /** Runs the duty cycles of one event, and schedules the next event. */

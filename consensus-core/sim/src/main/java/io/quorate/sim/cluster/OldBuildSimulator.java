@@ -1,6 +1,6 @@
 package io.quorate.sim.cluster;
 
-import io.quorate.node.NodeAgent;
+import io.quorate.node.engine.NodeAgent;
 import io.quorate.port.ForwardingTransport;
 import io.quorate.port.Transport;
 import io.quorate.wire.Message;

@@ -1,9 +1,9 @@
 package io.quorate.sim.cluster;
 
 import io.quorate.node.ChangeAnswer;
-import io.quorate.node.NodeAgent;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.Submitter;
+import io.quorate.node.engine.NodeAgent;
 import io.quorate.port.Storage;
 import io.quorate.port.StorageException;
 import io.quorate.raft.LostHistoryException;

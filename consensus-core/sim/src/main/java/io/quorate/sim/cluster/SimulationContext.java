@@ -3,7 +3,7 @@ package io.quorate.sim.cluster;
 import io.quorate.detector.Detection;
 import io.quorate.node.HealthLimits;
 import io.quorate.node.IngressConfig;
-import io.quorate.node.NodeAgent;
+import io.quorate.node.engine.NodeAgent;
 import io.quorate.port.DiskProbe;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Transport;

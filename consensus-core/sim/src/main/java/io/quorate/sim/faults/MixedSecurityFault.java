@@ -1,8 +1,8 @@
 package io.quorate.sim.faults;
 
-import io.quorate.node.NodeAgent;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.engine.MemberSecurity;
+import io.quorate.node.engine.NodeAgent;
 import io.quorate.port.Transport;
 import io.quorate.security.KeyList;
 import io.quorate.security.Keyring;

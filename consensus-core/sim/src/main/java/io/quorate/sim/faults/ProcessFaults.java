@@ -1,6 +1,6 @@
 package io.quorate.sim.faults;
 
-import io.quorate.node.NodeAgent;
+import io.quorate.node.engine.NodeAgent;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Transport;
 import io.quorate.sim.checks.InvariantChecker;

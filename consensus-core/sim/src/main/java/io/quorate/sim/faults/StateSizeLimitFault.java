@@ -1,7 +1,7 @@
 package io.quorate.sim.faults;
 
-import io.quorate.node.NodeAgent;
 import io.quorate.node.Outcome;
+import io.quorate.node.engine.NodeAgent;
 import io.quorate.port.GrowingStateMachine;
 import io.quorate.sim.Fault;
 import io.quorate.sim.cluster.SimulatedNode;
