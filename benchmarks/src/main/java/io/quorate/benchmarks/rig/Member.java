@@ -9,6 +9,7 @@ import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.SnapshotPolicy;
 import io.quorate.node.engine.NodeAgent;
+import io.quorate.node.engine.NodeDescription;
 import io.quorate.port.LogStorage;
 import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotView;
@@ -92,18 +93,20 @@ public final class Member implements Agent {
         purgedTo = 0;
         events.forget();
         counters = NodeCounters.inMemory();
-        node = new NodeAgent(config, limits, snapshots(), storage, transport,
+        final NodeDescription member = new NodeDescription(config, limits, storage, transport,
                 parts.customizer.machine(id(), machine),
                 hasFaults ? faults.clocks() : Clocks.system(), counters);
-        node.loan().standIn().useThread(node.roleName(), config.heartbeatNs(), false);
-        node.watchHealth(health);
-        node.watchHeap(HeapGauge.ofJvm(limits.admission().heapPercent()));
-        node.watchDisk(parts.probe(id(), health, faults));
-        node.connectAlsoTo(parts.peers);
+        member.snapshots = snapshots();
+        member.health = health;
+        member.heap = HeapGauge.ofJvm(limits.admission().heapPercent());
+        member.probe = parts.probe(id(), health, faults);
+        member.peers = parts.peers;
         if (parts.config.hasLinks()) {
             links = parts.links(id(), storage.votes().incarnation());
-            node.watchProcesses(links);
+            member.links = links;
         }
+        node = new NodeAgent(member);
+        node.loan().standIn().useThread(node.roleName(), config.heartbeatNs(), false);
         isCrashed = false;
     }
 

@@ -11,6 +11,7 @@ import io.quorate.node.NodeCounters;
 import io.quorate.node.Outcome;
 import io.quorate.node.Submitter;
 import io.quorate.node.engine.NodeAgent;
+import io.quorate.node.engine.NodeDescription;
 import io.quorate.port.Durability;
 import io.quorate.port.LogStorage;
 import io.quorate.port.StateMachine;
@@ -65,12 +66,12 @@ final class CommandAllocationMeter implements AutoCloseable {
                     storage.equals("memory") ? Durability.MEMORY : Durability.PAGE_CACHE, true,
                     SEGMENT_BYTES, ENTRY_MAX));
             logs.add(opened.log());
-            nodes.add(new NodeAgent(
+            nodes.add(new NodeAgent(new NodeDescription(
                     RaftConfig.of(VirtualCluster.ID, id, MEMBERS, 10 * MS, 100 * MS, 200 * MS, id)
                             .withLimits(64, 1 << 20, 2 * WINDOW),
                     new IngressConfig(PAYLOAD, 0, 64 << 10), opened, network.open(id, MEMBERS),
                     machine, new Clocks(() -> nowNs, () -> nowNs / MS),
-                    NodeCounters.inMemory()));
+                    NodeCounters.inMemory())));
         }
     }
 

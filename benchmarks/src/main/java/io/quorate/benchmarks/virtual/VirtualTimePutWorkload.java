@@ -8,6 +8,7 @@ import io.quorate.node.IngressConfig;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.Outcome;
 import io.quorate.node.engine.NodeAgent;
+import io.quorate.node.engine.NodeDescription;
 import io.quorate.port.ClientHandler;
 import io.quorate.port.ClientTransport;
 import io.quorate.port.ForwardingTransport;
@@ -89,13 +90,13 @@ final class VirtualTimePutWorkload implements AutoCloseable {
                 return frames;
             }
         };
-        return new NodeAgent(
+        return new NodeAgent(new NodeDescription(
                 RaftConfig.of(VirtualCluster.ID, id, MEMBERS, 10 * MS, 100 * MS, 200 * MS, id),
                 IngressConfig.of(COMMAND_MAX, Long.BYTES),
                 new Storage(logs.get(id - 1), new MemoryVoteStore(id).open(),
                         new MemorySnapshotStore(VirtualCluster.ID)),
                 watched, new KeyValueStore(), new Clocks(() -> nowNs, () -> nowNs / MS),
-                NodeCounters.inMemory());
+                NodeCounters.inMemory()));
     }
 
     private boolean leads(final int nth) {

@@ -134,9 +134,9 @@ class AdmissionControlTest {
     @Test
     void aHeapThatIsTooFullIsNotFilledFurther() {
         try (InlineCluster cluster = limited(AdmissionLimits.off())) {
-            final NodeAgent leader = cluster.lead();
             final long[] used = {950};
-            leader.watchHeap(new HeapGauge(() -> used[0], 1000, 95));
+            cluster.equip((node, _) -> node.heap = new HeapGauge(() -> used[0], 1000, 95));
+            final NodeAgent leader = cluster.lead();
             cluster.run(HeapGauge.INTERVAL_NS);
             final Client client = new Client(leader, 8);
             submit(client, 1, 1);
@@ -144,7 +144,6 @@ class AdmissionControlTest {
             assertEquals(List.of(refused(1, "heap", 950, 950)), client.answers);
             used[0] = 100;
             cluster.run(HeapGauge.INTERVAL_NS);
-            leader.watchHeap(HeapGauge.none());
             assertServes(cluster, client);
             assertEquals(1, cluster.countersOf(leader).get(Breaker.HEAP.trips()));
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.quorate.Await;
 import io.quorate.ClassRecorder;
 import io.quorate.node.engine.NodeAgent;
+import io.quorate.node.engine.NodeDescription;
 import io.quorate.port.ClientHandler;
 import io.quorate.port.Durability;
 import io.quorate.port.ForwardingTransport;
@@ -61,10 +62,10 @@ class CommandClassesTest {
         private void sendTo(final Storage storage) {
             final CuttableTransport network =
                     new CuttableTransport(new LoopbackNetwork().open(1, List.of(1)));
-            final NodeAgent leader = new NodeAgent(
+            final NodeAgent leader = new NodeAgent(new NodeDescription(
                     RaftConfig.of(1, 1, List.of(1), 10 * MS, 100 * MS, 200 * MS, 1),
                     IngressConfig.of(64, 64), storage, recorded(network), InlineCluster.ECHO,
-                    new Clocks(() -> nowNs, () -> nowNs / MS), NodeCounters.inMemory());
+                    new Clocks(() -> nowNs, () -> nowNs / MS), NodeCounters.inMemory()));
             try {
                 Await.until("a leader that has applied its log", () -> {
                     nowNs += MS;

@@ -38,7 +38,7 @@ class ExplanationBuilderTest {
     void open() {
         cluster = new InlineCluster(3, this::machine,
                 id -> disks[id] = new SlowDisk(new MemoryLog(1 << 20, MAX_ENTRY)), 256);
-        cluster.nodes.forEach(node -> node.watchHealth(LIMITS));
+        cluster.equip((node, _) -> node.health = LIMITS);
         cluster.lead();
         cluster.run(5 * TIMEOUT_MIN);
     }

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotView;
 import io.quorate.storage.memory.MemoryLog;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -59,10 +58,8 @@ class FailingSnapshotTest {
     void itIsGivenUpWithAWarningAndTriedAgainAfterGrowingPauses(final Failure failure) {
         final FailingMachine machine = new FailingMachine();
         machine.failure = failure;
-        final List<String> warnings = new ArrayList<>();
         try (InlineCluster cluster = new InlineCluster(1, id -> machine,
                 id -> new MemoryLog(1024, 512), 64, new SnapshotPolicy(10, 0, 0, 0))) {
-            cluster.node(1).reportTo((level, text) -> warnings.add(level + " " + text));
             final Client client = new Client(cluster.lead(), 64);
             for (int i = 0; i < 40; i++) {
                 client.submit(i, "command " + i);
@@ -71,6 +68,7 @@ class FailingSnapshotTest {
             cluster.run(1_000 * MS);
             assertEquals(40,
                     client.answers().stream().filter(a -> a.contains("COMMITTED")).count());
+            final List<String> warnings = cluster.logged("WARNING .*");
             assertEquals(List.of("1 s", "2 s", "4 s"),
                     warnings.stream().map(text -> text.replaceAll(".* again in ", "")).toList());
             assertTrue(warnings.get(0).matches("WARNING could not take a snapshot of entry \\d+: .*"
@@ -80,7 +78,7 @@ class FailingSnapshotTest {
 
             machine.failure = null;
             cluster.runUntil(() -> cluster.log(1).firstIndex() > 1);
-            assertEquals(3, warnings.size());
+            assertEquals(warnings, cluster.logged("WARNING .*"));
         }
     }
 }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.ClassRecorder;
 import io.quorate.node.engine.NodeAgent;
+import io.quorate.node.engine.NodeDescription;
 import io.quorate.port.Storage;
 import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Role;
@@ -40,12 +41,12 @@ class FailoverClassesTest {
         public void run() {
             final LoopbackNetwork network = new LoopbackNetwork();
             for (final int id : IDS) {
-                running.add(new NodeAgent(
+                running.add(new NodeAgent(new NodeDescription(
                         RaftConfig.of(1, id, IDS, 10 * MS, 100 * MS, 200 * MS, id),
                         IngressConfig.of(64, 64), new Storage(new MemoryLog(),
                                 new MemoryVoteStore(id).open(), new MemorySnapshotStore(1)),
                         network.open(id, IDS), InlineCluster.ECHO,
-                        new Clocks(() -> nowNs, () -> nowNs / MS), NodeCounters.inMemory()));
+                        new Clocks(() -> nowNs, () -> nowNs / MS), NodeCounters.inMemory())));
             }
             final List<NodeAgent> all = List.copyOf(running);
             runFor(1_000);

@@ -17,6 +17,7 @@ import io.quorate.raft.Role;
 import io.quorate.storage.memory.MemoryLog;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -33,11 +34,18 @@ class HealthyLeaderPolicyTest {
     private int refused;
 
     private NodeAgent lead() {
+        return lead(_ -> DiskProbe.NONE);
+    }
+
+    private NodeAgent lead(final IntFunction<DiskProbe> probes) {
         cluster = new InlineCluster(3, this::machine, id -> {
             disks.add(new SlowDisk(new MemoryLog(1 << 20, MAX_ENTRY)));
             return disks.get(id - 1);
         }, 256);
-        cluster.nodes.forEach(node -> node.watchHealth(LIMITS));
+        cluster.equip((node, id) -> {
+            node.health = LIMITS;
+            node.probe = probes.apply(id);
+        });
         return cluster.lead();
     }
 
@@ -213,19 +221,14 @@ class HealthyLeaderPolicyTest {
         }
     }
 
-    private List<MortalDisk> askDisks() {
-        final List<MortalDisk> asked = new ArrayList<>();
-        cluster.nodes.forEach(node -> {
-            asked.add(new MortalDisk());
-            node.watchDisk(asked.getLast());
-        });
-        return asked;
+    private List<MortalDisk> mortalDisks() {
+        return List.of(new MortalDisk(), new MortalDisk(), new MortalDisk());
     }
 
     @Test
     void aLeaderWhoseDiskIsDeadHandsOverThoughNobodyWantsAnything() {
-        final NodeAgent leader = lead();
-        final List<MortalDisk> asked = askDisks();
+        final List<MortalDisk> asked = mortalDisks();
+        final NodeAgent leader = lead(id -> asked.get(id - 1));
         cluster.run(3 * TIMEOUT_MAX);
         assertSame(leader, cluster.leader());
         asked.get(cluster.id(leader) - 1).die();
@@ -237,9 +240,10 @@ class HealthyLeaderPolicyTest {
 
     @Test
     void oneWhoseDiskIsDeadWhileItIsIdleLetsTheOtherStand() {
-        final NodeAgent leader = lead();
+        final List<MortalDisk> asked = mortalDisks();
+        final NodeAgent leader = lead(id -> asked.get(id - 1));
         final NodeAgent unfit = cluster.aFollower();
-        askDisks().get(cluster.id(unfit) - 1).die();
+        asked.get(cluster.id(unfit) - 1).die();
         cluster.run(3 * TIMEOUT_MIN);
         assertEquals(Health.SLOW_DISK, healthOf(unfit));
         leader.stop();
@@ -251,14 +255,13 @@ class HealthyLeaderPolicyTest {
 
     @Test
     void anIdleNodeWakesToLookAtWhatItsDiskSays() {
-        lead();
-        final NodeAgent idle = cluster.aFollower();
-        idle.watchDisk(new MortalDisk() {
+        lead(_ -> new MortalDisk() {
             @Override
             public long intervalNs() {
                 return MS;
             }
         });
+        final NodeAgent idle = cluster.aFollower();
         cluster.cycle();
         assertTrue(idle.cycle().nextDeadlineNs() - cluster.nowNs() <= MS,
                 idle.cycle().nextDeadlineNs() - cluster.nowNs() + " ns");

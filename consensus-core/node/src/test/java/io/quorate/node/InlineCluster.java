@@ -2,6 +2,8 @@ package io.quorate.node;
 
 import io.quorate.Await;
 import io.quorate.node.engine.NodeAgent;
+import io.quorate.node.engine.NodeDescription;
+import io.quorate.node.status.NodeLog;
 import io.quorate.port.LogStorage;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Storage;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 
 /** Nodes in one thread, over loopback, whose time is a number that the test moves. */
@@ -42,11 +45,13 @@ public final class InlineCluster implements AutoCloseable {
     final List<CuttableTransport> transports = new ArrayList<>();
     private final LoopbackNetwork network = new LoopbackNetwork();
     private final List<Storage> disks = new ArrayList<>();
+    private final List<List<String>> lines = new ArrayList<>();
     private final List<Integer> members;
     private final IntFunction<StateMachine> stateMachines;
     private final int maxUncommitted;
     SnapshotPolicy policy;
     private final IntFunction<IngressConfig> limits;
+    private ObjIntConsumer<NodeDescription> equipment = (_, _) -> {};
     private long nowNs = 1_000 * MS;
     /** By how much each member's wall clock is off. */
     final long[] skewMs = new long[31];
@@ -79,6 +84,7 @@ public final class InlineCluster implements AutoCloseable {
             disks.add(new Storage(logs.apply(id), new MemoryVoteStore(1000 + id),
                     new MemorySnapshotStore(77)));
             counters.add(NodeCounters.inMemory());
+            lines.add(new ArrayList<>());
             transports.add(null);
             nodes.add(null);
             start(id);
@@ -90,10 +96,31 @@ public final class InlineCluster implements AutoCloseable {
         final Storage disk = disks.get(id - 1);
         ((MemoryVoteStore) disk.votes()).open();
         transports.set(id - 1, new CuttableTransport(network.open(id, members)));
-        nodes.set(id - 1, new NodeAgent(config(id), limits.apply(id), policy, disk,
+        final NodeDescription node = new NodeDescription(config(id), limits.apply(id), disk,
                 transports.get(id - 1), stateMachines.apply(id),
-                new Clocks(() -> nowNs, () -> nowNs / MS + skewMs[id - 1]),
-                counters.get(id - 1)));
+                new Clocks(() -> nowNs, () -> nowNs / MS + skewMs[id - 1]), counters.get(id - 1));
+        node.snapshots = policy;
+        node.log = (level, parts) -> lines.get(id - 1).add(level + " " + NodeLog.join(parts));
+        equipment.accept(node, id);
+        nodes.set(id - 1, new NodeAgent(node));
+    }
+
+    /** Replaces the members, which have not run yet, by ones with further parts. */
+    InlineCluster equip(final ObjIntConsumer<NodeDescription> parts) {
+        equipment = parts;
+        close();
+        members.forEach(this::start);
+        return this;
+    }
+
+    /** Returns the lines of all members that match. */
+    List<String> logged(final String pattern) {
+        return members.stream().flatMap(id -> logged(id, pattern).stream()).toList();
+    }
+
+    /** Returns the lines, each with its level, that a member has logged and that match. */
+    List<String> logged(final int id, final String pattern) {
+        return lines.get(id - 1).stream().filter(line -> line.matches("(?s)" + pattern)).toList();
     }
 
     /** Cuts a stopped member's log after that entry, and makes it the only voter. */

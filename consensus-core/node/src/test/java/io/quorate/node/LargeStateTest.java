@@ -139,14 +139,13 @@ class LargeStateTest {
     @Test
     void aClusterThatIsNotUpgradedGoesOnWithoutTheSnapshotAndSaysWhatToDo() {
         begin(1);
-        final List<String> warnings = new ArrayList<>();
         cluster.node(1).raft().upgrade().foundWithoutUpgrade();
-        cluster.node(1).reportTo((level, text) -> warnings.add(text));
         commit(1);
         cluster.node(1).takeSnapshot();
         cluster.run(100 * MS);
         commit(1);
         assertFalse(hasSnapshot(cluster.node(1)));
+        final List<String> warnings = cluster.logged("WARNING .*");
         assertTrue(warnings.get(0).matches(".* " + LONG + " bytes.* 16 MiB .* upgrade.*"),
                 warnings::toString);
     }

@@ -10,7 +10,6 @@ import io.quorate.node.engine.NodeAgent;
 import io.quorate.raft.FormatUpgradeAttempt;
 import io.quorate.raft.Role;
 import io.quorate.storage.memory.MemoryLog;
-import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -23,22 +22,11 @@ class ReplicatedWallClockTest {
     private static final long DAY = 24 * HOUR;
 
     private final EventMachine[] machines = new EventMachine[6];
-    private final List<String> notices = new ArrayList<>();
     private InlineCluster cluster;
 
     private void begin(final int size) {
         cluster = new InlineCluster(size, id -> machines[id] = new EventMachine(),
                 id -> new MemoryLog(1024, MAX_ENTRY), 64, SnapshotPolicy.OFF);
-        cluster.nodes.forEach(this::listenTo);
-    }
-
-    private void listenTo(final NodeAgent node) {
-        node.reportTo((level, text) -> notices.add(text));
-    }
-
-    private void start(final int id) {
-        cluster.start(id);
-        listenTo(cluster.node(id));
     }
 
     @AfterEach
@@ -50,7 +38,7 @@ class ReplicatedWallClockTest {
         cluster.close();
         cluster.pass(ms * MS);
         for (int id = 1; id <= cluster.nodes.size(); id++) {
-            start(id);
+            cluster.start(id);
         }
     }
 
@@ -85,6 +73,7 @@ class ReplicatedWallClockTest {
     }
 
     private void assertNoticed(final String part) {
+        final List<String> notices = cluster.logged(".*");
         assertEquals(1, notices.stream().filter(text -> text.contains(part)).count(),
                 notices::toString);
     }
@@ -123,7 +112,7 @@ class ReplicatedWallClockTest {
         cluster.pass(HOUR * MS);
         for (int id = 1; id <= 3; id++) {
             cluster.node(id).onClose();
-            start(id);
+            cluster.start(id);
             cluster.run(500 * MS).lead();
         }
         assertDateIsRight();
@@ -139,7 +128,7 @@ class ReplicatedWallClockTest {
         cluster.pass(HOUR * MS);
         final int restarted = cluster.id(cluster.run(500 * MS).aFollower());
         cluster.node(restarted).onClose();
-        start(restarted);
+        cluster.start(restarted);
         assertTrue(cluster.lead().raft().transfer(restarted) > 0);
         cluster.runUntil(() -> cluster.node(restarted).raft().role() == Role.LEADER);
         cluster.run(afterMs * MS).node(restarted).onClose();
@@ -159,8 +148,7 @@ class ReplicatedWallClockTest {
             assertDateIsRight();
             cluster.close();
         }
-        assertTrue(notices.stream().noneMatch(text -> text.contains("cannot confirm its clock")),
-                notices::toString);
+        assertEquals(List.of(), cluster.logged(".*cannot confirm its clock.*"));
     }
 
     @Test
@@ -177,7 +165,7 @@ class ReplicatedWallClockTest {
         assertNoticed("member " + down + " has not reported its time");
         assertNoticed("is 86400.0 s behind");
 
-        start(down);
+        cluster.start(down);
         cluster.run(1_000 * MS);
         assertNoticed("agree again");
         cluster.run(10_000 * MS);
@@ -284,7 +272,7 @@ class ReplicatedWallClockTest {
         cluster.nodes.stream().filter(node -> node != survivor).forEach(NodeAgent::onClose);
         new Client(survivor, 1).submit(1, "only its log has this, so it leads again");
         cluster.run(5_000 * MS);
-        start(back);
+        cluster.start(back);
         assertEquals(survivor, cluster.lead());
         assertTrue(client.call(cluster, 1, 1).startsWith("COMMITTED"), client.answers::toString);
     }

@@ -11,7 +11,6 @@ import io.quorate.node.engine.NodeAgent;
 import io.quorate.raft.ChangeState;
 import io.quorate.raft.MemberRole;
 import io.quorate.storage.memory.MemoryLog;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.agrona.DirectBuffer;
@@ -25,7 +24,6 @@ class SlowRestoreTest {
     private static final long RECORD_NS = 10 * MS;
 
     private final SlowMachine[] machines = new SlowMachine[4];
-    private final List<String> notices = new ArrayList<>();
     private InlineCluster cluster;
     private NodeAgent leader;
     private NodeAgent newcomer;
@@ -58,7 +56,6 @@ class SlowRestoreTest {
         cluster.lead();
         leader = cluster.run(TIMEOUT_MIN).lead();
         newcomer = cluster.aFollower();
-        newcomer.reportTo((level, text) -> notices.add(text));
         slow = machines[cluster.id(newcomer)];
         client = new Client(leader, 4);
         final CompletableFuture<ChangeAnswer> removed =
@@ -144,8 +141,10 @@ class SlowRestoreTest {
         runWithoutNewcomer(5_000 * MS);
         cluster.runUntil(added::isDone);
         assertEquals(0, counters.get(NodeCounter.SNAPSHOT_LOADING_BYTES));
+        final List<String> notices = cluster.logged(cluster.id(newcomer), "INFO is re.*");
         assertEquals(1, notices.size(), notices::toString);
-        assertTrue(notices.get(0).matches("is restoring a snapshot up to entry \\d+: \\d+ % of .*"),
+        assertTrue(notices.get(0)
+                .matches("INFO is restoring a snapshot up to entry \\d+: \\d+ % of .*"),
                 notices::toString);
     }
 }

@@ -8,6 +8,7 @@ import io.quorate.node.NodeConfigBuilder;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.Outcome;
 import io.quorate.node.engine.NodeAgent;
+import io.quorate.node.engine.NodeDescription;
 import io.quorate.port.ForwardingTransport;
 import io.quorate.port.ForwardingVotes;
 import io.quorate.port.Storage;
@@ -98,10 +99,10 @@ public final class ElectionWarmup {
         final Storage storage = new Storage(
                 new MemoryLog(LOG_CHUNK_BYTES, LOG_CHUNK_BYTES / 2),
                 ofOwnClass(id, new MemoryVoteStore(id).open()), new MemorySnapshotStore(CLUSTER));
-        members.add(new NodeAgent(config.raft(), config.ingress(), storage,
+        members.add(new NodeAgent(new NodeDescription(config.raft(), config.ingress(), storage,
                 ofOwnClass(id, transport), new KeyValueStore(),
                 new Clocks(() -> nowNs, () -> TimeUnit.NANOSECONDS.toMillis(nowNs)),
-                NodeCounters.inMemory()));
+                NodeCounters.inMemory())));
     }
 
     /**

@@ -9,7 +9,7 @@ import io.quorate.kv.KeyValueStore;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.RaftNode;
-import io.quorate.node.status.NodeEventLogger;
+import io.quorate.node.status.NodeLog;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
@@ -34,7 +34,7 @@ class DamagedSnapshotTest {
     private static final int KEYS = 60;
 
     private final List<String> lines = new CopyOnWriteArrayList<>();
-    private final Logger logger = Logger.getLogger(NodeEventLogger.NAME);
+    private final Logger logger = Logger.getLogger(NodeLog.NAME);
 
     @TempDir
     private Path home;

@@ -14,7 +14,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.RaftNode;
 import io.quorate.node.Recovery;
-import io.quorate.node.status.NodeEventLogger;
+import io.quorate.node.status.NodeLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two members lose writes and are recovered; the third returns with a snapshot of those writes. */
 @Tag("ci")
 class LateMemberTest {
-    private final Logger logger = Logger.getLogger(NodeEventLogger.NAME);
+    private final Logger logger = Logger.getLogger(NodeLog.NAME);
 
     @TempDir
     Path home;

@@ -32,8 +32,8 @@ class StateRoomTest {
     /** Elects a leader, and gives one of its followers room for that many entries. */
     private NodeAgent leadWithRoomFor(final int entries) {
         final NodeAgent leader = cluster.lead();
-        cluster.nodes.forEach(node -> node.limitState(100 * ENTRY));
-        cluster.aFollower().limitState(entries * ENTRY);
+        cluster.nodes.forEach(node -> node.raft().stateLimits().own(100 * ENTRY));
+        cluster.aFollower().raft().stateLimits().own(entries * ENTRY);
         cluster.run(2 * HEARTBEAT);
         return leader;
     }
@@ -82,7 +82,7 @@ class StateRoomTest {
                 + " max-state on that member", replies.get(0).text());
         assertEquals(lastIndex, leader.raft().lastIndex());
 
-        cluster.aFollower().limitState(3 * ENTRY);
+        cluster.aFollower().raft().stateLimits().own(3 * ENTRY);
         cluster.run(2 * HEARTBEAT);
         assertEquals(Outcome.COMMITTED, execute(leader, put(3)));
         assertEquals(Set.of(3L), keysOfAllMembers());
@@ -114,7 +114,7 @@ class StateRoomTest {
         final int follower = cluster.id(cluster.aFollower());
         cluster.node(follower).onClose();
         cluster.start(follower);
-        cluster.node(follower).limitState(ENTRY);
+        cluster.node(follower).raft().stateLimits().own(ENTRY);
         cluster.lead();
         cluster.run(2 * HEARTBEAT);
         assertEquals(Set.of(3L), keysOfAllMembers());
@@ -172,7 +172,7 @@ class StateRoomTest {
     @Test
     void aNewLeaderCountsTheCommandsOfItsPredecessorBeforeItHasAppliedThem() {
         final NodeAgent old = cluster.lead();
-        cluster.nodes.forEach(node -> node.limitState(4 * ENTRY));
+        cluster.nodes.forEach(node -> node.raft().stateLimits().own(4 * ENTRY));
         final Submitter session = old.submitter(16);
         final ClientRequest request = ClientRequest.allocated();
         session.submit(request.kind(ClientRequest.OPEN_SESSION, 0), new UnsafeBuffer(0, 0), 0, 0);

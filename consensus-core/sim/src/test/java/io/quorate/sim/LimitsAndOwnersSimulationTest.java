@@ -43,7 +43,7 @@ class LimitsAndOwnersSimulationTest {
         assertBreaks("max-state:", new MessageForger() {
             @Override
             void onCycle(final SimulatedNode node) {
-                node.agent().limitState(Long.MAX_VALUE / 2);
+                node.raft().stateLimits().own(Long.MAX_VALUE / 2);
             }
         });
     }

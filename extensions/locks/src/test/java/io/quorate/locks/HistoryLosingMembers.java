@@ -9,6 +9,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.Submitter;
 import io.quorate.node.engine.NodeAgent;
+import io.quorate.node.engine.NodeDescription;
 import io.quorate.port.Snapshot;
 import io.quorate.raft.BackupRestoreBootstrap;
 import io.quorate.raft.LastResort;
@@ -59,11 +60,13 @@ final class HistoryLosingMembers implements SimulatedMembers, Channel {
 
     private void start(final int id) {
         final NodeConfig config = SimulatedMembers.config(id);
-        nodes[id] = new NodeAgent(raftOf(id), config.ingress(), config.snapshots(),
+        final NodeDescription node = new NodeDescription(raftOf(id), config.ingress(),
                 disks[id].open(), network.open(id, IDS),
                 new ObservedCoordinator(world.rules, hole.machine(Coordinator.create())),
                 new Clocks(() -> nowNs, () -> EPOCH_MS + nowNs / MS + clockErrorMs),
                 NodeCounters.inMemory());
+        node.snapshots = config.snapshots();
+        nodes[id] = new NodeAgent(node);
         submitters[id] = nodes[id].submitter(WINDOW);
     }
 

@@ -46,7 +46,7 @@ public final class PeerAddresses {
     private final AddressChanges changes;
     private final AddressWarnings warnings;
     private final long tickNs;
-    private Liveness liveness = Liveness.NONE;
+    private final Liveness liveness;
     private PeerAddressChooser[] routes = {};
     private List<Peer> connected = List.of();    // as the transport was told, in the same order
     private boolean hasAddresses;
@@ -61,36 +61,26 @@ public final class PeerAddresses {
      * Connects the members of the configuration.
      *
      * @param identity the identity of this member's storage
+     * @param others   the members in this node's file, to connect to even if the log lacks them
      */
     public PeerAddresses(final RaftConfig config, final Raft raft, final long identity,
-            final Transport transport, final long nowNs) {
+            final Transport transport, final Liveness liveness, final List<Peer> others,
+            final long nowNs) {
         this.config = config;
         this.raft = raft;
         this.transport = transport;
+        this.liveness = liveness;
         probes = new AddressProbes(config, raft, identity, transport);
         changes = new AddressChanges(raft, this);
         warnings = new AddressWarnings(raft, this);
         tickNs = Math.max(TICK_NS_MIN,
                 config.electionTimeoutNsMax() / PeerAddressChooser.TICKS_PER_TRY);
         tickAtNs = nowNs;
-        connectAlsoTo(config.configuration().members().stream()
-                .map(member -> new Peer(member.id(), member.address())).toList());
-    }
-
-    /**
-     * Adds members from this node's configuration file, to connect to even if the log lacks them.
-     */
-    public void connectAlsoTo(final List<Peer> others) {
+        config.configuration().members().forEach(
+                member -> inFile.put(member.id(), member.address()));
         others.forEach(peer -> inFile.merge(peer.id(), peer.address(), PeerAddresses::known));
         probes.ownAddress(ownAddress());
-        routes = new PeerAddressChooser[0];             // so that each begins at the file's address
         followConfiguration();
-    }
-
-    /** Sets the links that watch the members' processes. */
-    public void watchProcesses(final Liveness links) {
-        liveness = links;
-        links.peers(connected);
     }
 
     /** Applies changes of the configuration, and tries to reach peers that do not answer. */

@@ -6,6 +6,7 @@ import io.quorate.node.NodeCounter;
 import io.quorate.node.Outcome;
 import io.quorate.node.status.CounterValues;
 import io.quorate.node.status.ExtendedStatusCodec;
+import io.quorate.node.status.NodeLog;
 import io.quorate.port.SenderListener;
 import io.quorate.port.Transport;
 import io.quorate.raft.MembershipChange;
@@ -14,10 +15,8 @@ import io.quorate.security.Right;
 import io.quorate.security.SecurityMode;
 import io.quorate.security.TrustedKey;
 import io.quorate.wire.ClientRequest;
-import java.lang.System.Logger.Level;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
 
@@ -33,7 +32,7 @@ final class AccessControl {
     private final Transport transport;
     private final CounterValues counters;
     private final NanoClock clock;
-    private final BiConsumer<Level, String> log;
+    private final NodeLog log;
     private final Right ofClearText;                     // null: none
     private long refusalDueNs;
     private long unloggedRefusals;
@@ -41,7 +40,7 @@ final class AccessControl {
     private long lastOrderNs;
 
     AccessControl(final Keyring keyring, final Transport transport, final CounterValues counters,
-            final NanoClock clock, final BiConsumer<Level, String> log) {
+            final NanoClock clock, final NodeLog log) {
         this.keyring = keyring;
         this.transport = transport;
         this.counters = counters;
@@ -131,7 +130,7 @@ final class AccessControl {
         counters.increment(NodeCounter.DENIED);
         final long nowNs = clock.nanoTime();
         if (nowNs - refusalDueNs >= 0) {
-            log.accept(Level.WARNING, "has refused a request: " + who(name) + place
+            log.warn("has refused a request: " + who(name) + place
                     + why(name, held, needed, action)
                     + (unloggedRefusals == 0 ? ""
                             : "; " + unloggedRefusals
@@ -165,7 +164,7 @@ final class AccessControl {
         if (!order.equals(lastOrder) || nowNs - lastOrderNs >= LOG_INTERVAL_NS) {
             lastOrder = order;
             lastOrderNs = nowNs;
-            log.accept(Level.INFO, order);
+            log.info(order);
         }
     }
 

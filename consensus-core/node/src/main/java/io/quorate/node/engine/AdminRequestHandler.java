@@ -70,12 +70,12 @@ final class AdminRequestHandler {
     AdminRequestHandler(final NodeDescription node, final Raft raft,
             final RequestPipeline pipeline, final ApplyPipeline apply,
             final PeerAddresses addresses, final MemberReporter reporter, final long nowNs) {
-        config = node.config();
+        config = node.config;
         self = config.self();
-        log = node.storage().log();
+        log = node.storage.log();
         applier = apply.applier;
-        counters = node.counters();
-        services = BuiltInServices.of(node.stateMachine());
+        counters = node.counters;
+        services = BuiltInServices.of(node.stateMachine);
         snapshots = apply.snapshots;
         cycleNs = nowNs;
         this.raft = raft;

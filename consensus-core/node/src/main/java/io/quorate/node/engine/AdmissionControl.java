@@ -40,7 +40,7 @@ final class AdmissionControl {
     private final long uncommittedMax;
     private final long backlogMax;
     private final long totalMax;
-    private HeapGauge heap = HeapGauge.none();
+    private final HeapGauge heap;
     private long backlogBytes;
     private long trips;
     private long seenTrips;
@@ -53,23 +53,19 @@ final class AdmissionControl {
      * @param uncommitted bytes of the commands that this leader has appended and not yet committed
      * @param entriesInTime how many more entries the state machine can apply in time
      */
-    AdmissionControl(final AdmissionLimits limits, final LongSupplier inFlight,
-            final LongSupplier uncommitted, final LongSupplier entriesInTime,
-            final UnappliedBytes unapplied, final CounterValues counters) {
+    AdmissionControl(final NodeDescription node, final LongSupplier inFlight,
+            final LongSupplier uncommitted, final LongSupplier entriesInTime) {
+        final AdmissionLimits limits = node.limits.admission();
         this.entriesInTime = limits.backlogBytes() == 0 ? () -> Long.MAX_VALUE : entriesInTime;
-        this.counters = counters;
         this.inFlight = inFlight;
         this.uncommitted = uncommitted;
-        this.unapplied = unapplied;
+        counters = node.counters.values();
+        unapplied = new UnappliedBytes(node.storage.log());
+        heap = node.heap;
         inFlightMax = limits.of(Breaker.IN_FLIGHT);
         uncommittedMax = limits.of(Breaker.UNCOMMITTED);
         backlogMax = limits.of(Breaker.BACKLOG);
         totalMax = limits.of(Breaker.TOTAL);
-    }
-
-    /** Sets the gauge of the heap to check. By default the heap is not checked. */
-    void watch(final HeapGauge gauge) {
-        heap = gauge;
     }
 
     /** Whether this node can accept a request of that many bytes. If not, see {@link #refusal}. */

@@ -60,7 +60,7 @@ final class Applier {
     private boolean isAnnounced;         // the state machine knows time and members
 
     Applier(final NodeDescription node, final Raft raft, final RequestPipeline parts) {
-        final StateMachine stateMachine = node.stateMachine();
+        final StateMachine stateMachine = node.stateMachine;
         log = raft.storedDamage().checkedLog();
         time = parts.time;
         table = parts.sessions;
@@ -70,10 +70,10 @@ final class Applier {
         members = new MembershipNotifier(stateMachine, loan);
         histories = new HistoryStarter(stateMachine, table, raft.upgrade(), loan);
         batches = stateMachine.ability(BatchListener.class);
-        clock = node.clocks().monotonic();
-        budgetNs = node.config().heartbeatNs() / BUDGETS_PER_HEARTBEAT;
-        executor = new EntryExecutor(log, stateMachine, parts, node.limits(), raft.upgrade());
-        record = new ExecutionRecord(node.counters().values(), raft.term());
+        clock = node.clocks.monotonic();
+        budgetNs = node.config.heartbeatNs() / BUDGETS_PER_HEARTBEAT;
+        executor = new EntryExecutor(log, stateMachine, parts, node.limits, raft.upgrade());
+        record = new ExecutionRecord(node.counters.values(), raft.term());
         appliedIndex = log.firstIndex() - 1;
         executor.limitReplies(appliedIndex);
     }

@@ -55,10 +55,10 @@ final class ApplyPipeline {
     }
 
     ApplyPipeline(final NodeDescription node, final Raft raft, final RequestPipeline requests) {
-        final RaftConfig config = node.config();
-        final Storage storage = node.storage();
-        final StateMachine stateMachine = node.stateMachine();
-        final Clocks clocks = node.clocks();
+        final RaftConfig config = node.config;
+        final Storage storage = node.storage;
+        final StateMachine stateMachine = node.stateMachine;
+        final Clocks clocks = node.clocks;
         this.raft = raft;
         this.requests = requests;
         applier = new Applier(node, raft, requests);
@@ -68,15 +68,14 @@ final class ApplyPipeline {
         }
         committed = new StoredNodeState(config.clusterId(), storage.log(), requests, applier,
                 stateMachine);
-        snapshots = new SnapshotManager(node.snapshots(), config, storage, raft, applier,
+        snapshots = new SnapshotManager(node, raft, applier,
                 new SnapshotContents(requests.sessions, requests.time.records(), stateMachine,
                         requests.loan),
-                clocks.monotonic(), requests.notices);
-        snapshots.start(committed);
+                committed);
         leadership = new LeadershipNotifier(raft, stateMachine, requests.loan);
         upgrades = stateMachine.ability(UpgradeListener.class);
         closer = new StateMachineCloser(stateMachine);
-        sampler = new MetricsSampler(config.self(), raft, node.counters().values());
+        sampler = new MetricsSampler(config.self(), raft, node.counters.values());
         clock = clocks.monotonic();
     }
 

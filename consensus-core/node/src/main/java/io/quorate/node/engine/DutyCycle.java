@@ -3,6 +3,7 @@ package io.quorate.node.engine;
 import io.quorate.WaitingIdleStrategy;
 import io.quorate.node.Clocks;
 import io.quorate.node.addresses.PeerAddresses;
+import io.quorate.node.status.RaftEventLogger;
 import io.quorate.port.Liveness;
 import io.quorate.port.Storage;
 import io.quorate.port.Transport;
@@ -27,6 +28,7 @@ public final class DutyCycle {
     private final Raft raft;
     private final Storage storage;
     private final Transport transport;
+    private final Liveness liveness;
     private final Clocks clocks;
     private final RequestPipeline pipeline;
     private final Ingress ingress;
@@ -37,15 +39,14 @@ public final class DutyCycle {
     private final PeerAddresses peerAddresses;
     private final Consumer<String> warn;
     private final MemberReporter reporter;
+    private final RaftEventLogger events;
     private final IdleCycleSkipper idleShortcut = new IdleCycleSkipper();
     private final Liveness.LostHandler onLost;
-    Runnable afterLentCycle = () -> {};
-    CatchUpWatch catchUp;                                // null unless somebody asks
+    private final CatchUpWatch catchUp;                  // null unless somebody asks
     private long nowNs;
     private long ownCycleNs;                             // when the own thread last began one
     private long warnNs;                                 // the length of a call that is logged next
     private long seenIndex;
-    Liveness liveness = Liveness.NONE;
     private boolean isWokenBySyncs;
     private long publishedIndex;                         // the last that was handed to the disk
 
@@ -60,17 +61,22 @@ public final class DutyCycle {
         this.peerAddresses = peerAddresses;
         this.reporter = reporter;
         this.admin = admin;
-        storage = node.storage();
-        transport = node.transport();
-        clocks = node.clocks();
+        storage = node.storage;
+        transport = node.transport;
+        liveness = node.links;
+        clocks = node.clocks;
         nowNs = clocks.monotonic().nanoTime();
         ownCycleNs = nowNs;
         loan = pipeline.loan;
         applier = apply.applier;
         onLost = raft::onConnectionLost;
-        warn = pipeline.notices::warn;
+        warn = node.log::warn;
+        catchUp = node.isCatchUpWatched
+                ? new CatchUpWatch(pipeline.barriers, node.config.electionTimeoutNsMax()) : null;
         ingress = new Ingress(node, raft, pipeline, peerAddresses, admin::take);
-        reporter.publish(liveness, nowNs);
+        reporter.publish(nowNs);
+        events = new RaftEventLogger(node.config, raft, liveness, node.counters,
+                admin::explanation, node.log, nowNs);
     }
 
     /** Runs one duty cycle, or only polls for messages while idle; returns the work done. */
@@ -141,7 +147,8 @@ public final class DutyCycle {
             pipeline.guard.onCycle(nowNs,
                     apply.snapshots.isRestoring() ? 0 : applier.appliedIndex());
         }
-        reporter.publish(liveness, nowNs);
+        reporter.publish(nowNs);
+        events.onCycle(nowNs);
         return work;
     }
 
@@ -177,12 +184,12 @@ public final class DutyCycle {
         pipeline.announceBusy(nowNs);
         work += pipeline.router.flush();
         transport.flush();
-        reporter.publish(liveness, nowNs);
+        reporter.publish(nowNs);
+        events.onCycle(nowNs);
         if (turnNs > warnNs && loan.standIn().isCallOf(loan)) {
             warnNs = 2 * turnNs;
             warn.accept(reporter.slowCall());
         }
-        afterLentCycle.run();
         return work;
     }
 

@@ -1,11 +1,9 @@
 package io.quorate.node.engine;
 
 import io.quorate.node.Health;
-import io.quorate.node.HealthLimits;
 import io.quorate.port.DiskProbe;
 import io.quorate.raft.Fitness;
 import io.quorate.raft.Raft;
-import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Role;
 
 /**
@@ -27,14 +25,14 @@ final class HealthyLeaderPolicy {
     private static final int TIMEOUTS_TO_TRANSFER = 2;
     private static final int BEATS_OF_NOTICE = 3;
 
-    private HealthMonitor monitor;
-    private DiskProbe probe = DiskProbe.NONE;
+    private final HealthMonitor monitor;
+    private final DiskProbe probe;
     private final Raft raft;
     private final long retryNs;
     private final long noticeNs;
     private final long electionNs;
-    private long quietNs;
-    private long electAfterNs;
+    private final long quietNs;
+    private final long electAfterNs;
     private long dueNs;
     private long leaderSeenNs;
     private long mayTransferNs;
@@ -44,31 +42,21 @@ final class HealthyLeaderPolicy {
     private long stuckNs;                        // for how long the present call has lasted
     private long needlessNs;                     // when giving way would last have helped nobody
 
-    /** Creates a policy by which every member is healthy, until {@link #limit} is called. */
-    HealthyLeaderPolicy(final Raft raft, final RaftConfig config, final long nowNs) {
+    HealthyLeaderPolicy(final NodeDescription node, final Raft raft, final long nowNs) {
         this.raft = raft;
-        retryNs = config.electionTimeoutNsMin();
-        noticeNs = BEATS_OF_NOTICE * config.heartbeatNs();
-        electionNs = config.electionTimeoutNsMax();
-        limit(HealthLimits.off(), nowNs);
-    }
-
-    /** Begins anew with these limits. */
-    void limit(final HealthLimits limits, final long nowNs) {
-        monitor = new HealthMonitor(limits);
-        quietNs = limits.quietNs();
+        monitor = new HealthMonitor(node.health);
+        probe = node.probe;
+        retryNs = node.config.electionTimeoutNsMin();
+        noticeNs = BEATS_OF_NOTICE * node.config.heartbeatNs();
+        electionNs = node.config.electionTimeoutNsMax();
+        quietNs = node.health.quietNs();
+        electAfterNs = node.health.standAfter() * electionNs;
         mayTransferNs = nowNs;
         triedNs = nowNs;
         needlessNs = nowNs;
         healthyNs = nowNs;
-        electAfterNs = limits.standAfter() * electionNs;
         leaderSeenNs = nowNs;
         dueNs = nowNs;
-    }
-
-    /** Sets the probe that tests the disk. */
-    void watchDisk(final DiskProbe ofDisk) {
-        probe = ofDisk;
     }
 
     /** Judges the health at {@code nowNs} and acts on it; returns how much was done. */
@@ -167,11 +155,6 @@ final class HealthyLeaderPolicy {
     /** How often this node has begun to transfer leadership for its health. */
     long transfers() {
         return transfers;
-    }
-
-    /** The probe that tests the disk. */
-    DiskProbe probe() {
-        return probe;
     }
 
     /** Returns the monitor that computes this node's health. */

@@ -66,10 +66,10 @@ final class Ingress {
 
     Ingress(final NodeDescription node, final Raft raft, final RequestPipeline pipeline,
             final PeerAddresses peers, final Consumer<IncomingRequest> admin) {
-        transport = node.transport();
+        transport = node.transport;
         date = pipeline.date;
-        proposer = new Proposer(raft, pipeline, node.limits(),
-                node.storage().log().maxPayloadLength());
+        proposer = new Proposer(raft, pipeline, node.limits,
+                node.storage.log().maxPayloadLength());
         requests = new RequestDispatcher(node, raft, pipeline, proposer, admin);
         receiver = new MessageReceiver(node, raft, peers, requests, pipeline);
         local = new LocalIngress(pipeline.submitters, requests, proposer.runCapacity());
@@ -124,8 +124,8 @@ final class Ingress {
             this.requests = requests;
             forwarded = pipeline.forwarded;
             loan = pipeline.loan;
-            counters = node.counters().values();
-            clusterId = node.config().clusterId();
+            counters = node.counters.values();
+            clusterId = node.config.clusterId();
             List.of(new RequestVote(), new VoteReply(), new AppendEntries(), new AppendReply(),
                     new InstallSnapshot(), new SnapshotReply(), new ReadRequest(), new ReadReply(),
                     new TimeoutNow(), new Check(), new CheckReply(), new AddressReport(),

@@ -32,6 +32,7 @@ final class MemberReporter {
     private final Raft raft;
     private final Storage storage;
     private final Transport transport;
+    private final Liveness links;
     private final RequestPipeline pipeline;
     private final Applier applier;
     private final SnapshotManager snapshots;
@@ -51,10 +52,11 @@ final class MemberReporter {
         this.addresses = addresses;
         committedNs = nowNs;
         sampler = apply.sampler;
-        published = node.counters();
+        published = node.counters;
         counters = published.values();
-        storage = node.storage();
-        transport = node.transport();
+        storage = node.storage;
+        transport = node.transport;
+        links = node.links;
         applier = apply.applier;
         snapshots = apply.snapshots;
         elections = new ElectionStepTimes(this.counters);
@@ -63,7 +65,7 @@ final class MemberReporter {
 
     /** Reads all parts of the node, then lets any thread see the values. */
     @SuppressWarnings("EnumOrdinal")
-    void publish(final Liveness liveness, final long nowNs) {
+    void publish(final long nowNs) {
         if (raft.commitIndex() != counters.get(NodeCounter.COMMIT_INDEX)) {
             committedNs = nowNs;
         }
@@ -104,7 +106,7 @@ final class MemberReporter {
         counters.set(NodeCounter.TRANSPORT_EXPELLED, lost.expelled());
         counters.set(NodeCounter.LEADER_HEARD_NS, raft.status().leaderHeardNs());
         counters.set(NodeCounter.LEADER_SUSPECTED_NS, raft.status().leaderSuspectedNs());
-        counters.set(NodeCounter.LINK_ENDED_NS, liveness.endedNs());
+        counters.set(NodeCounter.LINK_ENDED_NS, links.endedNs());
         elections.publish(nowNs);
         sampler.sample(nowNs, applier.appliedBytes());
         published.publish();

@@ -2,6 +2,7 @@ package io.quorate.node.engine;
 
 import io.quorate.node.NodeCounter;
 import io.quorate.node.status.CounterValues;
+import io.quorate.node.status.NodeLog;
 import io.quorate.port.Transport;
 import io.quorate.raft.Configuration.Member;
 import io.quorate.raft.Configuration;
@@ -16,21 +17,18 @@ import io.quorate.security.PeerKey;
 import io.quorate.security.SecurityStatus;
 import io.quorate.security.TrustedKey;
 import io.quorate.wire.MemberProblem;
-import java.lang.System.Logger.Level;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntHashSet;
 import org.agrona.collections.Long2LongHashMap;
-import org.agrona.concurrent.NanoClock;
 
 /**
  * The security of a member with keys while it runs. It keeps the list up to date, counts and warns
@@ -39,7 +37,7 @@ import org.agrona.concurrent.NanoClock;
  * <p>The transport authenticates, and tells the key behind each connection. A member with
  * {@code security = off} creates none of this.
  */
-public final class MemberSecurity implements AutoCloseable {
+final class MemberSecurity {
     private static final long LOOK_INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(500);
     private static final long WARNING_INTERVAL_NS = TimeUnit.HOURS.toNanos(1);
     /** Of so many connections in clear text, a status or a warning names each. */
@@ -50,36 +48,27 @@ public final class MemberSecurity implements AutoCloseable {
     private final Raft raft;
     private final Transport transport;
     private final CounterValues counters;
-    private final BiConsumer<Level, String> log;
+    private final NodeLog log;
     private final AccessControl access;
     private final List<KeyListMajorityGuard> guards;
-    private final Runnable endWatch;
     private final Long2LongHashMap doubtedNs = new Long2LongHashMap(Long.MIN_VALUE);     // by id
     private long term;
     private long leaderHeardNs;
     private long lookDueNs;
     private long warningDueNs;
 
-    /**
-     * Begins to watch the list of keys.
-     *
-     * @param log must not block; a text continues the member's name
-     */
-    public MemberSecurity(final Keyring keyring, final int self, final Raft raft,
-            final Transport transport, final CounterValues counters, final NanoClock clock,
-            final BiConsumer<Level, String> log) {
-        this.keyring = keyring;
-        this.self = self;
+    MemberSecurity(final NodeDescription node, final Raft raft) {
         this.raft = raft;
-        this.transport = transport;
-        this.counters = counters;
-        this.log = log;
-        access = new AccessControl(keyring, transport, counters, clock, log);
+        keyring = node.keyring;
+        self = node.config.self();
+        transport = node.transport;
+        counters = node.counters.values();
+        log = node.securityLog;
+        access = new AccessControl(keyring, transport, counters, node.clocks.monotonic(), log);
         guards = createGuards();
         updateGuards();
-        lookDueNs = clock.nanoTime();
+        lookDueNs = node.clocks.monotonic().nanoTime();
         warningDueNs = lookDueNs;
-        endWatch = keyring.watch(this::objection);
     }
 
     /**
@@ -100,7 +89,8 @@ public final class MemberSecurity implements AutoCloseable {
         }
     }
 
-    private String objection(final KeyList current, final KeyList next) {
+    /** Any thread: returns why the next list of keys must be refused, or null. */
+    String objection(final KeyList current, final KeyList next) {
         return guards.stream().map(guard -> guard.objection(current, next))
                 .filter(Objects::nonNull).findFirst().orElse(null);
     }
@@ -124,7 +114,7 @@ public final class MemberSecurity implements AutoCloseable {
         counters.set(NodeCounter.KEY_LIST_OUTDATED, keyring.refusal().isPresent() ? 1 : 0);
         if (!clear.isEmpty() && nowNs - warningDueNs >= 0) {
             warningDueNs = nowNs + WARNING_INTERVAL_NS;
-            log.accept(Level.WARNING, "communicates in clear text, which anybody can read and"
+            log.warn("communicates in clear text, which anybody can read and"
                     + " forge, with " + firstOf(clear).stream().map(ClearText::toString)
                             .collect(Collectors.joining(", "))
                     + (clear.size() > NAMED_MAX ? " and " + (clear.size() - NAMED_MAX) + " more"
@@ -173,12 +163,6 @@ public final class MemberSecurity implements AutoCloseable {
         return new SecurityStatus(keyring.members(), keyring.clients(),
                 keyring.own().publicKey().toString(), clear.size(), firstOf(clear), unproved,
                 keyring.refusal().orElse(""));
-    }
-
-    /** Stops watching the list of keys for changes. Idempotent. */
-    @Override
-    public void close() {
-        endWatch.run();
     }
 
     /**

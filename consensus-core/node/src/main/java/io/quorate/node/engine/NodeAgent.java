@@ -1,34 +1,20 @@
 package io.quorate.node.engine;
 
 import io.quorate.node.ChangeAnswer;
-import io.quorate.node.Clocks;
 import io.quorate.node.Explanation;
-import io.quorate.node.HealthLimits;
-import io.quorate.node.HeapGauge;
-import io.quorate.node.IngressConfig;
 import io.quorate.node.MembershipView;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.ReadLevel;
-import io.quorate.node.SnapshotPolicy;
 import io.quorate.node.Submitter;
 import io.quorate.node.addresses.PeerAddresses;
 import io.quorate.node.status.MetricsSampler;
-import io.quorate.port.DiskProbe;
-import io.quorate.port.Liveness;
-import io.quorate.port.StateMachine;
-import io.quorate.port.Storage;
-import io.quorate.port.Transport;
-import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.Raft;
-import io.quorate.raft.RaftConfig;
 import io.quorate.raft.TransferOutcome;
 import io.quorate.session.SessionTable;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiConsumer;
 import org.agrona.concurrent.Agent;
 import org.agrona.concurrent.AgentTerminationException;
 
@@ -48,85 +34,32 @@ public final class NodeAgent implements Agent, Loan.Member {
     private final PeerAddresses addresses;
     private final RequestPipeline requests;
     private final ApplyPipeline apply;
-    private final HealthyLeaderPolicy health;
     private final MemberReporter reporter;
     private final AdminRequestHandler admin;
     private final DutyCycle cycle;
+    private final Runnable endKeyWatch;
     private volatile boolean isAskedToStop;
     private volatile Throwable failure;
-
-    /** Creates a node that takes snapshots only when asked to, or when a leader sends one. */
-    public NodeAgent(final RaftConfig config, final IngressConfig limits, final Storage storage,
-            final Transport transport, final StateMachine stateMachine, final Clocks clocks,
-            final NodeCounters counters) {
-        this(config, limits, SnapshotPolicy.OFF, storage, transport, stateMachine, clocks,
-                counters);
-    }
 
     /**
      * Builds each part from finished ones, in the order in which they depend on each other.
      *
      * @throws IllegalStateException if entries are missing between the newest snapshot and the log
      */
-    public NodeAgent(final RaftConfig config, final IngressConfig limits,
-            final SnapshotPolicy policy, final Storage storage, final Transport transport,
-            final StateMachine stateMachine, final Clocks clocks, final NodeCounters counters) {
-        node = new NodeDescription(config, limits, policy, storage, transport, stateMachine, clocks,
-                counters);
-        final long nowNs = node.clocks().monotonic().nanoTime();
-        raft = new Raft(node.config(), node.storage(), nowNs);
-        raft.watchPieces(node.transport()::piecesFrom);
-        addresses = new PeerAddresses(node.config(), raft, node.storage().votes().identity(),
-                node.transport(), nowNs);
+    public NodeAgent(final NodeDescription node) {
+        this.node = node;
+        final long nowNs = node.clocks.monotonic().nanoTime();
+        raft = new Raft(node.config, node.storage, nowNs);
+        raft.watchPieces(node.transport::piecesFrom);
+        addresses = new PeerAddresses(node.config, raft, node.storage.votes().identity(),
+                node.transport, node.links, node.peers, nowNs);
         requests = new RequestPipeline(node, raft, loan);
         apply = new ApplyPipeline(node, raft, requests);
-        health = new HealthyLeaderPolicy(raft, node.config(), nowNs);
+        final HealthyLeaderPolicy health = new HealthyLeaderPolicy(node, raft, nowNs);
         reporter = new MemberReporter(node, raft, requests, apply, health, addresses, nowNs);
         admin = new AdminRequestHandler(node, raft, requests, apply, addresses, reporter, nowNs);
         cycle = new DutyCycle(node, raft, requests, apply, health, addresses, reporter, admin);
-    }
-
-    // ---- before the first cycle -----------------------------------------------------------------
-
-    public void watchHealth(final HealthLimits limits) {
-        health.limit(limits, cycle.lastCycleNs());
-    }
-
-    public void watchDisk(final DiskProbe probe) {
-        health.watchDisk(probe);
-    }
-
-    public void watchProcesses(final Liveness links) {
-        cycle.liveness = links;
-        addresses.watchProcesses(links);
-    }
-
-    public void reportTo(final BiConsumer<System.Logger.Level, String> logger) {
-        requests.notices.sendTo(logger);
-    }
-
-    public void watchHeap(final HeapGauge gauge) {
-        requests.admission.watch(gauge);
-    }
-
-    public void secure(final MemberSecurity security) {
-        requests.guard.turnOn(security);
-    }
-
-    public void limitState(final long bytes) {
-        requests.room.limit(bytes);
-    }
-
-    public void connectAlsoTo(final List<Peer> others) {
-        addresses.connectAlsoTo(others);
-    }
-
-    void afterLentCycle(final Runnable action) {
-        cycle.afterLentCycle = action;
-    }
-
-    void watchCatchUp() {
-        cycle.catchUp = new CatchUpWatch(requests.barriers, node.config().electionTimeoutNsMax());
+        endKeyWatch = node.keyring.watch(requests.guard::objection);
     }
 
     // ---- the member's own thread ----------------------------------------------------------------
@@ -202,16 +135,17 @@ public final class NodeAgent implements Agent, Loan.Member {
             requests.barriers.stop();
             loan.completeFutures();
         }
-        node.counters().values().set(NodeCounter.STOPPED, 1);
-        node.counters().publish();
+        node.counters.values().set(NodeCounter.STOPPED, 1);
+        node.counters.publish();
     }
 
     /** Stops the member if it still runs. Closes the state machine first, and the storage last. */
     @Override
     public void onClose() {
         stop();
-        try (var _ = node.storage(); var _ = node.counters(); var _ = node.transport();
-                var _ = cycle.liveness; requests.guard; var _ = health.probe()) {
+        endKeyWatch.run();
+        try (var _ = node.storage; var _ = node.counters; var _ = node.transport;
+                var _ = node.links; var _ = node.probe) {
             apply.close();
         } catch (final RuntimeException e) {
             fail(e);
@@ -231,8 +165,8 @@ public final class NodeAgent implements Agent, Loan.Member {
         if (reason != null) {
             noteFailure(reason);
         } else if (loan.standIn().isCallOf(loan)) {
-            requests.notices.warn("has stopped, and will close its files when its state machine"
-                    + " returns: it " + reporter.slowCall());
+            node.log.warn("has stopped, and will close its files when its state machine returns:"
+                    + " it " + reporter.slowCall());
         }
         stop();
     }
@@ -287,7 +221,7 @@ public final class NodeAgent implements Agent, Loan.Member {
     }
 
     public NodeCounters counters() {
-        return node.counters();
+        return node.counters;
     }
 
     public MetricsSampler sampler() {
@@ -310,6 +244,6 @@ public final class NodeAgent implements Agent, Loan.Member {
 
     @Override
     public String roleName() {
-        return "quorate-" + node.config().clusterId() + "-" + node.config().self();
+        return "quorate-" + node.config.clusterId() + "-" + node.config.self();
     }
 }

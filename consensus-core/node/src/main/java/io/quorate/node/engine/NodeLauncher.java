@@ -4,6 +4,7 @@ import io.quorate.FileErrorMessages;
 import io.quorate.Idle;
 import io.quorate.JvmFlags;
 import io.quorate.LoggingPreloader;
+import io.quorate.Quorate;
 import io.quorate.Uninterrupted;
 import io.quorate.linux.BareMetalDetector;
 import io.quorate.node.Adapters;
@@ -18,7 +19,9 @@ import io.quorate.node.Threading;
 import io.quorate.node.config.HeldEntry;
 import io.quorate.node.config.MemberDirectory;
 import io.quorate.node.engine.ApplyPipeline.StateMachineCloser;
-import io.quorate.node.status.NodeEventLogger;
+import io.quorate.node.status.BackgroundLogger;
+import io.quorate.node.status.NodeLog;
+import io.quorate.port.DiskProbe;
 import io.quorate.port.Durability;
 import io.quorate.port.Lendable;
 import io.quorate.port.Liveness;
@@ -32,12 +35,14 @@ import io.quorate.port.TransportFactory;
 import io.quorate.raft.RaftConfig;
 import io.quorate.security.Keyring;
 import io.quorate.security.TrustedKey;
+import io.quorate.sockets.TcpSettings;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import org.agrona.CloseHelper;
 import org.agrona.ErrorHandler;
 import org.agrona.concurrent.IdleStrategy;
@@ -46,13 +51,16 @@ import org.agrona.concurrent.IdleStrategy;
 public final class NodeLauncher {
     private final NodeConfig config;
     private final NodeParts parts;
+    private final BackgroundLogger log;
     private Liveness links = Liveness.NONE;
+    private DiskProbe probe = DiskProbe.NONE;
     private NodeCounters counters;
     private boolean isLendable;                  // of all parts so far
 
     private NodeLauncher(final NodeConfig config, final NodeParts parts) {
         this.config = config;
         this.parts = parts;
+        log = new BackgroundLogger(NodeLog.NAME, config.memberId(), parts.groupOf(config));
     }
 
     /** Starts a node. If that fails, it closes the state machine and what it has opened. */
@@ -137,21 +145,13 @@ public final class NodeLauncher {
     private NodeRunner start(final Transport transport, final Storage storage,
             final StateMachine stateMachine, final ErrorHandler onFailure) {
         try {
-            final NodeAgent agent = createAgent(transport, storage, stateMachine);
-            final String group = parts.groupOf(config);
-            final NodeEventLogger events = new NodeEventLogger(group, config, agent.raft(),
-                    links, counters, agent::membership, agent::explain);
-            agent.reportTo(events::log);
-            agent.afterLentCycle(() -> events.onCycle(0));
-            if (config.keyring().isOn()) {
-                agent.secure(new MemberSecurity(config.keyring(), config.memberId(), agent.raft(),
-                        transport, counters.values(), parts.clocks().monotonic(),
-                        events.openSecurityLog()));
-            }
-            events.onStarted();
-            return run(agent, events, onFailure);
+            final NodeAgent agent = new NodeAgent(describe(transport, storage, stateMachine));
+            agent.loan().standIn().useThread(agent.roleName(), config.raft().heartbeatNs(),
+                    isLendable);
+            logStart();
+            return run(agent, onFailure);
         } catch (final RuntimeException | Error e) {
-            CloseHelper.quietCloseAll(links, counters, storage);
+            CloseHelper.quietCloseAll(probe, links, counters, storage);
             if (e instanceof IllegalStateException) {
                 throw new ConfigException(config.disk().directory() + ": " + e.getMessage(), e);
             }
@@ -159,41 +159,62 @@ public final class NodeLauncher {
         }
     }
 
-    private NodeAgent createAgent(final Transport transport, final Storage storage,
+    /** Opens the remaining parts. */
+    private NodeDescription describe(final Transport transport, final Storage storage,
             final StateMachine stateMachine) {
         if (keepsTransport()) {
             TransportNameFile.store(config.disk().directory(), config.wire().transport());
         }
         counters = NodeCounters.of(config.disk().directory(),
                 config.disk().durability() == Durability.MEMORY);
-        final NodeAgent agent = new NodeAgent(LeaseClockGuard.raftOf(config), config.ingress(),
-                config.snapshots(), storage, transport, stateMachine, parts.clocks(), counters);
-        agent.watchHealth(config.health());
-        agent.watchHeap(HeapGauge.ofJvm(config.limits().admission().heapPercent()));
-        agent.limitState(config.limits().maxStateBytes());
-        agent.connectAlsoTo(StorageOpener.peersOf(config, storage.votes()));
         final LivenessFactory watchers = parts.livenessOf(config);
         if (watchers != null) {
             links = watchers.open(config.transportSettings(),
                     storage.votes().incarnation(), config.wire().isLinkUnshared());
-            agent.watchProcesses(links);
             isLendable &= Lendable.is(watchers);
         }
-        agent.watchCatchUp();
-        agent.loan().standIn().useThread(agent.roleName(), config.raft().heartbeatNs(),
-                isLendable);
         if (config.isDiskAsked()) {
-            agent.watchDisk(FileProbe.of(config.memberId(), config.disk().directory(),
-                    config.disk().probeNs(),
-                    config.disk().durability() == Durability.FSYNC));
+            probe = FileProbe.of(config.memberId(), config.disk().directory(),
+                    config.disk().probeNs(), config.disk().durability() == Durability.FSYNC);
         }
-        return agent;
+        final NodeDescription node = new NodeDescription(LeaseClockGuard.raftOf(config),
+                config.ingress(), storage, transport, stateMachine, parts.clocks(), counters);
+        node.snapshots = config.snapshots();
+        node.health = config.health();
+        node.probe = probe;
+        node.heap = HeapGauge.ofJvm(config.limits().admission().heapPercent());
+        node.maxStateBytes = config.limits().maxStateBytes();
+        node.peers = StorageOpener.peersOf(config, storage.votes());
+        node.links = links;
+        node.keyring = config.keyring();
+        node.log = log;
+        node.securityLog = new BackgroundLogger(NodeLog.SECURITY_NAME, config.memberId(),
+                parts.groupOf(config));
+        node.isCatchUpWatched = true;
+        return node;
     }
 
-    private NodeRunner run(final NodeAgent agent, final NodeEventLogger events,
-            final ErrorHandler onFailure) {
+    private void logStart() {
+        final NodeConfig.Disk disk = config.disk();
+        final String directory = disk.directory() == null ? ""
+                : "directory " + disk.directory().toAbsolutePath().normalize() + ", ";
+        final String members = config.members().stream()
+                .map(peer -> peer.id() + (peer.address().isEmpty() ? "" : " at " + peer.address()))
+                .collect(Collectors.joining(", "));
+        final String clientPort = config.members().stream()
+                .filter(peer -> peer.id() == config.memberId())
+                .flatMap(self -> TcpSettings.portOf(config.wire().transport(),
+                        config.wire().options(), self.address()).stream())
+                .map(port -> "; clients connect to TCP " + port).findAny().orElse("");
+        log.info("has started: Quorate ", Quorate.version(), "; ", directory, "storage ",
+                disk.storage(), ", durability ", disk.durability().label(), "; transport ",
+                config.wire().transport(), ", link ", config.wire().link(), "; members ", members,
+                clientPort);
+    }
+
+    private NodeRunner run(final NodeAgent agent, final ErrorHandler onFailure) {
         final MemberThread member = new MemberThread(config, parts.groupOf(config), agent);
-        final NodeRunner runner = new NodeRunner(agent, member, events, reason -> {
+        final NodeRunner runner = new NodeRunner(agent, member, log, reason -> {
             Uninterrupted.run(
                     () -> MemberDirectory.markIfHistoryLost(config.disk().directory(), reason));
             onFailure.onError(reason);
@@ -233,7 +254,7 @@ public final class NodeLauncher {
                 return config.raft();
             }
             if (!HAS_WARNED.getAndSet(true)) {
-                System.getLogger("io.quorate.node").log(Level.WARNING, "member " + config.memberId()
+                System.getLogger(NodeLog.NAME).log(Level.WARNING, "member " + config.memberId()
                         + " does not use leases, and answers LEASE reads as LINEARIZABLE: its host"
                         + " may be a virtual machine, whose clocks stop while it is paused or"
                         + " migrated; set lease.trust-clock = true if that never happens, or"

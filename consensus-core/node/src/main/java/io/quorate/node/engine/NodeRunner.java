@@ -2,7 +2,9 @@ package io.quorate.node.engine;
 
 import io.quorate.ThreadJoiner;
 import io.quorate.Uninterrupted;
-import io.quorate.node.status.NodeEventLogger;
+import io.quorate.node.NodeCounter;
+import io.quorate.node.status.BackgroundLogger;
+import java.lang.System.Logger.Level;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.agrona.ErrorHandler;
@@ -20,19 +22,20 @@ import org.agrona.concurrent.IdleStrategy;
 public final class NodeRunner {
     private final NodeAgent agent;
     private final MemberThread member;
-    private final NodeEventLogger events;
+    private final BackgroundLogger log;
     private final ErrorHandler onFailure;
     private final AtomicBoolean isClosed = new AtomicBoolean();
+    private final AtomicBoolean isCloseLogged = new AtomicBoolean();
     private Thread thread;                               // set before the node is handed out
     private boolean isCloseDue;                          // an inline node was closed in its cycle
     private boolean isInCycle;                           // of an inline node
 
     /** Creates a runner without a thread: {@link #doWork} runs the node, unless it is started. */
     NodeRunner(final NodeAgent agent, final MemberThread member,
-            final NodeEventLogger events, final ErrorHandler onFailure) {
+            final BackgroundLogger log, final ErrorHandler onFailure) {
         this.agent = agent;
         this.member = member;
-        this.events = events;
+        this.log = log;
         this.onFailure = onFailure;
     }
 
@@ -111,7 +114,7 @@ public final class NodeRunner {
             return 0;
         }
         try {
-            return events.onCycle(agent.doWork());
+            return agent.doWork();
         } catch (final AgentTerminationException stopped) {
             reportAndClose();
         } catch (final Throwable reason) {
@@ -147,7 +150,7 @@ public final class NodeRunner {
             if (e != reason) {
                 reason.addSuppressed(e);
             }
-            events.onUnhandledFailure(reason);
+            log.logFailure(reason);
         }
     }
 
@@ -169,7 +172,11 @@ public final class NodeRunner {
      */
     public void close() {
         stop();
-        events.onClosed();
+        if (isCloseLogged.compareAndSet(false, true)) {
+            log.logAndWait(Level.INFO, "is closed in term ", agent.counters().get(NodeCounter.TERM),
+                    ", with entries applied up to ",
+                    agent.counters().get(NodeCounter.APPLIED_INDEX));
+        }
     }
 
     private void stop() {

@@ -103,19 +103,19 @@ final class PendingReads {
 
     PendingReads(final NodeDescription node, final Raft raft, final ResponseRouter router,
             final Loan loan) {
-        final Clocks clocks = node.clocks();
-        final IngressConfig limits = node.limits();
+        final Clocks clocks = node.clocks;
+        final IngressConfig limits = node.limits;
         this.raft = raft;
         this.router = router;
         this.loan = loan;
-        transport = node.transport();
-        stateMachine = node.stateMachine();
+        transport = node.transport;
+        stateMachine = node.stateMachine;
         senders = stateMachine.ability(SenderListener.class);
-        counters = node.counters().values();
+        counters = node.counters.values();
         held = new LongPollQueries(stateMachine, clocks.monotonic());
         stalenessNs = limits.stalenessNs();
         reads = raft.reads();
-        watch = new SuspendDetector(clocks, reads, gate, node.config().electionTimeoutNsMin());
+        watch = new SuspendDetector(clocks, reads, gate, node.config.electionTimeoutNsMin());
         epoch = reads.epoch();
         final int capacity = Math.max(limits.ringBytes(), BitUtil.findNextPositivePowerOfTwo(
                 MESSAGES_PER_RING * (limits.maxCommandLength() + HEAD_LENGTH)));

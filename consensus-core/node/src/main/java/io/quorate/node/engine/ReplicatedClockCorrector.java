@@ -4,6 +4,7 @@ import static io.quorate.raft.VoterWallClocks.TOLERANCE_MS;
 import static io.quorate.raft.VoterWallClocks.UNKNOWN;
 
 import io.quorate.node.Clocks;
+import io.quorate.node.status.NodeLog;
 import io.quorate.raft.Raft;
 import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Role;
@@ -61,7 +62,7 @@ final class ReplicatedClockCorrector {
 
     ReplicatedClockCorrector(final Raft raft, final RaftConfig config, final Clocks clocks,
             final LogClock clock, final TimeAndTimerDispatcher time,
-            final NodeLoggerFacade notices) {
+            final NodeLog log) {
         this.raft = raft;
         this.clocks = clocks;
         this.clock = clock;
@@ -69,7 +70,7 @@ final class ReplicatedClockCorrector {
         history = time.history();
         hasLocks = time.isHistoryUsed();
         WallClockEntry.writeLockWaitMs(payload, history.ownLockTimeoutMsMax());
-        reports = new ClockCorrectionLogger(raft, config.self(), notices);
+        reports = new ClockCorrectionLogger(raft, config.self(), log);
         isNeeded = time.isNeeded();
         intervalNs = config.heartbeatNs();
         waitNs = config.electionTimeoutNsMin();
@@ -211,16 +212,16 @@ final class ReplicatedClockCorrector {
 
         private final Raft raft;
         private final int self;
-        private final NodeLoggerFacade notices;
+        private final NodeLog log;
         private boolean isAlone;                             // as last logged
         private boolean hasWarned;                           // in this term
         private long warnedNs;
         private boolean hasAdvisedUpgrade;
 
-        ClockCorrectionLogger(final Raft raft, final int self, final NodeLoggerFacade notices) {
+        ClockCorrectionLogger(final Raft raft, final int self, final NodeLog log) {
             this.raft = raft;
             this.self = self;
-            this.notices = notices;
+            this.log = log;
         }
 
         /** Resets the warnings at the start of a term as leader. */
@@ -233,7 +234,7 @@ final class ReplicatedClockCorrector {
         void onAgreement() {
             if (isAlone) {
                 isAlone = false;
-                notices.info("sees that the clocks of a majority of the voters agree again");
+                log.info("sees that the clocks of a majority of the voters agree again");
             }
         }
 
@@ -249,7 +250,7 @@ final class ReplicatedClockCorrector {
                     .filter(member -> member.isVoter() && member.id() != self)
                     .map(member -> describe(member.id(), ownMs, nowNs))
                     .collect(Collectors.joining(", "));
-            notices.warn("cannot confirm its clock, because no majority of the voters agrees on the"
+            log.warn("cannot confirm its clock, because no majority of the voters agrees on the"
                     + " date within " + seconds(TOLERANCE_MS) + " (" + others + "); the replicated"
                     + " date only drifts towards this member's clock, by 3 s per minute:"
                     + " synchronize the hosts' clocks");
@@ -268,10 +269,10 @@ final class ReplicatedClockCorrector {
          */
         void onCorrection(final long behindMs) {
             if (behindMs > TOLERANCE_MS) {
-                notices.info("moves the replicated date forward by " + seconds(behindMs)
+                log.info("moves the replicated date forward by " + seconds(behindMs)
                         + ", to match a majority of the voters' clocks");
             } else if (-behindMs > NOTABLE_MS) {
-                notices.warn("sees that the replicated date is "
+                log.warn("sees that the replicated date is "
                         + distance(behindMs) + " of the voters' clocks; the date never runs"
                         + " backwards, so it loses 3 s per minute until it is correct");
             }
@@ -284,7 +285,7 @@ final class ReplicatedClockCorrector {
         void onNotUpgraded(final long behindMs) {
             if (behindMs > NOTABLE_MS && !hasAdvisedUpgrade) {
                 hasAdvisedUpgrade = true;
-                notices.warn("sees that the replicated date is "
+                log.warn("sees that the replicated date is "
                         + distance(behindMs) + " its clock, and gains only 3 s per minute; run"
                         + " `quorate client FILE upgrade` to let the date jump forward");
             }
@@ -292,7 +293,7 @@ final class ReplicatedClockCorrector {
 
         /** Warns that the new history, which this leader has just dated, delays locks. */
         void onLockWait(final long waitMs) {
-            notices.warn("begins a new history, and will not grant locks for at least "
+            log.warn("begins a new history, and will not grant locks for at least "
                     + seconds(waitMs)
                     + " (locks.max-timeout), because owners from the old history may still rely on"
                     + " their locks; if they have all stopped, `quorate client FILE locks"

@@ -6,6 +6,7 @@ import io.quorate.port.SenderListener;
 import io.quorate.port.Transport;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
+import io.quorate.security.KeyList;
 import io.quorate.security.SecurityStatus;
 import io.quorate.security.TrustedKey;
 import io.quorate.session.HistoryState;
@@ -15,12 +16,12 @@ import org.agrona.DirectBuffer;
 
 /**
  * Stands at the doors for clients and for other members, and refuses what their rights do not
- * allow. A submitter of this process passes unchecked. Until {@link #turnOn} all requests pass.
+ * allow. A submitter of this process passes unchecked. Without security all requests pass.
  *
  * <p>A leader also keeps sessions apart. It turns a request for another owner's session into one
  * for a session that never existed, so the two cannot be told from each other.
  */
-final class RequestAuthorizer implements AutoCloseable {
+final class RequestAuthorizer {
     private static final long NO_SUCH_SESSION = Long.MAX_VALUE;
 
     private final Raft raft;
@@ -28,24 +29,25 @@ final class RequestAuthorizer implements AutoCloseable {
     private final ResponseRouter router;
     private final Transport transport;
     private final OperatorCommands orders;               // null if the state machine has none
-    private MemberSecurity security;                     // these two are null while it is off
-    private AccessControl access;
+    private final MemberSecurity security;               // these two are null while it is off
+    private final AccessControl access;
     private String sender = SenderListener.UNKNOWN;      // of the request that came in last
     private long appliedIndex;
 
-    RequestAuthorizer(final Raft raft, final SessionTable sessions, final ResponseRouter router,
-            final Transport transport, final OperatorCommands orders) {
-        this.orders = orders;
-        this.transport = transport;
+    RequestAuthorizer(final NodeDescription node, final Raft raft, final SessionTable sessions,
+            final ResponseRouter router) {
         this.raft = raft;
         this.sessions = sessions;
         this.router = router;
+        transport = node.transport;
+        orders = node.stateMachine.ability(OperatorCommands.class);
+        security = node.keyring.isOn() ? new MemberSecurity(node, raft) : null;
+        access = security == null ? null : security.access();
     }
 
-    /** Checks requests from now on. Call it before the first cycle. */
-    void turnOn(final MemberSecurity member) {
-        security = member;
-        access = member.access();
+    /** Any thread, while security is on: returns why a list of keys must be refused, or null. */
+    String objection(final KeyList current, final KeyList next) {
+        return security.objection(current, next);
     }
 
     /** Whether security is on. */
@@ -165,12 +167,5 @@ final class RequestAuthorizer implements AutoCloseable {
     String nameFor(final IncomingRequest request, final int leaderId) {
         return isOn() && (raft.upgrade().isInLog() || transport.memberKey(leaderId) != null)
                 ? senderOf(request) : SenderListener.UNKNOWN;
-    }
-
-    @Override
-    public void close() {
-        if (security != null) {
-            security.close();
-        }
     }
 }

@@ -56,8 +56,8 @@ final class RequestDispatcher implements ClientHandler {
         this.raft = raft;
         this.proposer = proposer;
         this.admin = admin;
-        clusterId = node.config().clusterId();
-        counters = node.counters().values();
+        clusterId = node.config.clusterId();
+        counters = node.counters.values();
         loan = parts.loan;
         announcer = parts.announcer;
         reads = parts.reads;
@@ -67,8 +67,8 @@ final class RequestDispatcher implements ClientHandler {
         guard = parts.guard;
         admission = parts.admission;
         room = parts.room;
-        isForwarding = node.limits().isForwarding();
-        maxCommandLength = node.limits().maxCommandLength();
+        isForwarding = node.limits.isForwarding();
+        maxCommandLength = node.limits.maxCommandLength();
     }
 
     /** Handles a frame from a client, which may only send requests. */

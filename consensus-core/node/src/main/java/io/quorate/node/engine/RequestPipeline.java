@@ -2,11 +2,9 @@ package io.quorate.node.engine;
 
 import io.quorate.node.Clocks;
 import io.quorate.node.IngressConfig;
-import io.quorate.node.engine.AdmissionControl.UnappliedBytes;
 import io.quorate.node.status.CounterValues;
 import io.quorate.port.CommandValidator;
 import io.quorate.port.LoggedQueries;
-import io.quorate.port.OperatorCommands;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Transport;
 import io.quorate.port.UrgentCommands;
@@ -39,7 +37,6 @@ final class RequestPipeline {
     final TimeAndTimerDispatcher time;
     final ReplicatedClockCorrector date;
     final TimeEntryProposer timeEntries;
-    final NodeLoggerFacade notices = new NodeLoggerFacade();
     final RequestAuthorizer guard;
     /** Null if the leader cannot validate commands. */
     final CommandValidator validator;
@@ -52,16 +49,16 @@ final class RequestPipeline {
     RequestPipeline(final NodeDescription node, final Raft raft, final Loan loan) {
         this.raft = raft;
         this.loan = loan;
-        final RaftConfig config = node.config();
-        final IngressConfig limits = node.limits();
-        final Transport transport = node.transport();
-        final StateMachine stateMachine = node.stateMachine();
-        final Clocks clocks = node.clocks();
-        final CounterValues counters = node.counters().values();
+        final RaftConfig config = node.config;
+        final IngressConfig limits = node.limits;
+        final Transport transport = node.transport;
+        final StateMachine stateMachine = node.stateMachine;
+        final Clocks clocks = node.clocks;
+        final CounterValues counters = node.counters.values();
         sessions = new SessionTable(limits.sessions());
         clock = new LogClock(raft, clocks, sessions);
         time = new TimeAndTimerDispatcher(stateMachine, sessions, loan);
-        date = new ReplicatedClockCorrector(raft, config, clocks, clock, time, notices);
+        date = new ReplicatedClockCorrector(raft, config, clocks, clock, time, node.log);
         timeEntries = new TimeEntryProposer(raft, clock, time, date);
         final long nowNs = clocks.monotonic().nanoTime();
         submitters = new LocalSubmitters(limits);
@@ -69,20 +66,18 @@ final class RequestPipeline {
                 sentBy(config, ClientReply.allocated()), sentBy(config, ClientReplies.allocated()),
                 limits.replyCapacity());
         announcer = new LeaderAnnouncer(raft, router, submitters, nowNs);
-        guard = new RequestAuthorizer(raft, sessions, router, transport,
-                stateMachine.ability(OperatorCommands.class));
+        guard = new RequestAuthorizer(node, raft, sessions, router);
         forwarded = new ForwardedRequests(raft, transport, counters, guard,
                 sentBy(config, ClientRequest.allocated()), router,
                 FORWARD_TIMEOUT * config.electionTimeoutNsMax(), nowNs);
         pending = new PendingCommands(raft, router, config.maxUncommitted());
         reads = new PendingReads(node, raft, router, loan);
         barriers = new ReadBarriers(reads);
-        admission = new AdmissionControl(limits.admission(),
+        admission = new AdmissionControl(node,
                 () -> pending.bytes() + forwarded.bytes() + reads.bytes(),
                 pending::uncommittedBytes,
-                () -> pace.bearable() - (raft.lastIndex() - pending.answeredIndex()),
-                new UnappliedBytes(node.storage().log()), counters);
-        room = new StateSizeLimiter(stateMachine, raft, raft.storedDamage().checkedLog());
+                () -> pace.bearable() - (raft.lastIndex() - pending.answeredIndex()));
+        room = new StateSizeLimiter(node, raft);
         validator = CommandValidator.of(stateMachine);
         loggedQueries = stateMachine.ability(LoggedQueries.class);
         urgentCommands = stateMachine.ability(UrgentCommands.class);

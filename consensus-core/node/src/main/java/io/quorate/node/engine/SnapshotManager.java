@@ -3,12 +3,12 @@ package io.quorate.node.engine;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.SnapshotPolicy;
 import io.quorate.node.status.CounterValues;
+import io.quorate.node.status.NodeLog;
 import io.quorate.port.LogStorage;
 import io.quorate.port.Snapshot;
 import io.quorate.port.Storage;
 import io.quorate.raft.Compaction;
 import io.quorate.raft.Raft;
-import io.quorate.raft.RaftConfig;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.NanoClock;
@@ -56,7 +56,7 @@ final class SnapshotManager {
     private final SnapshotSchedule schedule;
     private final SnapshotLoadProgress progress;
     private final long[] recent = new long[RETAINED];    // last entries of the newest snapshots
-    private StoredNodeState committed;                   // null until the start
+    private final StoredNodeState committed;
     private int taken;
     private boolean takesNone;                           // the state machine has no snapshots
     private volatile boolean isAsked;
@@ -65,27 +65,28 @@ final class SnapshotManager {
     private long purgedTo;
     private boolean isPausing;                 // the snapshot is ahead of its pace
 
-    SnapshotManager(final SnapshotPolicy policy, final RaftConfig config, final Storage storage,
-            final Raft raft, final Applier applier, final SnapshotContents contents,
-            final NanoClock clock, final NodeLoggerFacade notices) {
-        clusterId = config.clusterId();
-        this.storage = storage;
+    SnapshotManager(final NodeDescription node, final Raft raft, final Applier applier,
+            final SnapshotContents contents, final StoredNodeState committed) {
+        final NanoClock clock = node.clocks.monotonic();
+        clusterId = node.config.clusterId();
+        storage = node.storage;
+        this.committed = committed;
         this.raft = raft;
         this.applier = applier;
-        taker = new SnapshotTaker(clusterId, storage.snapshots(), contents, notices);
+        taker = new SnapshotTaker(clusterId, storage.snapshots(), contents, node.log);
         restorer = new SnapshotRestorer(contents, clock);
-        schedule = new SnapshotSchedule(policy, config.self() + (int) (clusterId % 1024), applier,
-                clock.nanoTime());
-        progress = new SnapshotLoadProgress(notices);
+        schedule = new SnapshotSchedule(node.snapshots,
+                node.config.self() + (int) (clusterId % 1024), applier, clock.nanoTime());
+        progress = new SnapshotLoadProgress(node.log);
         raft.compaction().watchRestore(() -> isRestoring() || isLogAhead());
+        loadState();
     }
 
     /**
      * Loads the initial state: from the state machine's own store, or else from the newest
      * snapshot.
      */
-    void start(final StoredNodeState stored) {
-        committed = stored;
+    private void loadState() {
         if (committed.restore(new StoreOriginCheck(clusterId, storage, raft))) {
             raft.alreadyCommitted(applier.appliedIndex());
             noteNewest();
@@ -431,14 +432,14 @@ final class SnapshotManager {
         private static final long INTERVAL_NS = TimeUnit.SECONDS.toNanos(5);
         private static final long MIB = 1 << 20;
 
-        private final NodeLoggerFacade notices;
+        private final NodeLog log;
         private long length;                                 // 0 while there is no such snapshot
         private long received;
         private long restored;
         private long dueNs;
 
-        SnapshotLoadProgress(final NodeLoggerFacade notices) {
-            this.notices = notices;
+        SnapshotLoadProgress(final NodeLog log) {
+            this.log = log;
         }
 
         /** Records how many bytes of the leader's snapshot are written here. */
@@ -468,7 +469,7 @@ final class SnapshotManager {
                 dueNs = nowNs + INTERVAL_NS;
             } else if (nowNs - dueNs >= 0) {
                 dueNs = nowNs + INTERVAL_NS;
-                notices.info(verb + " a snapshot up to entry " + lastIndex + ": " + 100 * done / of
+                log.info(verb + " a snapshot up to entry " + lastIndex + ": " + 100 * done / of
                         + " % of " + (of < MIB ? of + " bytes" : of / MIB + " MiB"));
             }
             length = of;

@@ -1,5 +1,6 @@
 package io.quorate.node.engine;
 
+import io.quorate.node.status.NodeLog;
 import io.quorate.port.SnapshotStore;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.SnapshotWriter.State;
@@ -26,7 +27,7 @@ final class SnapshotTaker {
     private final long clusterId;
     private final SnapshotStore store;
     private final SnapshotContents contents;
-    private final NodeLoggerFacade notices;
+    private final NodeLog log;
     private final SnapshotBuilder builder = new SnapshotBuilder();
     private final RecordSplitter records = new RecordSplitter(builder);
     private SnapshotView view;              // null once all of it is written
@@ -38,8 +39,8 @@ final class SnapshotTaker {
     private long retryNs;
 
     SnapshotTaker(final long clusterId, final SnapshotStore store,
-            final SnapshotContents contents, final NodeLoggerFacade notices) {
-        this.notices = notices;
+            final SnapshotContents contents, final NodeLog log) {
+        this.log = log;
         this.clusterId = clusterId;
         this.store = store;
         this.contents = contents;
@@ -167,7 +168,7 @@ final class SnapshotTaker {
         end();
         pauseS = Math.min(Math.max(FIRST_PAUSE_S, 2 * pauseS), LONGEST_PAUSE_S);
         retryNs = nowNs + TimeUnit.SECONDS.toNanos(pauseS);
-        notices.warn("could not take a snapshot of entry " + index + ": " + describe(reason)
+        log.warn("could not take a snapshot of entry " + index + ": " + describe(reason)
                 + "; it keeps its log entries for now, and will try again in " + pauseS + " s");
     }
 
@@ -204,7 +205,7 @@ final class SnapshotTaker {
         try {
             closeView();
         } catch (final RuntimeException e) {
-            notices.warn("could not close the view of a snapshot: " + describe(e));
+            log.warn("could not close the view of a snapshot: " + describe(e));
         }
         builder.clear();
         offered = 0;

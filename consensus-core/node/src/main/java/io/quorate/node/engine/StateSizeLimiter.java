@@ -4,7 +4,6 @@ import io.quorate.node.Outcome;
 import io.quorate.node.Units;
 import io.quorate.port.GrowingStateMachine;
 import io.quorate.port.LogStorage;
-import io.quorate.port.StateMachine;
 import io.quorate.raft.Raft;
 import io.quorate.raft.StateSizeLimits;
 import io.quorate.wire.CommandRun;
@@ -39,18 +38,13 @@ final class StateSizeLimiter {
     private long olderIndex;                             // the last entry of the older sum
     private long newerBytes;
 
-    StateSizeLimiter(final StateMachine stateMachine, final Raft raft,
-            final LogStorage log) {
-        machine = stateMachine.ability(GrowingStateMachine.class);
+    StateSizeLimiter(final NodeDescription node, final Raft raft) {
         this.raft = raft;
-        this.log = log;
+        machine = node.stateMachine.ability(GrowingStateMachine.class);
+        log = raft.storedDamage().checkedLog();
         limits = raft.stateLimits();
-    }
-
-    /** Sets this member's {@code max-state}. Without it, the member has no limit. */
-    void limit(final long bytes) {
         if (machine != null) {
-            limits.own(bytes);
+            limits.own(node.maxStateBytes);
         }
     }
 

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeoutException;
  * logger never delays the node. All nodes share the thread, which ends after a second without
  * messages. If {@value #WAITING_MAX} messages wait, further ones are dropped.
  */
-final class BackgroundLogger implements LazyLogSink {
+public final class BackgroundLogger implements NodeLog {
     private static final int WAITING_MAX = 1024;
     private static final int WAIT_MS = 250;
     private static final ThreadPoolExecutor WRITER = new ThreadPoolExecutor(1, 1, 1,
@@ -29,16 +29,11 @@ final class BackgroundLogger implements LazyLogSink {
     }
 
     /** The prefix of the messages. */
-    final String name;
+    private final String name;
     private final String logger;
 
-    /** Creates the logger of one node; its messages begin with its id and its group. */
-    BackgroundLogger(final int member, final String group) {
-        this(NodeEventLogger.NAME, member, group);
-    }
-
-    /** The same for the logger of that name. */
-    BackgroundLogger(final String logger, final int member, final String group) {
+    /** Creates the log of one member; its messages begin with its id and its group. */
+    public BackgroundLogger(final String logger, final int member, final String group) {
         this.logger = logger;
         name = "member " + member + " of " + group + " ";
     }
@@ -53,7 +48,7 @@ final class BackgroundLogger implements LazyLogSink {
      * Queues a message and waits up to {@value #WAIT_MS} ms until it is written. Any thread may
      * call it.
      */
-    void logAndWait(final Level level, final Object... parts) {
+    public void logAndWait(final Level level, final Object... parts) {
         try {
             WRITER.submit(new Task(this, level, Arrays.asList(parts)))
                     .get(WAIT_MS, TimeUnit.MILLISECONDS);
@@ -64,10 +59,15 @@ final class BackgroundLogger implements LazyLogSink {
         }
     }
 
+    /** Logs the member's failure, on the calling thread. */
+    public void logFailure(final Throwable failure) {
+        System.getLogger(logger).log(Level.ERROR, name + "has stopped", failure);
+    }
+
     private record Task(BackgroundLogger to, Level level, List<Object> parts) implements Runnable {
         @Override
         public void run() {
-            System.getLogger(to.logger).log(level, to.name + LazyLogSink.join(parts.toArray()));
+            System.getLogger(to.logger).log(level, to.name + NodeLog.join(parts.toArray()));
         }
     }
 }

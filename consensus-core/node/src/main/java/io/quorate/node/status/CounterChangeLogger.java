@@ -18,7 +18,7 @@ final class CounterChangeLogger {
 
     private final ToLongFunction<NodeCounter> counters;
     private final Supplier<?> explanation;
-    private final LazyLogSink log;
+    private final NodeLog log;
     private final long[] refused = new long[BREAKERS.length];
     private long refusalsDueNs;
     private long health;
@@ -29,7 +29,7 @@ final class CounterChangeLogger {
     private boolean wasReceiving;
 
     CounterChangeLogger(final ToLongFunction<NodeCounter> counters, final long nowNs,
-            final Supplier<?> explanation, final LazyLogSink log) {
+            final Supplier<?> explanation, final NodeLog log) {
         this.counters = counters;
         this.explanation = explanation;
         this.log = log;

@@ -14,7 +14,7 @@ final class LeadershipChangeLogger {
     private final Supplier<LeaderLoss> lastLoss;
     private final long leaderlessNsMax;
     private final Supplier<?> explanation;
-    private final LazyLogSink log;
+    private final NodeLog log;
     private long reportedLosses;
     private Role reportedRole = Role.FOLLOWER;
     private long reportedTerm;
@@ -31,7 +31,7 @@ final class LeadershipChangeLogger {
      */
     LeadershipChangeLogger(final int self, final Supplier<LeaderLoss> lastLoss,
             final long leaderlessNsMax, final long nowNs, final Supplier<?> explanation,
-            final LazyLogSink log) {
+            final NodeLog log) {
         this.self = self;
         this.lastLoss = lastLoss;
         this.leaderlessNsMax = leaderlessNsMax;
@@ -60,7 +60,7 @@ final class LeadershipChangeLogger {
             warnIfLeaderless(nowNs);
         } else if (leaderId != reportedId || term != reportedTerm) {
             log.log(Level.INFO, leaderId == self ? "leads"
-                    : LazyLogSink.join("follows member ", leaderId), " in term ", term, before());
+                    : NodeLog.join("follows member ", leaderId), " in term ", term, before());
         }
         reportedRole = role;
         reportedTerm = term;
@@ -78,7 +78,7 @@ final class LeadershipChangeLogger {
 
     private String before() {
         final LeaderLoss loss = lastLoss.get();
-        return loss == null ? "" : LazyLogSink.join("; previously, member ", loss.leaderId(),
+        return loss == null ? "" : NodeLog.join("; previously, member ", loss.leaderId(),
                 " led term ", loss.term(), ", until ", describe(loss));
     }
 
@@ -86,7 +86,7 @@ final class LeadershipChangeLogger {
         return switch (loss.reason()) {
             case NEWER_TERM -> "a newer term began";
             case TRANSFER -> "it transferred leadership";
-            case LEADER_SILENT -> LazyLogSink.join("it was silent for ",
+            case LEADER_SILENT -> NodeLog.join("it was silent for ",
                     TimeUnit.NANOSECONDS.toMillis(loss.silentNs()), " ms");
             case LEADER_PROCESS_ENDED -> "its process ended";
             case LEADER_RESIGNED -> "it gave up";

@@ -5,6 +5,8 @@ import io.quorate.node.Clocks;
 import io.quorate.node.IngressConfig;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.engine.NodeAgent;
+import io.quorate.node.engine.NodeDescription;
+import io.quorate.node.status.NodeLog;
 import io.quorate.port.Storage;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportCounters;
@@ -18,6 +20,7 @@ import io.quorate.storage.memory.MemoryLog;
 import io.quorate.storage.memory.MemorySnapshotStore;
 import io.quorate.storage.memory.MemoryVoteStore;
 import io.quorate.wire.Message;
+import java.lang.System.Logger.Level;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -69,12 +72,20 @@ final class AddressedCluster {
                             Configuration.Member.of(peer.id(), MemberRole.VOTER, peer.address()))
                     .toList());
             ((MemoryVoteStore) disk.votes()).open();
-            node = new NodeAgent(RaftConfig.of(CLUSTER, id, founders, 10 * MS, TIMEOUT_MAX / 2,
-                    TIMEOUT_MAX, address.hashCode()), new IngressConfig(256, 256, 64 << 10), disk,
-                    this, (index, command, offset, length, reply) -> 0,
+            final NodeDescription parts = new NodeDescription(RaftConfig.of(CLUSTER, id, founders,
+                    10 * MS, TIMEOUT_MAX / 2, TIMEOUT_MAX, address.hashCode()),
+                    new IngressConfig(256, 256, 64 << 10), disk, this,
+                    (index, command, offset, length, reply) -> 0,
                     new Clocks(() -> nowNs, () -> nowNs / MS), NodeCounters.inMemory());
-            node.connectAlsoTo(listed);
-            node.reportTo((level, text) -> warnings.add(text));
+            parts.peers = listed;
+            parts.log = (level, text) -> {
+                final String line = NodeLog.join(text);
+                // Warnings of a missing voter or leader have an explanation in further lines.
+                if (level == Level.WARNING && line.lines().count() == 1) {
+                    warnings.add(line);
+                }
+            };
+            node = new NodeAgent(parts);
         }
 
         @Override

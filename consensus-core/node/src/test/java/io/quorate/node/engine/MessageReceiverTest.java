@@ -7,7 +7,6 @@ import io.quorate.node.Clocks;
 import io.quorate.node.IngressConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
-import io.quorate.node.SnapshotPolicy;
 import io.quorate.node.addresses.PeerAddresses;
 import io.quorate.node.engine.Ingress.MessageReceiver;
 import io.quorate.port.Storage;
@@ -54,11 +53,12 @@ class MessageReceiverTest {
             new MemorySnapshotStore(CLUSTER));
     private final Raft raft = new Raft(config, storage, 0);
     private final NodeDescription node = new NodeDescription(config, IngressConfig.of(256, 256),
-            SnapshotPolicy.OFF, storage, new LoopbackNetwork().open(1, List.of(1, 2, 3)), ECHO,
+            storage, new LoopbackNetwork().open(1, List.of(1, 2, 3)), ECHO,
             Clocks.system(), counters);
     private final Ingress clients = new Ingress(node, raft,
             new RequestPipeline(node, raft, new Loan(null)),
-            new PeerAddresses(config, raft, 1001, node.transport(), 0), request -> {});
+            new PeerAddresses(config, raft, 1001, node.transport, node.links, node.peers, 0),
+            request -> {});
     private final MessageReceiver receiver = clients.receiver;
     private long heard;
 

@@ -19,7 +19,7 @@ class CounterChangeLoggerTest {
     private final CounterChangeLogger events =
             new CounterChangeLogger(id -> counters.getOrDefault(id, 0L), 0,
                     () -> "explained",
-                    (level, parts) -> logged.add(level + " " + LazyLogSink.join(parts)));
+                    (level, parts) -> logged.add(level + " " + NodeLog.join(parts)));
 
     @Test
     void refusalsAreLoggedOnceASecond() {

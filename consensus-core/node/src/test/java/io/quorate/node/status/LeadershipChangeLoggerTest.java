@@ -21,7 +21,7 @@ class LeadershipChangeLoggerTest {
     private long losses;
     private final LeadershipChangeLogger events = new LeadershipChangeLogger(SELF,
             () -> loss, 3 * SECOND, 0, () -> "explained",
-            (level, parts) -> logged.add(level + " " + LazyLogSink.join(parts)));
+            (level, parts) -> logged.add(level + " " + NodeLog.join(parts)));
 
     @Test
     void aNewLeaderIsLoggedOnceWithItsTerm() {

@@ -29,7 +29,7 @@ class LostDiskTest {
     Path home;
 
     private final Map<Integer, RaftNode> nodes = new ConcurrentHashMap<>();
-    private final LogLines log = LogLines.withLevels(NodeEventLogger.NAME);
+    private final LogLines log = LogLines.withLevels(NodeLog.NAME);
 
     @AfterEach
     void close() {

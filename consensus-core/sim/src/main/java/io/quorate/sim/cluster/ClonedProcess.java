@@ -3,6 +3,7 @@ package io.quorate.sim.cluster;
 import io.quorate.node.Clocks;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.engine.NodeAgent;
+import io.quorate.node.engine.NodeDescription;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Storage;
 import io.quorate.port.TransportFactory.Peer;
@@ -30,13 +31,15 @@ public final class ClonedProcess {
         final int host = addresses.newHost();
         sim.network.forbid(host);
         final Storage copy = original.stored().copyToMemory();
-        agent = new NodeAgent(withoutMembers(sim.settings.raft(original.id(), seed)), sim.ingress,
-                copy, new Wire(sim, original), new Idle(),
+        final NodeDescription clone = new NodeDescription(
+                withoutMembers(sim.settings.raft(original.id(), seed)), sim.ingress, copy,
+                new Wire(sim, original), new Idle(),
                 new Clocks(sim.time::nowNs, () -> sim.time.nowNs() / RunParameters.MILLIS),
                 NodeCounters.inMemory());
-        agent.connectAlsoTo(addresses.file(original.id()).stream()
+        clone.peers = addresses.file(original.id()).stream()
                 .map(peer -> peer.id() == original.id()
-                        ? new Peer(peer.id(), addresses.ofHost(host)) : peer).toList());
+                        ? new Peer(peer.id(), addresses.ofHost(host)) : peer).toList();
+        agent = new NodeAgent(clone);
         run();
     }
 

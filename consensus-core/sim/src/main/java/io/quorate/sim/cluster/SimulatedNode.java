@@ -4,6 +4,7 @@ import io.quorate.node.ChangeAnswer;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.Submitter;
 import io.quorate.node.engine.NodeAgent;
+import io.quorate.node.engine.NodeDescription;
 import io.quorate.port.Storage;
 import io.quorate.port.StorageException;
 import io.quorate.raft.LostHistoryException;
@@ -91,17 +92,19 @@ public final class SimulatedNode {
     /** Creates the production node on simulated parts. */
     private NodeAgent createAgent(final RaftConfig config, final Storage storage) {
         final PlantedBug plant = sim.plant;
-        final NodeAgent next = new NodeAgent(sim.settings.drawWindows(config),
-                sim.settings.drawIngress(this), sim.settings.snapshots(id),
-                plant.storage(this, storage), plant.transport(this, sim.builds.start(this, wire)),
+        final NodeDescription node = new NodeDescription(sim.settings.drawWindows(config),
+                sim.settings.drawIngress(this), plant.storage(this, storage),
+                plant.transport(this, sim.builds.start(this, wire)),
                 plant.stateMachine(this, sim.processSetup.wrap(this, sim.machines.apply(this))),
                 plant.clocks(this, crashPoints.clocks(clock.both())), counters);
+        node.snapshots = sim.settings.snapshots(id);
+        node.health = sim.health;
+        node.probe = sim.probes.apply(this);
+        node.links = sim.links.of(this);
+        node.peers = sim.network.addresses.file(id);
+        sim.processSetup.configure(this, node);
+        final NodeAgent next = new NodeAgent(node);
         sim.builds.onStarted(this, next);
-        sim.processSetup.configure(this, next, wire);
-        next.watchHealth(sim.health);
-        next.watchDisk(sim.probes.apply(this));
-        next.watchProcesses(sim.links.of(this));
-        next.connectAlsoTo(sim.network.addresses.file(id));
         return next;
     }
 

@@ -3,10 +3,9 @@ package io.quorate.sim.cluster;
 import io.quorate.detector.Detection;
 import io.quorate.node.HealthLimits;
 import io.quorate.node.IngressConfig;
-import io.quorate.node.engine.NodeAgent;
+import io.quorate.node.engine.NodeDescription;
 import io.quorate.port.DiskProbe;
 import io.quorate.port.StateMachine;
-import io.quorate.port.Transport;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
 import io.quorate.sim.Coverage;
@@ -231,7 +230,7 @@ public final class SimulationContext {
         /** Returns the state machine that the process runs in place of {@code machine}. */
         StateMachine wrap(SimulatedNode node, StateMachine machine);
 
-        /** Configures an agent before its first duty cycle. */
-        void configure(SimulatedNode node, NodeAgent agent, Transport transport);
+        /** Adds to the parts that the process will be built from. */
+        void configure(SimulatedNode node, NodeDescription parts);
     }
 }

@@ -1,9 +1,6 @@
 package io.quorate.sim.faults;
 
-import io.quorate.node.NodeCounters;
-import io.quorate.node.engine.MemberSecurity;
-import io.quorate.node.engine.NodeAgent;
-import io.quorate.port.Transport;
+import io.quorate.node.engine.NodeDescription;
 import io.quorate.security.KeyList;
 import io.quorate.security.Keyring;
 import io.quorate.security.OwnKey;
@@ -33,13 +30,10 @@ final class MixedSecurityFault extends OptionalFaultInjector {
     }
 
     /** Turns security on in a random share of the starting processes. */
-    void secure(final SimulatedNode node, final NodeAgent agent, final Transport transport,
-            final NodeCounters counters) {
+    void secure(final SimulatedNode node, final NodeDescription parts) {
         if (isOn() && !sim.builds.isOld(node) && random.chance(SHARE_WITH_KEYS)) {
-            final Keyring keys = Keyring.of(SecurityMode.ACCEPTED, KEY,
+            parts.keyring = Keyring.of(SecurityMode.ACCEPTED, KEY,
                     KeyList.of(TrustedKey.member(KEY.publicKey(), "member", node.id())));
-            agent.secure(new MemberSecurity(keys, node.id(), agent.raft(), transport,
-                    counters.values(), node.clock(), (level, text) -> {}));
         }
     }
 

@@ -1,8 +1,7 @@
 package io.quorate.sim.faults;
 
-import io.quorate.node.engine.NodeAgent;
+import io.quorate.node.engine.NodeDescription;
 import io.quorate.port.StateMachine;
-import io.quorate.port.Transport;
 import io.quorate.sim.checks.InvariantChecker;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
@@ -50,9 +49,8 @@ public final class ProcessFaults implements SimulationContext.ProcessSetup {
     }
 
     @Override
-    public void configure(final SimulatedNode node, final NodeAgent agent,
-            final Transport transport) {
-        fullState.limit(agent);
-        owners.secure(node, agent, transport, node.counters());
+    public void configure(final SimulatedNode node, final NodeDescription parts) {
+        fullState.limit(parts);
+        owners.secure(node, parts);
     }
 }

@@ -1,7 +1,7 @@
 package io.quorate.sim.faults;
 
 import io.quorate.node.Outcome;
-import io.quorate.node.engine.NodeAgent;
+import io.quorate.node.engine.NodeDescription;
 import io.quorate.port.GrowingStateMachine;
 import io.quorate.sim.Fault;
 import io.quorate.sim.cluster.SimulatedNode;
@@ -32,9 +32,9 @@ public final class StateSizeLimitFault extends OptionalFaultInjector {
     }
 
     /** Sets the state size limit of a starting process. */
-    void limit(final NodeAgent agent) {
+    void limit(final NodeDescription parts) {
         if (isOn()) {
-            agent.limitState(limitBytes);
+            parts.maxStateBytes = limitBytes;
         }
     }
 

@@ -1,8 +1,5 @@
 package io.quorate.node.status;
 
-import io.quorate.Quorate;
-import io.quorate.node.MembershipView;
-import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.port.Liveness;
@@ -10,11 +7,11 @@ import io.quorate.raft.Configuration.Member;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.Raft;
+import io.quorate.raft.RaftConfig;
 import io.quorate.raft.RaftStatusView;
 import io.quorate.raft.ReceivedDamage;
 import io.quorate.raft.Role;
 import io.quorate.raft.StoredDamage;
-import io.quorate.sockets.TcpSettings;
 import io.quorate.wire.MemberProblem;
 import io.quorate.wire.Message;
 import java.lang.System.Logger.Level;
@@ -23,34 +20,21 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiConsumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntHashSet;
 
 /**
- * Logs a node's start and end, elections, members, snapshots, refusals and health. The node's
- * thread calls it after each duty cycle. It looks at the counters a few times a second, reads the
- * clock only when the node is idle or every {@value #CYCLES} cycles, and allocates only for what it
- * logs.
+ * Logs what has happened in the Raft core, which has no logger: elections, changes of members,
+ * damage and upgrades. It looks at the core five times a second, so that no line delays an election
+ * and a flapping member cannot flood the log. It allocates only for what it logs.
  */
-public final class NodeEventLogger {
-    /** The name of the logger. */
-    public static final String NAME = "io.quorate.node";
-    /** The name of the logger for security, whose lines can be kept while the others are not. */
-    public static final String SECURITY_NAME = "io.quorate.security";
-    private static final int CYCLES = 64;
+public final class RaftEventLogger {
     private static final long INTERVAL_NS = TimeUnit.MILLISECONDS.toNanos(200);
     private static final long LEADERLESS_NS_MIN = TimeUnit.SECONDS.toNanos(3);
 
-    private final String group;
-    private final NodeConfig config;
     private final Raft raft;
     private final NodeCounters counters;
-    private final Supplier<MembershipView> membership;
-    private final BackgroundLogger log;
     private final LeadershipChangeLogger leadership;
     private final CounterChangeLogger counterEvents;
     private final MembershipChangeLogger members;
@@ -59,112 +43,40 @@ public final class NodeEventLogger {
     private final UpgradeLogger upgrade;
     private final NewHistoryLogger history;
     private final DamageLogger damage;
-    private final AtomicBoolean isClosed = new AtomicBoolean();
     private long nextNs;
-    private int cycles;
     private boolean isReceiving;         // a snapshot, at any time since the last look
 
     /**
-     * Creates the logger of one node.
+     * Creates the logger of one member.
      *
-     * @param group       what messages call the node's group, such as "cluster 1"
      * @param links       what watches the processes of the peers
-     * @param membership  the members as the node knows them
-     * @param explanation what keeps the node or its cluster from working
+     * @param explanation what keeps the member or its cluster from working
      */
-    public NodeEventLogger(final String group, final NodeConfig config, final Raft raft,
-            final Liveness links, final NodeCounters counters,
-            final Supplier<MembershipView> membership, final Supplier<?> explanation) {
-        this.group = group;
-        this.config = config;
+    public RaftEventLogger(final RaftConfig config, final Raft raft, final Liveness links,
+            final NodeCounters counters, final Supplier<?> explanation, final NodeLog log,
+            final long nowNs) {
         this.raft = raft;
         this.counters = counters;
-        this.membership = membership;
-        log = new BackgroundLogger(config.memberId(), group);
-        final long nowNs = System.nanoTime();
-        leadership = new LeadershipChangeLogger(config.memberId(), raft.status()::lastLeaderLoss,
-                Math.max(LEADERLESS_NS_MIN, 3 * config.raft().electionTimeoutNsMax()), nowNs,
+        leadership = new LeadershipChangeLogger(config.self(), raft.status()::lastLeaderLoss,
+                Math.max(LEADERLESS_NS_MIN, 3 * config.electionTimeoutNsMax()), nowNs,
                 explanation, log);
         counterEvents = new CounterChangeLogger(counters::get, nowNs, explanation, log);
-        members = new MembershipChangeLogger(membership.get(), log);
+        members = new MembershipChangeLogger(raft.configuration(), raft.configurationIndex(), log);
         peers = new PeerConnectionLogger(links, log);
-        troubles = new MemberProblemLogger(config.memberId(), raft, log);
+        troubles = new MemberProblemLogger(config.self(), raft, log);
         upgrade = new UpgradeLogger(raft, log);
         history = new NewHistoryLogger(raft, log);
         damage = new DamageLogger(raft, counters, nowNs, log);
         nextNs = nowNs;
     }
 
-    /** Creates the member's security logger, which never blocks. */
-    public BiConsumer<Level, String> openSecurityLog() {
-        return new BackgroundLogger(SECURITY_NAME, config.memberId(), group)::log;
-    }
-
-    /** Logs that the node has started. Any thread. */
-    public void onStarted() {
-        log.log(Level.INFO, "has started: Quorate ", Quorate.version(), "; ",
-                disk(config.disk()), "; transport ", config.wire().transport(), ", link ",
-                config.wire().link(), "; members ", members(config), clientPort(config));
-    }
-
-    private static String clientPort(final NodeConfig config) {
-        return config.members().stream().filter(member -> member.id() == config.memberId())
-                .flatMap(self -> TcpSettings.portOf(config.wire().transport(),
-                        config.wire().options(), self.address()).stream())
-                .map(port -> "; clients connect to TCP " + port).findAny().orElse("");
-    }
-
-    private static String disk(final NodeConfig.Disk disk) {
-        return (disk.directory() == null ? ""
-                : "directory " + disk.directory().toAbsolutePath().normalize() + ", ")
-                + "storage " + disk.storage() + ", durability " + disk.durability().label();
-    }
-
-    private static String members(final NodeConfig config) {
-        return config.members().stream()
-                .map(member -> member.id()
-                        + (member.address().isEmpty() ? "" : " at " + member.address()))
-                .collect(Collectors.joining(", "));
-    }
-
-    /**
-     * Logs once that the node is closed. Waits briefly until the line is written, as the process
-     * may end next. Any thread.
-     */
-    public void onClosed() {
-        if (isClosed.compareAndSet(false, true)) {
-            log.logAndWait(Level.INFO, "is closed in term ", counters.get(NodeCounter.TERM),
-                    ", with entries applied up to ", counters.get(NodeCounter.APPLIED_INDEX));
-        }
-    }
-
-    /**
-     * Looks for events after a duty cycle.
-     *
-     * @param work what the cycle has returned
-     * @return {@code work}
-     */
-    public int onCycle(final int work) {
+    /** Logs what has changed, if it is time to look. Call it at the end of each duty cycle. */
+    public void onCycle(final long nowNs) {
         isReceiving |= raft.compaction().isReceiving();
-        if (work == 0 || ++cycles >= CYCLES) {
-            cycles = 0;
-            final long nowNs = System.nanoTime();
-            if (nowNs - nextNs >= 0) {
-                nextNs = nowNs + INTERVAL_NS;
-                report(nowNs);
-            }
+        if (nowNs - nextNs >= 0) {
+            nextNs = nowNs + INTERVAL_NS;
+            report(nowNs);
         }
-        return work;
-    }
-
-    /** Logs a text that continues the member's name, without waiting for the logger. */
-    public void log(final Level level, final String text) {
-        log.log(level, text);
-    }
-
-    /** Logs the node's failure directly, after the application's failure handler has thrown. */
-    public void onUnhandledFailure(final Throwable failure) {
-        System.getLogger(NAME).log(Level.ERROR, log.name + "has stopped", failure);
     }
 
     private void report(final long nowNs) {
@@ -181,16 +93,16 @@ public final class NodeEventLogger {
         damage.report(nowNs);
         counterEvents.report(nowNs, isLeader, isReceiving);
         isReceiving = raft.compaction().isReceiving();
-        members.report(membership.get(), commitIndex);
+        members.report(raft.configuration(), raft.configurationIndex(), commitIndex);
     }
 
     /** Logs when the processes of the other members come and go, as the links to them tell. */
     private static final class PeerConnectionLogger {
         private final Liveness links;
-        private final LazyLogSink log;
+        private final NodeLog log;
         private final IntHashSet connected = new IntHashSet();
 
-        PeerConnectionLogger(final Liveness links, final LazyLogSink log) {
+        PeerConnectionLogger(final Liveness links, final NodeLog log) {
             this.links = links;
             this.log = log;
         }
@@ -213,11 +125,11 @@ public final class NodeEventLogger {
      */
     private static final class UpgradeLogger {
         private final Raft raft;
-        private final LazyLogSink log;
+        private final NodeLog log;
         private int version = Message.NEWEST_VERSION;       // the lowest that the log was seen with
         private List<Integer> refused = List.of();
 
-        UpgradeLogger(final Raft raft, final LazyLogSink log) {
+        UpgradeLogger(final Raft raft, final NodeLog log) {
             this.raft = raft;
             this.log = log;
         }
@@ -254,11 +166,11 @@ public final class NodeEventLogger {
     /** Logs that a new history has begun while this process ran, once that is committed. */
     private static final class NewHistoryLogger {
         private final Raft raft;
-        private final LazyLogSink log;
+        private final NodeLog log;
         private long seenIndex;
         private long seenDroppedFrom;
 
-        NewHistoryLogger(final Raft raft, final LazyLogSink log) {
+        NewHistoryLogger(final Raft raft, final NodeLog log) {
             this.raft = raft;
             this.log = log;
             seenIndex = raft.membership().historyIndex();
@@ -305,12 +217,12 @@ public final class NodeEventLogger {
 
         private final int self;
         private final Raft raft;
-        private final LazyLogSink log;
+        private final NodeLog log;
         private final Int2ObjectHashMap<Watched> watched = new Int2ObjectHashMap<>();
         private long stalledTerm;
         private boolean wasTroubled;         // at the report before
 
-        MemberProblemLogger(final int self, final Raft raft, final LazyLogSink log) {
+        MemberProblemLogger(final int self, final Raft raft, final NodeLog log) {
             this.self = self;
             this.raft = raft;
             this.log = log;
@@ -367,7 +279,7 @@ public final class NodeEventLogger {
         private final StoredDamage stored;
         private final ReceivedDamage received;
         private final NodeCounters counters;
-        private final LazyLogSink log;
+        private final NodeLog log;
         private long inLog;                  // these four as last logged
         private long inSnapshots;
         private long inBodies;
@@ -377,7 +289,7 @@ public final class NodeEventLogger {
         private long receivedDueNs;
 
         DamageLogger(final Raft raft, final NodeCounters counters, final long nowNs,
-                final LazyLogSink log) {
+                final NodeLog log) {
             stored = raft.storedDamage();
             received = raft.receivedDamage();
             isRepairing = raft.repair().isUnderWay();
@@ -439,23 +351,22 @@ public final class NodeEventLogger {
 
     /** Logs who joins, leaves, changes its role or moves, once that is committed. */
     static final class MembershipChangeLogger {
-        private final LazyLogSink log;
+        private final NodeLog log;
         private long seenIndex;
         private Map<Integer, String> members;
 
-        MembershipChangeLogger(final MembershipView atStart, final LazyLogSink log) {
-            seenIndex = atStart.index();
+        MembershipChangeLogger(final Configuration atStart, final long index, final NodeLog log) {
+            seenIndex = index;
             members = describe(atStart);
             this.log = log;
         }
 
         /** Logs what has changed since the last call. */
-        void report(final MembershipView newest, final long commitIndex) {
-            if (newest.index() == seenIndex || newest.index() > commitIndex
-                    || newest.configuration().isJoint()) {
+        void report(final Configuration newest, final long index, final long commitIndex) {
+            if (index == seenIndex || index > commitIndex || newest.isJoint()) {
                 return;
             }
-            seenIndex = newest.index();
+            seenIndex = index;
             final Map<Integer, String> now = describe(newest);
             if (!now.equals(members)) {
                 log.log(Level.INFO, "has new members: ", differences(members, now),
@@ -478,9 +389,9 @@ public final class NodeEventLogger {
             return text.toString();
         }
 
-        private static Map<Integer, String> describe(final MembershipView view) {
+        private static Map<Integer, String> describe(final Configuration configuration) {
             final Map<Integer, String> members = new TreeMap<>();
-            for (final Member member : view.configuration().members()) {
+            for (final Member member : configuration.members()) {
                 if (member.after() != MemberRole.NONE) {
                     members.put(member.id(), member.id() + " "
                             + member.after().toString().toLowerCase(Locale.ROOT)

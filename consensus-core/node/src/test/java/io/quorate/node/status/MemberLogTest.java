@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-class NodeEventLoggerTest {
-    private final LogLines log = LogLines.withLevels(NodeEventLogger.NAME);
+class MemberLogTest {
+    private final LogLines log = LogLines.withLevels(NodeLog.NAME);
     private final List<String> logged = log.lines();
 
     @AfterEach
