@@ -7,7 +7,11 @@ import io.quorate.node.NodeCounter;
 import io.quorate.node.Overload;
 import io.quorate.node.status.CounterValues;
 import io.quorate.node.status.MemberReport;
+import io.quorate.node.status.NodeLog;
 import io.quorate.port.LogStorage;
+import java.util.Arrays;
+import java.util.StringJoiner;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -16,8 +20,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Refuses requests that would use too much memory, with one circuit breaker for each resource, as
  * Elasticsearch does. The refusal names the breaker and its numbers.
  *
- * <p>It reads no clock and allocates nothing. Entries of the leader itself, and requests that open,
- * keep or close a session, are counted but never refused.
+ * <p>A refusal reads no clock and allocates nothing. The leader's own entries, and requests that
+ * open, keep or close a session, are counted but never refused.
  *
  * <p><b>Overload is refused with a reason.</b> A node counts requests in flight, uncommitted
  * commands, unapplied entries and heap use. A request that would exceed a limit is answered at once
@@ -30,7 +34,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * is answered only after all commands in front of it.
  */
 final class AdmissionControl {
+    private static final long LOG_INTERVAL_NS = TimeUnit.SECONDS.toNanos(1);
+
     private final CounterValues counters;
+    private final NodeLog log;
     private final LongSupplier inFlight;
     private final LongSupplier uncommitted;
     private final LongSupplier entriesInTime;
@@ -41,7 +48,10 @@ final class AdmissionControl {
     private final long backlogMax;
     private final long totalMax;
     private final HeapGauge heap;
+    private final long[] unlogged = new long[Breaker.values().length];   // refusals, by breaker
     private long backlogBytes;
+    private long loggedTrips;
+    private long logDueNs;
     private long trips;
     private long seenTrips;
     private long trippedNs;                              // when the newest of them was seen
@@ -62,6 +72,8 @@ final class AdmissionControl {
         counters = node.counters.values();
         unapplied = new UnappliedBytes(node.storage.log());
         heap = node.heap;
+        log = node.log;
+        logDueNs = node.clocks.monotonic().nanoTime();
         inFlightMax = limits.of(Breaker.IN_FLIGHT);
         uncommittedMax = limits.of(Breaker.UNCOMMITTED);
         backlogMax = limits.of(Breaker.BACKLOG);
@@ -117,10 +129,32 @@ final class AdmissionControl {
         return false;
     }
 
+    @SuppressWarnings("EnumOrdinal")
     private void trip(final Breaker breaker, final long used, final long asked, final long limit) {
         Overload.write(refusal, breaker, used, asked, limit);
         counters.increment(breaker.trips());
+        unlogged[breaker.ordinal()]++;
         trips++;
+    }
+
+    /** Logs the refusals since the last such line, at most once a second. */
+    @SuppressWarnings("EnumOrdinal")
+    void logRefusals(final long nowNs) {
+        if (trips == loggedTrips || nowNs - logDueNs < 0) {
+            return;
+        }
+        final StringJoiner causes = new StringJoiner(", ");
+        for (final Breaker breaker : Breaker.values()) {
+            if (unlogged[breaker.ordinal()] > 0) {
+                causes.add(NodeLog.join(unlogged[breaker.ordinal()],
+                        " requests because of breaker.", breaker.label(), " (",
+                        counters.get(breaker.used()), " bytes in use)"));
+            }
+        }
+        log.warn("is overloaded and refused ", causes);
+        Arrays.fill(unlogged, 0);
+        loggedTrips = trips;
+        logDueNs = nowNs + LOG_INTERVAL_NS;
     }
 
     /** The {@link Overload} of the newest request that was refused. */
@@ -146,8 +180,10 @@ final class AdmissionControl {
     void updateUsage(final long nowNs, final long commitIndex,
             final long appliedIndex, final long appliedBytes, final long restoredIndex) {
         heap.measureIfDue(nowNs);
-        trippedNs = trips == seenTrips ? trippedNs : nowNs;
-        seenTrips = trips;
+        if (trips != seenTrips) {
+            seenTrips = trips;
+            trippedNs = nowNs;
+        }
         backlogBytes = unapplied.recount(appliedIndex, appliedBytes, restoredIndex, commitIndex);
         publish(inFlight.getAsLong(), uncommitted.getAsLong());
     }

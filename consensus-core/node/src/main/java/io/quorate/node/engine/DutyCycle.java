@@ -2,6 +2,7 @@ package io.quorate.node.engine;
 
 import io.quorate.WaitingIdleStrategy;
 import io.quorate.node.Clocks;
+import io.quorate.node.NodeCounter;
 import io.quorate.node.addresses.PeerAddresses;
 import io.quorate.node.status.RaftEventLogger;
 import io.quorate.port.Liveness;
@@ -75,8 +76,8 @@ public final class DutyCycle {
                 ? new CatchUpWatch(pipeline.barriers, node.config.electionTimeoutNsMax()) : null;
         ingress = new Ingress(node, raft, pipeline, peerAddresses, admin::take);
         reporter.publish(nowNs);
-        events = new RaftEventLogger(node.config, raft, liveness, node.counters,
-                admin::explanation, node.log, nowNs);
+        events = new RaftEventLogger(node.config, raft, liveness,
+                () -> node.counters.get(NodeCounter.CORRUPT), admin::explanation, node.log, nowNs);
     }
 
     /** Runs one duty cycle, or only polls for messages while idle; returns the work done. */
@@ -147,9 +148,14 @@ public final class DutyCycle {
             pipeline.guard.onCycle(nowNs,
                     apply.snapshots.isRestoring() ? 0 : applier.appliedIndex());
         }
-        reporter.publish(nowNs);
-        events.onCycle(nowNs);
+        report();
         return work;
+    }
+
+    private void report() {
+        reporter.publish(nowNs);
+        pipeline.admission.logRefusals(nowNs);
+        events.onCycle(nowNs);
     }
 
     private int answerReads() {
@@ -184,8 +190,7 @@ public final class DutyCycle {
         pipeline.announceBusy(nowNs);
         work += pipeline.router.flush();
         transport.flush();
-        reporter.publish(nowNs);
-        events.onCycle(nowNs);
+        report();
         if (turnNs > warnNs && loan.standIn().isCallOf(loan)) {
             warnNs = 2 * turnNs;
             warn.accept(reporter.slowCall());

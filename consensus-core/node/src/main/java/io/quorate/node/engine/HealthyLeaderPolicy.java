@@ -1,10 +1,13 @@
 package io.quorate.node.engine;
 
+import io.quorate.node.Explanation;
 import io.quorate.node.Health;
+import io.quorate.node.status.NodeLog;
 import io.quorate.port.DiskProbe;
 import io.quorate.raft.Fitness;
 import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
+import java.util.function.Supplier;
 
 /**
  * Keeps leadership with healthy members. An unhealthy leader transfers leadership if a healthy
@@ -28,11 +31,14 @@ final class HealthyLeaderPolicy {
     private final HealthMonitor monitor;
     private final DiskProbe probe;
     private final Raft raft;
+    private final Supplier<Explanation> explanation;
+    private final NodeLog log;
     private final long retryNs;
     private final long noticeNs;
     private final long electionNs;
     private final long quietNs;
     private final long electAfterNs;
+    private Health health = Health.HEALTHY;
     private long dueNs;
     private long leaderSeenNs;
     private long mayTransferNs;
@@ -42,8 +48,11 @@ final class HealthyLeaderPolicy {
     private long stuckNs;                        // for how long the present call has lasted
     private long needlessNs;                     // when giving way would last have helped nobody
 
-    HealthyLeaderPolicy(final NodeDescription node, final Raft raft, final long nowNs) {
+    HealthyLeaderPolicy(final NodeDescription node, final Raft raft,
+            final Supplier<Explanation> explanation, final long nowNs) {
         this.raft = raft;
+        this.explanation = explanation;
+        log = node.log;
         monitor = new HealthMonitor(node.health);
         probe = node.probe;
         retryNs = node.config.electionTimeoutNsMin();
@@ -95,21 +104,39 @@ final class HealthyLeaderPolicy {
         monitor.inCall(stuckNs > 0);
         monitor.onCycle(nowNs, dueNs);
         monitor.onProbe(probe.waitedNs());
-        final Health health = monitor.judge(raft.lastIndex(), raft.durableIndex(),
+        final Health measured = monitor.judge(raft.lastIndex(), raft.durableIndex(),
                 raft.commitIndex(), appliedIndex);
         final boolean isSound =
                 !raft.storedDamage().forbidsLeading() && !raft.stall().forbidsLeading();
-        final boolean isHealthy = isSound && health == Health.HEALTHY;
-        final boolean isOnlySlow = isSound && health == Health.SLOW_APPLY;
-        leaderSeenNs = raft.leaderId() == 0 ? leaderSeenNs : nowNs;
+        final boolean isHealthy = isSound && measured == Health.HEALTHY;
+        final boolean isOnlySlow = isSound && measured == Health.SLOW_APPLY;
+        if (raft.leaderId() != 0) {
+            leaderSeenNs = nowNs;
+        }
         // An unfit leader fails its followers' checks, even if they are just as slow.
         raft.onFitness(isHealthy || isOnlySlow && raft.role() == Role.LEADER ? Fitness.FIT
                 : nowNs - leaderSeenNs < electAfterNs ? Fitness.UNFIT : Fitness.NEEDED);
         dueNs = nextDeadlineNs(nowNs);
-        healthyNs = isHealthy ? nowNs : healthyNs;
+        if (isHealthy) {
+            healthyNs = nowNs;
+        }
+        become(isStalled() && measured == Health.HEALTHY ? Health.SLOW_APPLY : measured);
         final long wanted = isOnlySlow ? (appliedIndex + raft.commitIndex()) / 2 + 1 : 0;
         return isToTransfer(nowNs) && raft.execution().isAppliedElsewhere(wanted)
                 ? transfer(nowNs, wanted) : 0;
+    }
+
+    private void become(final Health next) {
+        if (next == health) {
+            return;
+        }
+        health = next;
+        switch (next) {
+            case HEALTHY -> log.info("is healthy again");
+            case SLOW_APPLY -> log.warn("is not healthy enough to lead: ", next,
+                    System.lineSeparator(), explanation.get());   // hold-entries may have paused it
+            default -> log.warn("is not healthy enough to lead: ", next);
+        }
     }
 
     /** Whether the state machine has been in one call for an election timeout. */
@@ -124,8 +151,7 @@ final class HealthyLeaderPolicy {
 
     /** The health that users see, in which a stalled state machine is a slow one. */
     Health health() {
-        return isStalled() && monitor.health() == Health.HEALTHY ? Health.SLOW_APPLY
-                : monitor.health();
+        return health;
     }
 
     /** Returns the earlier of Raft's next deadline and the next check of the disk probe. */

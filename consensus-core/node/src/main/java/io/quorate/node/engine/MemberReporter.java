@@ -21,8 +21,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Collects the state of the node's parts. At the end of each cycle it copies the numbers into the
- * counters, without allocating; status replies, metrics and log lines take them from there. On
- * demand it makes a {@link MemberReport} with the details that an explanation needs.
+ * counters, without allocating; status replies and metrics take them from there. On demand it
+ * makes a {@link MemberReport} with the details that an explanation needs.
  */
 final class MemberReporter {
     private static final long SLOW_NS = TimeUnit.MILLISECONDS.toNanos(100);

@@ -55,7 +55,8 @@ public final class NodeAgent implements Agent, Loan.Member {
                 node.transport, node.links, node.peers, nowNs);
         requests = new RequestPipeline(node, raft, loan);
         apply = new ApplyPipeline(node, raft, requests);
-        final HealthyLeaderPolicy health = new HealthyLeaderPolicy(node, raft, nowNs);
+        final HealthyLeaderPolicy health =
+                new HealthyLeaderPolicy(node, raft, this::explain, nowNs);
         reporter = new MemberReporter(node, raft, requests, apply, health, addresses, nowNs);
         admin = new AdminRequestHandler(node, raft, requests, apply, addresses, reporter, nowNs);
         cycle = new DutyCycle(node, raft, requests, apply, health, addresses, reporter, admin);

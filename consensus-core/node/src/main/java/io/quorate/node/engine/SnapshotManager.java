@@ -57,7 +57,9 @@ final class SnapshotManager {
     private final SnapshotLoadProgress progress;
     private final long[] recent = new long[RETAINED];    // last entries of the newest snapshots
     private final StoredNodeState committed;
+    private final NodeLog log;
     private int taken;
+    private long begunIndex;                             // of the newest that was begun here
     private boolean takesNone;                           // the state machine has no snapshots
     private volatile boolean isAsked;
     private boolean isOwed;                    // a requested snapshot was begun and is not finished
@@ -70,14 +72,15 @@ final class SnapshotManager {
         final NanoClock clock = node.clocks.monotonic();
         clusterId = node.config.clusterId();
         storage = node.storage;
+        log = node.log;
         this.committed = committed;
         this.raft = raft;
         this.applier = applier;
-        taker = new SnapshotTaker(clusterId, storage.snapshots(), contents, node.log);
+        taker = new SnapshotTaker(clusterId, storage.snapshots(), contents, log);
         restorer = new SnapshotRestorer(contents, clock);
         schedule = new SnapshotSchedule(node.snapshots,
                 node.config.self() + (int) (clusterId % 1024), applier, clock.nanoTime());
-        progress = new SnapshotLoadProgress(node.log);
+        progress = new SnapshotLoadProgress(log);
         raft.compaction().watchRestore(() -> isRestoring() || isLogAhead());
         loadState();
     }
@@ -87,11 +90,13 @@ final class SnapshotManager {
      * snapshot.
      */
     private void loadState() {
+        if (newest() != null) {
+            adopt(newest());
+        }
         if (committed.restore(new StoreOriginCheck(clusterId, storage, raft))) {
             raft.alreadyCommitted(applier.appliedIndex());
-            noteNewest();
             schedule.onContinued(storage.log());
-        } else if (storage.snapshots().newest() != null) {
+        } else if (newest() != null) {
             beginRestore();
         } else if (storage.log().firstIndex() > 1) {
             throw new IllegalStateException("the log begins with entry "
@@ -195,7 +200,10 @@ final class SnapshotManager {
         if (raft.compaction().isReceiving()) {
             final Compaction.Reception coming = raft.compaction().reception();
             progress.onReceived(coming.lastIndex(), coming.written(), coming.length(), nowNs);
-        } else if (isRestoring()) {
+            return;
+        }
+        progress.onNoReception(newest());
+        if (isRestoring()) {
             progress.onRestored(restorer.snapshot().lastIndex(), restorer.restoredBytes(),
                     restorer.snapshot().length(), nowNs);
         } else {
@@ -279,7 +287,8 @@ final class SnapshotManager {
             owedIndex = applier.appliedIndex();
         }
         schedule.onBegun(nowNs);
-        takesNone = !taker.begin(applier.appliedIndex(), raft, nowNs);
+        begunIndex = applier.appliedIndex();
+        takesNone = !taker.begin(begunIndex, raft, nowNs);
         return !takesNone;
     }
 
@@ -289,10 +298,16 @@ final class SnapshotManager {
         if (newest == null || newest.lastIndex() == newestIndex()) {
             return 0;
         }
+        adopt(newest);
+        log.info("has ", newest.lastIndex() == begunIndex ? "taken" : "received",
+                " a snapshot up to entry ", newest.lastIndex());
+        return 1;
+    }
+
+    private void adopt(final Snapshot newest) {
         schedule.onNewest(newest);
         taker.forgetFailures();
         recent[taken++ % RETAINED] = newest.lastIndex();
-        return 1;
     }
 
     /**
@@ -437,6 +452,8 @@ final class SnapshotManager {
         private long received;
         private long restored;
         private long dueNs;
+        private long receivingIndex;                         // 0 unless one is being received
+        private long abandonedIndex;                         // so that retries do not flood the log
 
         SnapshotLoadProgress(final NodeLog log) {
             this.log = log;
@@ -447,6 +464,17 @@ final class SnapshotManager {
             report("is receiving", lastIndex, done, of, nowNs);
             received = done;
             restored = 0;
+            receivingIndex = lastIndex;
+        }
+
+        /** Records that none is being received, and warns if the last one is not in the store. */
+        void onNoReception(final Snapshot newest) {
+            if (receivingIndex != 0 && receivingIndex != abandonedIndex
+                    && (newest == null || newest.lastIndex() < receivingIndex)) {
+                abandonedIndex = receivingIndex;
+                log.warn("has abandoned a snapshot that its leader was sending");
+            }
+            receivingIndex = 0;
         }
 
         /** Records how many bytes of a snapshot are restored. */

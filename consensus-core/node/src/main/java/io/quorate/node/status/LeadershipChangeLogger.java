@@ -59,7 +59,7 @@ final class LeadershipChangeLogger {
             }
             warnIfLeaderless(nowNs);
         } else if (leaderId != reportedId || term != reportedTerm) {
-            log.log(Level.INFO, leaderId == self ? "leads"
+            log.info(leaderId == self ? "leads"
                     : NodeLog.join("follows member ", leaderId), " in term ", term, before());
         }
         reportedRole = role;
@@ -70,7 +70,7 @@ final class LeadershipChangeLogger {
     private void warnIfLeaderless(final long nowNs) {
         if (nowNs - leaderlessWarningNs >= 0) {
             leaderlessWarningNs = nowNs + REPEAT_NS;
-            log.log(Level.WARNING, "has had no leader for ",
+            log.warn("has had no leader for ",
                     TimeUnit.NANOSECONDS.toMillis(nowNs - leaderlessNs), " ms", before(),
                     System.lineSeparator(), explanation.get());
         }

@@ -1,7 +1,6 @@
 package io.quorate.node.status;
 
-import io.quorate.node.NodeCounter;
-import io.quorate.node.NodeCounters;
+import io.quorate.node.ClusterHealth;
 import io.quorate.port.Liveness;
 import io.quorate.raft.Configuration.Member;
 import io.quorate.raft.Configuration;
@@ -10,16 +9,17 @@ import io.quorate.raft.Raft;
 import io.quorate.raft.RaftConfig;
 import io.quorate.raft.RaftStatusView;
 import io.quorate.raft.ReceivedDamage;
+import io.quorate.raft.Repair;
 import io.quorate.raft.Role;
 import io.quorate.raft.StoredDamage;
 import io.quorate.wire.MemberProblem;
 import io.quorate.wire.Message;
-import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.IntHashSet;
@@ -34,9 +34,8 @@ public final class RaftEventLogger {
     private static final long LEADERLESS_NS_MIN = TimeUnit.SECONDS.toNanos(3);
 
     private final Raft raft;
-    private final NodeCounters counters;
     private final LeadershipChangeLogger leadership;
-    private final CounterChangeLogger counterEvents;
+    private final ClusterHealthLogger voters;
     private final MembershipChangeLogger members;
     private final PeerConnectionLogger peers;
     private final MemberProblemLogger troubles;
@@ -44,56 +43,79 @@ public final class RaftEventLogger {
     private final NewHistoryLogger history;
     private final DamageLogger damage;
     private long nextNs;
-    private boolean isReceiving;         // a snapshot, at any time since the last look
 
     /**
      * Creates the logger of one member.
      *
      * @param links       what watches the processes of the peers
+     * @param corrupt     how many messages have arrived with a damaged header
      * @param explanation what keeps the member or its cluster from working
      */
     public RaftEventLogger(final RaftConfig config, final Raft raft, final Liveness links,
-            final NodeCounters counters, final Supplier<?> explanation, final NodeLog log,
+            final LongSupplier corrupt, final Supplier<?> explanation, final NodeLog log,
             final long nowNs) {
         this.raft = raft;
-        this.counters = counters;
         leadership = new LeadershipChangeLogger(config.self(), raft.status()::lastLeaderLoss,
                 Math.max(LEADERLESS_NS_MIN, 3 * config.electionTimeoutNsMax()), nowNs,
                 explanation, log);
-        counterEvents = new CounterChangeLogger(counters::get, nowNs, explanation, log);
+        voters = new ClusterHealthLogger(explanation, log);
         members = new MembershipChangeLogger(raft.configuration(), raft.configurationIndex(), log);
         peers = new PeerConnectionLogger(links, log);
         troubles = new MemberProblemLogger(config.self(), raft, log);
         upgrade = new UpgradeLogger(raft, log);
         history = new NewHistoryLogger(raft, log);
-        damage = new DamageLogger(raft, counters, nowNs, log);
+        damage = new DamageLogger(raft, corrupt, nowNs, log);
         nextNs = nowNs;
     }
 
     /** Logs what has changed, if it is time to look. Call it at the end of each duty cycle. */
     public void onCycle(final long nowNs) {
-        isReceiving |= raft.compaction().isReceiving();
-        if (nowNs - nextNs >= 0) {
-            nextNs = nowNs + INTERVAL_NS;
-            report(nowNs);
+        if (nowNs - nextNs < 0) {
+            return;
         }
+        nextNs = nowNs + INTERVAL_NS;
+        peers.report(raft.configuration().members());
+        leadership.report(nowNs, raft.role(), raft.term(), raft.leaderId(),
+                raft.status().leaderLosses());
+        troubles.report(nowNs);
+        upgrade.report();
+        history.report();
+        damage.report(nowNs);
+        voters.report(nowNs, ClusterHealth.of(raft), raft.role() == Role.LEADER);
+        members.report(raft.configuration(), raft.configurationIndex(), raft.commitIndex());
     }
 
-    private void report(final long nowNs) {
-        final Role role = counters.role();
-        final boolean isLeader = role == Role.LEADER;
-        final int leaderId = (int) counters.get(NodeCounter.LEADER);
-        final long commitIndex = counters.get(NodeCounter.COMMIT_INDEX);
-        peers.report(raft.configuration().members());
-        leadership.report(nowNs, role, counters.get(NodeCounter.TERM), leaderId,
-                raft.status().leaderLosses());
-        troubles.report(nowNs, isLeader);
-        upgrade.report(counters);
-        history.report(commitIndex);
-        damage.report(nowNs);
-        counterEvents.report(nowNs, isLeader, isReceiving);
-        isReceiving = raft.compaction().isReceiving();
-        members.report(raft.configuration(), raft.configurationIndex(), commitIndex);
+    /** Logs a change of the cluster's health once it has lasted for a second. */
+    private static final class ClusterHealthLogger {
+        private static final long DELAY_NS = TimeUnit.SECONDS.toNanos(1);
+
+        private final Supplier<?> explanation;
+        private final NodeLog log;
+        private ClusterHealth logged = ClusterHealth.GREEN;
+        private ClusterHealth seen = ClusterHealth.GREEN;
+        private long sinceNs;
+
+        ClusterHealthLogger(final Supplier<?> explanation, final NodeLog log) {
+            this.explanation = explanation;
+            this.log = log;
+        }
+
+        /** Only a leader logs, because only it knows which voters are silent or behind. */
+        void report(final long nowNs, final ClusterHealth health, final boolean isLeader) {
+            if (health != seen) {
+                seen = health;
+                sinceNs = nowNs;
+            }
+            if (health != logged && isLeader && nowNs - sinceNs >= DELAY_NS) {
+                logged = health;
+                if (health == ClusterHealth.GREEN) {
+                    log.info("sees that ", health.sentence());
+                } else {
+                    log.warn("sees that ", health.sentence(), System.lineSeparator(),
+                            explanation.get());
+                }
+            }
+        }
     }
 
     /** Logs when the processes of the other members come and go, as the links to them tell. */
@@ -107,13 +129,12 @@ public final class RaftEventLogger {
             this.log = log;
         }
 
-        /** Logs what has changed since the last call. */
         void report(final List<Configuration.Member> members) {
             for (int i = 0; i < members.size(); i++) {           // an iterator would be allocated
                 final int id = members.get(i).id();
                 final boolean isConnected = links.isWatching(id);
                 if (isConnected ? connected.add(id) : connected.remove(id)) {
-                    log.log(Level.INFO, isConnected ? "is connected" : "has lost its link",
+                    log.info(isConnected ? "is connected" : "has lost its link",
                             " to member ", id);
                 }
             }
@@ -134,18 +155,17 @@ public final class RaftEventLogger {
             this.log = log;
         }
 
-        /** Logs what has changed since the last call. */
-        void report(final NodeCounters counters) {
-            if (counters.get(NodeCounter.LAST_INDEX) > 0) {
+        void report() {
+            if (raft.lastIndex() > 0) {
                 version = Math.min(version, raft.upgrade().versionInLog());
             }
-            final int inEffect = (int) counters.get(NodeCounter.FORMAT_VERSION);
+            final int inEffect = raft.upgrade().versionAt(raft.commitIndex());
             if (inEffect > version) {
                 version = inEffect;
-                log.log(Level.INFO, "sees that the cluster is upgraded: it writes the new"
+                log.info("sees that the cluster is upgraded: it writes the new"
                         + " formats, and no member can go back to an old build");
             }
-            if (counters.role() == Role.LEADER || counters.get(NodeCounter.LEADER) == 0) {
+            if (raft.role() == Role.LEADER || raft.leaderId() == 0) {
                 reportRefused(raft.upgrade().shutOut());
             }
         }
@@ -153,10 +173,9 @@ public final class RaftEventLogger {
         private void reportRefused(final List<Integer> old) {
             for (int i = 0; i < old.size(); i++) {
                 if (!refused.contains(old.get(i))) {
-                    log.log(Level.WARNING, "refuses ",
-                            raft.upgrade().name(old.get(i)),
-                            ": it runs an old build, and the cluster"
-                                    + " is upgraded; start it with the new build, or remove it");
+                    log.warn("refuses ", raft.upgrade().name(old.get(i)), ": it runs an old build,"
+                            + " and the cluster is upgraded; start it with the new build, or remove"
+                            + " it");
                 }
             }
             refused = old;
@@ -176,22 +195,20 @@ public final class RaftEventLogger {
             seenIndex = raft.membership().historyIndex();
         }
 
-        /** Logs what has changed since the last call. */
-        void report(final long commitIndex) {
+        void report() {
             final RaftStatusView status = raft.status();
             if (status.droppedFrom() != seenDroppedFrom) {      // perhaps with its own last history
                 seenDroppedFrom = status.droppedFrom();
                 seenIndex = Math.min(seenIndex, seenDroppedFrom - 1);
             }
             final long index = raft.membership().historyIndex();
-            if (index > seenIndex && index <= commitIndex) {
+            if (index > seenIndex && index <= raft.commitIndex()) {
                 seenIndex = index;
-                log.log(Level.WARNING, "follows a new history from entry ", index, " on: after"
+                log.warn("follows a new history from entry ", index, " on: after"
                         + " \"quorate recover\", acknowledged writes may be lost, and all sessions"
                         + " end");
                 if (status.droppedFrom() > 0 && status.droppedFrom() <= index) {
-                    log.log(Level.WARNING, "has dropped its entries " + status.droppedFrom()
-                            + " to "
+                    log.warn("has dropped its entries " + status.droppedFrom() + " to "
                             + status.droppedTo() + ", which that history lacks; they may have been"
                             + " acknowledged");
                 }
@@ -203,7 +220,7 @@ public final class RaftEventLogger {
      * Logs what is wrong with a member once it has been so for a second: at the leader for each
      * member, and at a member that has lost its disk for itself. A lost disk needs an operator, so
      * that warning is repeated. What turns the cluster yellow is left to
-     * {@link CounterChangeLogger}.
+     * {@link ClusterHealthLogger}.
      */
     private static final class MemberProblemLogger {
         private static final long DELAY_NS = TimeUnit.SECONDS.toNanos(1);
@@ -229,10 +246,11 @@ public final class RaftEventLogger {
         }
 
         /** Logs the members' problems that have lasted long enough to report. */
-        void report(final long nowNs, final boolean isLeader) {
+        void report(final long nowNs) {
+            final boolean isLeader = raft.role() == Role.LEADER;
             if (raft.stall().term() != stalledTerm) {
                 stalledTerm = raft.stall().term();
-                log.log(Level.WARNING, "has stepped down as the leader of term ", stalledTerm,
+                log.warn("has stepped down as the leader of term ", stalledTerm,
                         ", because a majority answered its heartbeats but received none of its"
                                 + " entries. ",
                         ExplanationBuilder.LONG_DATAGRAMS);
@@ -263,7 +281,7 @@ public final class RaftEventLogger {
             } else if (member.isDue && nowNs - member.dueNs >= 0) {
                 member.isDue = trouble == MemberProblem.DISPLACED;
                 member.dueNs = nowNs + REPEAT_NS;
-                log.log(Level.WARNING, id == self ? "" : "sees that member " + id + " ",
+                log.warn(id == self ? "" : "sees that member " + id + " ",
                         ExplanationBuilder.describeProblem(id, trouble));
             }
         }
@@ -278,7 +296,8 @@ public final class RaftEventLogger {
 
         private final StoredDamage stored;
         private final ReceivedDamage received;
-        private final NodeCounters counters;
+        private final Repair repair;
+        private final LongSupplier corrupt;
         private final NodeLog log;
         private long inLog;                  // these four as last logged
         private long inSnapshots;
@@ -288,17 +307,17 @@ public final class RaftEventLogger {
         private boolean isRepairDue;
         private long receivedDueNs;
 
-        DamageLogger(final Raft raft, final NodeCounters counters, final long nowNs,
+        DamageLogger(final Raft raft, final LongSupplier corrupt, final long nowNs,
                 final NodeLog log) {
             stored = raft.storedDamage();
             received = raft.receivedDamage();
-            isRepairing = raft.repair().isUnderWay();
-            this.counters = counters;
+            repair = raft.repair();
+            isRepairing = repair.isUnderWay();
+            this.corrupt = corrupt;
             this.log = log;
             receivedDueNs = nowNs;
         }
 
-        /** Logs what has changed since the last call. */
         void report(final long nowNs) {
             reportStored();
             if (nowNs - receivedDueNs >= 0) {
@@ -307,27 +326,27 @@ public final class RaftEventLogger {
         }
 
         private void reportStored() {
-            if (counters.get(NodeCounter.DAMAGE_IN_LOG) > inLog) {
-                inLog = counters.get(NodeCounter.DAMAGE_IN_LOG);
+            if (stored.inLog() > inLog) {
+                inLog = stored.inLog();
                 onFound(stored.logFinding(), "lets others lead until a snapshot covers the damage");
             }
-            if (counters.get(NodeCounter.DAMAGE_IN_SNAPSHOTS) > inSnapshots) {
-                inSnapshots = counters.get(NodeCounter.DAMAGE_IN_SNAPSHOTS);
+            if (stored.inSnapshots() > inSnapshots) {
+                inSnapshots = stored.inSnapshots();
                 onFound(stored.snapshotFinding(), "takes a new snapshot");
             }
-            if (isRepairing && counters.get(NodeCounter.REPAIRING) == 0) {
+            if (isRepairing && !repair.isUnderWay()) {
                 isRepairing = false;
-                log.log(Level.INFO, "has repaired its log");
+                log.info("has repaired its log");
             }
             if (isRepairDue && !stored.isLogDamaged() && !stored.isSnapshotDamaged()) {
                 isRepairDue = false;
-                log.log(Level.INFO, "no longer needs the damaged data");
+                log.info("no longer needs the damaged data");
             }
         }
 
         private void onFound(final String place, final String consequence) {
             isRepairDue = true;
-            log.log(Level.WARNING, "has found damage in ", place, ", and ", consequence,
+            log.warn("has found damage in ", place, ", and ", consequence,
                     "; check its disk");
         }
 
@@ -335,15 +354,13 @@ public final class RaftEventLogger {
             if (received.count() > inBodies) {
                 inBodies = received.count();
                 receivedDueNs = nowNs + PAUSE_NS;
-                log.log(Level.WARNING, "has dropped damaged data (", inBodies, " times so far): ",
+                log.warn("has dropped damaged data (", inBodies, " times so far): ",
                         received.describeLast());
             }
-            final long corrupt = counters.get(NodeCounter.CORRUPT);
-            if (corrupt > inHeaders) {
-                inHeaders = corrupt;
+            if (corrupt.getAsLong() > inHeaders) {
+                inHeaders = corrupt.getAsLong();
                 receivedDueNs = nowNs + PAUSE_NS;
-                log.log(Level.WARNING, "has dropped messages that were damaged in transit"
-                        + " (", corrupt,
+                log.warn("has dropped messages that were damaged in transit (", inHeaders,
                         " so far); check the network");
             }
         }
@@ -361,7 +378,6 @@ public final class RaftEventLogger {
             this.log = log;
         }
 
-        /** Logs what has changed since the last call. */
         void report(final Configuration newest, final long index, final long commitIndex) {
             if (index == seenIndex || index > commitIndex || newest.isJoint()) {
                 return;
@@ -369,7 +385,7 @@ public final class RaftEventLogger {
             seenIndex = index;
             final Map<Integer, String> now = describe(newest);
             if (!now.equals(members)) {
-                log.log(Level.INFO, "has new members: ", differences(members, now),
+                log.info("has new members: ", differences(members, now),
                         "; now they are ", now.values());
                 members = now;
             }

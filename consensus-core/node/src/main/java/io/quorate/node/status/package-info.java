@@ -2,11 +2,11 @@
  * Internal: what a member reports about itself. The engine's {@code MemberReporter} collects the
  * state, and this package renders it.
  * <pre>
- *   each cycle:  CounterValues --&gt; counters file, MemberStatus, metrics, log lines
+ *   each cycle:  CounterValues --&gt; counters file, MemberStatus, metrics
  *   on demand:   MemberReport  --&gt; Explanation
  * </pre>
- * For log lines, the node's thread only compares a few numbers; another one writes to the
- * {@link System.Logger} named {@code io.quorate.node}.
+ * Each part logs its own events to a {@link io.quorate.node.status.NodeLog}, and another thread
+ * writes them. The Raft core has no logger, so {@code RaftEventLogger} watches it.
  */
 @Internal
 package io.quorate.node.status;
