@@ -182,26 +182,18 @@ public final class KeyValue {
 
     // ---- the machine's side ---------------------------------------------------------------------
 
-    /** Whether a command is well formed. Rejects list queries, and keys of 32 KiB or more. */
-    static boolean isSound(final DirectBuffer command, final int at, final int length) {
-        if (length < HEAD_LENGTH) {
-            return false;
-        }
-        final long key = keyLength(command, at);
-        final long value = valueLength(command, at);
-        final long expected = expectedLength(command, at);
-        final int op = op(command, at);
-        return op >= GET && op <= DELETE && key >= 0 && value >= 0 && expected >= 0
-                && HEAD_LENGTH + key + value + expected == length;
-    }
-
-    /** Validates any command or query; returns the length of its key, or -1 if it is malformed. */
-    static int longKeyLength(final DirectBuffer command, final int at, final int length) {
+    /**
+     * Validates a command or query; returns the length of its key, or -1 if it is malformed.
+     *
+     * @param mayBeLong whether the flags hold the high bits of the length, for 32 KiB and more
+     */
+    static int checkedKeyLength(final DirectBuffer command, final int at, final int length,
+            final boolean mayBeLong) {
         if (length < HEAD_LENGTH) {
             return -1;
         }
-        final int key = (command.getByte(at + FLAGS) >> 1 & HIGH_KEY_MASK) << LOW_KEY_BITS
-                | keyLength(command, at);
+        final int high = mayBeLong ? command.getByte(at + FLAGS) >> 1 & HIGH_KEY_MASK : 0;
+        final int key = high << LOW_KEY_BITS | command.getShort(at + KEY_LENGTH, LITTLE_ENDIAN);
         final long value = valueLength(command, at);
         final long expected = expectedLength(command, at);
         final int op = op(command, at);
@@ -228,10 +220,6 @@ public final class KeyValue {
 
     static boolean expectsNothing(final DirectBuffer command, final int at) {
         return (command.getByte(at + FLAGS) & EXPECTS_NOTHING) != 0;
-    }
-
-    static int keyLength(final DirectBuffer command, final int at) {
-        return command.getShort(at + KEY_LENGTH, LITTLE_ENDIAN);
     }
 
     static int valueLength(final DirectBuffer command, final int at) {

@@ -5,23 +5,34 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotView;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.NavigableSet;
+import java.util.Queue;
 import org.agrona.DirectBuffer;
-import org.agrona.ExpandableDirectByteBuffer;
+import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A store at one moment, written page by page while commands change it.
+ * A {@link SortedTable} at one moment, written in the order of its keys while commands change
+ * it. If a key changes before its turn, the view keeps the old value and writes it out of turn.
  * <pre>
  *  a record:  keyLength 4 │ valueLength 4 │ key │ value │ keyLength ...
  * </pre>
  */
 final class KeyValueSnapshot implements SnapshotView {
-    static final int ENTRY_HEAD = 8;
+    private static final int ENTRY_HEAD = 8;
+    /** A record ends with the entry that takes it beyond this. */
+    private static final int RECORD_BYTES = 64 << 10;
 
-    private final OffHeapHashTable table;
-    private final UnsafeBuffer[] pages;
-    private final ExpandableDirectByteBuffer record = new ExpandableDirectByteBuffer(64 << 10);
-    private int next;
+    private final NavigableSet<StoredKey> keys;
+    private final ValueBlocks values;
+    private final long epoch;                           // newer values are not part of the view
+    private final Runnable onClose;
+    private final StoredKey last;
+    private final Queue<StoredKey> kept = new ArrayDeque<>();
+    private final ExpandableArrayBuffer record = new ExpandableArrayBuffer();
+    private StoredKey passed = new StoredKey();       // keys up to this one have had their turn
+    private int length;
     private boolean isClosed;
 
     /** Takes the entries of a record. */
@@ -31,9 +42,13 @@ final class KeyValueSnapshot implements SnapshotView {
         void onEntry(DirectBuffer record, int key, int keyLength, int valueLength);
     }
 
-    KeyValueSnapshot(final OffHeapHashTable table) {
-        this.table = table;
-        pages = table.freeze();
+    KeyValueSnapshot(final NavigableSet<StoredKey> keys, final ValueBlocks values,
+            final long epoch, final Runnable onClose) {
+        this.keys = keys;
+        this.values = values;
+        this.epoch = epoch;
+        this.onClose = onClose;
+        last = keys.isEmpty() ? passed : keys.last();
     }
 
     /** Returns a record that has this one entry. */
@@ -55,40 +70,60 @@ final class KeyValueSnapshot implements SnapshotView {
         }
     }
 
-    @Override
-    public boolean write(final SnapshotSink sink, final int maxBytes) {
-        int written = 0;
-        while (next < pages.length && written < maxBytes) {
-            final int length = pages[next] == null ? 0 : copy(pages[next]);
-            if (length > 0) {
-                sink.put(record, 0, length);
-            }
-            written += length;
-            next++;
-        }
-        return next == pages.length;
+    /** Saves a key's old value if this snapshot has yet to write it; returns whether it did. */
+    boolean keepIfUnwritten(final StoredKey key) {
+        return key.epoch <= epoch && key.compareTo(passed) > 0 && kept.add(new StoredKey(key));
     }
 
-    private int copy(final UnsafeBuffer page) {
-        int length = 0;
-        for (int at = 0; at < page.capacity(); at += table.slotBytes()) {
-            final int content = OffHeapHashTable.contentLength(page, at);
-            if (content > 0) {
-                final int keyLength = OffHeapHashTable.keyLength(page, at);
-                record.putInt(length, keyLength, LITTLE_ENDIAN);
-                record.putInt(length + 4, content - keyLength, LITTLE_ENDIAN);
-                record.putBytes(length + ENTRY_HEAD, page, at + OffHeapHashTable.HEAD, content);
-                length += ENTRY_HEAD + content;
-            }
+    @Override
+    public boolean write(final SnapshotSink sink, final int maxBytes) {
+        if (isClosed) {
+            throw new IllegalStateException("this view is closed, or its store was cleared");
         }
-        return length;
+        long work = 0;
+        while (work < maxBytes && !kept.isEmpty()) {
+            final StoredKey key = kept.remove();
+            work += put(key, sink);
+            values.free(key.value, key.valueLength);
+        }
+        for (final StoredKey key : keys.subSet(passed, false, last, true)) {
+            if (work >= maxBytes) {
+                break;
+            }
+            work += key.epoch <= epoch ? put(key, sink) : ENTRY_HEAD;
+            passed = key;
+        }
+        flush(sink);
+        return work < maxBytes;
+    }
+
+    private int put(final StoredKey key, final SnapshotSink sink) {
+        final int at = length + ENTRY_HEAD;
+        record.putInt(length, key.length(), LITTLE_ENDIAN);
+        record.putInt(length + Integer.BYTES, key.valueLength, LITTLE_ENDIAN);
+        record.putBytes(at, key.bytes(), 0, key.length());
+        values.copy(key.value, key.valueLength, record, at + key.length());
+        length = at + key.length() + key.valueLength;
+        if (length >= RECORD_BYTES) {
+            flush(sink);
+        }
+        return ENTRY_HEAD + key.length() + key.valueLength;
+    }
+
+    private void flush(final SnapshotSink sink) {
+        if (length > 0) {
+            sink.put(record, 0, length);
+            length = 0;
+        }
     }
 
     @Override
     public void close() {
         if (!isClosed) {
             isClosed = true;
-            table.thaw();
+            kept.forEach(key -> values.free(key.value, key.valueLength));
+            kept.clear();
+            onClose.run();
         }
     }
 }

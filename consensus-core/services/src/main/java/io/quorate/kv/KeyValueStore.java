@@ -21,9 +21,10 @@ import org.agrona.concurrent.UnsafeBuffer;
  * put, compare-and-set, delete and list. It takes memory as it grows; the leader keeps it within
  * {@code max-state}. Commands are made, and replies read, by {@link KeyValue}.
  *
- * <p>Until its cluster is upgraded it answers each command as {@code new KeyValueMachine()} does,
- * which old builds run, and each restores the other's snapshots. One thread owns it. Values lie
- * outside the heap until {@link #close}, which its node calls.
+ * <p>Commands that are older than the cluster's upgrade have the limits of
+ * {@code new KeyValueMachine()}, so that old logs replay alike, and each of the two restores the
+ * other's snapshots. One thread owns it. Values lie outside the heap until {@link #close}, which
+ * its node calls.
  */
 public final class KeyValueStore
         implements
@@ -36,7 +37,9 @@ public final class KeyValueStore
     /** The most bytes of a key and its value together until then. */
     public static final int OLD_BYTES_MAX = 244;
 
-    private final SortedTable table = new SortedTable();
+    private final SortedTable table;
+    private final int keysMax;                           // these two hold until the upgrade
+    private final int bytesMax;
     private final StoredKey prefix = new StoredKey();
     private final StoredKey after = new StoredKey();
     private long upgradeIndex = Long.MAX_VALUE;
@@ -56,6 +59,14 @@ public final class KeyValueStore
 
     /** Creates an empty store. */
     public KeyValueStore() {
+        this(OLD_KEYS_MAX, OLD_BYTES_MAX, new ValueBlocks(false));
+    }
+
+    /** Creates one that holds so many keys, and so many bytes in each entry, until an upgrade. */
+    KeyValueStore(final int keysMax, final int bytesMax, final ValueBlocks values) {
+        this.keysMax = keysMax;
+        this.bytesMax = bytesMax;
+        table = new SortedTable(values);
     }
 
     /** Sets the listener, for a state machine that is built on this store; null for none. */
@@ -72,9 +83,7 @@ public final class KeyValueStore
     public int apply(final long index, final DirectBuffer command, final int offset,
             final int length, final MutableDirectBuffer reply) {
         final boolean isUpgraded = index > upgradeIndex;
-        final int keyLength = isUpgraded ? KeyValue.longKeyLength(command, offset, length)
-                : KeyValue.isSound(command, offset, length) ? KeyValue.keyLength(command, offset)
-                : -1;
+        final int keyLength = KeyValue.checkedKeyLength(command, offset, length, isUpgraded);
         if (keyLength < 0 || KeyValue.op(command, offset) == KeyValue.LIST) {
             return KeyValue.answer(Status.MALFORMED, reply);
         }
@@ -106,8 +115,8 @@ public final class KeyValueStore
     private Status put(final StoredKey key, final int keyLength, final DirectBuffer command,
             final int offset, final boolean isUpgraded) {
         final int valueLength = KeyValue.valueLength(command, offset);
-        if (!isUpgraded && (keyLength == 0 || keyLength + valueLength > OLD_BYTES_MAX
-                || key == null && table.size() >= OLD_KEYS_MAX)) {
+        if (!isUpgraded && (keyLength == 0 || keyLength + valueLength > bytesMax
+                || key == null && table.size() >= keysMax)) {
             return Status.FULL;
         }
         if (keyLength == 0) {
@@ -154,7 +163,7 @@ public final class KeyValueStore
     @Override
     public int query(final DirectBuffer query, final int offset, final int length,
             final MutableDirectBuffer reply) {
-        final int keyLength = KeyValue.longKeyLength(query, offset, length);
+        final int keyLength = KeyValue.checkedKeyLength(query, offset, length, true);
         final int key = offset + KeyValue.HEAD_LENGTH;
         return switch (keyLength < 0 ? 0 : KeyValue.op(query, offset)) {
             case KeyValue.GET -> value(Status.OK, table.find(query, key, keyLength), reply);
@@ -240,7 +249,7 @@ public final class KeyValueStore
 
     @Override
     public long addedBytes(final DirectBuffer command, final int offset, final int length) {
-        final int keyLength = KeyValue.longKeyLength(command, offset, length);
+        final int keyLength = KeyValue.checkedKeyLength(command, offset, length, true);
         final int op = keyLength < 0 ? 0 : KeyValue.op(command, offset);
         return op != KeyValue.PUT && op != KeyValue.CAS ? 0
                 : SortedTable.bytesFor(keyLength, KeyValue.valueLength(command, offset));
@@ -248,7 +257,7 @@ public final class KeyValueStore
 
     @Override
     public long replacedBytes(final DirectBuffer command, final int offset, final int length) {
-        final int keyLength = KeyValue.longKeyLength(command, offset, length);
+        final int keyLength = KeyValue.checkedKeyLength(command, offset, length, true);
         final StoredKey key = keyLength < 0 ? null
                 : table.find(command, offset + KeyValue.HEAD_LENGTH, keyLength);
         return key == null ? 0 : SortedTable.bytesFor(keyLength, key.valueLength);

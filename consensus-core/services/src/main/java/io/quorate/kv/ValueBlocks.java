@@ -1,5 +1,6 @@
 package io.quorate.kv;
 
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -27,10 +28,21 @@ final class ValueBlocks {
     private static final int DATA = Integer.BYTES;
     private static final int DATA_BYTES = (1 << BLOCK_SHIFT) - DATA;
 
+    private final boolean isCollected;
     private UnsafeBuffer[] pages = new UnsafeBuffer[1];
     private int pageCount;
     private int firstUnused;                             // no value has had a block from here on
     private int firstFree = NONE;
+
+    /**
+     * Creates an empty set of blocks.
+     *
+     * @param isCollected whether pages are direct buffers, which the garbage collector frees. If
+     *     not, the JVM's limit for those does not apply, and the owner must {@link #close}
+     */
+    ValueBlocks(final boolean isCollected) {
+        this.isCollected = isCollected;
+    }
 
     /** The memory that a value of that length takes. */
     static long bytesFor(final int length) {
@@ -125,7 +137,7 @@ final class ValueBlocks {
         return (long) pageCount * PAGE_BYTES;
     }
 
-    /** Gives the pages back to the operating system. */
+    /** Gives the pages back to the operating system. Only for pages that are not collected. */
     void close() {
         clear();
         while (pageCount > 0) {
@@ -146,12 +158,12 @@ final class ValueBlocks {
         return firstUnused++;
     }
 
-    /** Allocates a page outside any direct buffer, so that max-state is the only limit. */
     private void addPage() {
         if (pageCount == pages.length) {
             pages = Arrays.copyOf(pages, 2 * pageCount);
         }
-        pages[pageCount] = new UnsafeBuffer(UnsafeApi.allocateMemory(PAGE_BYTES), PAGE_BYTES);
+        pages[pageCount] = isCollected ? new UnsafeBuffer(ByteBuffer.allocateDirect(PAGE_BYTES))
+                : new UnsafeBuffer(UnsafeApi.allocateMemory(PAGE_BYTES), PAGE_BYTES);
         pageCount++;
     }
 
