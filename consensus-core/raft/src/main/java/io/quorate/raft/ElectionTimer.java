@@ -21,14 +21,23 @@ final class ElectionTimer {
     private static final int ROUNDS_MAX = 20;    // doubles a slot to far more than a timeout
     private static final int TURNS_PER_SLOT = 4; // the shortest turn still outlasts a time slice
 
+    /** What this member thinks of the leader of its term. */
+    private enum Watch {
+        /** It has heard of none, and waits until {@code electionAtNs}. */
+        AWAITED,
+        /** The detector watches it, and finds no fault. */
+        TRUSTED,
+        /** The detector suspects it. Unless it recovers, an election starts at that time. */
+        SUSPECTED
+    }
+
     final FailureDetector detector;
     private final RaftState state;
     private final ElectionSchedule schedule;
     private final boolean isRanked;          // by the settings
-    private boolean isWatchingLeader;        // a leader of this term; else it waits for one
+    private Watch watch;
     private long watchedTerm;
     private int watchedId;
-    private boolean isLeaderSuspected;
     private long suspectedNs;                // when the newest suspicion began
     private long electionAtNs;               // when to start one, if no leader appears
     private long establishedTerm;            // the last in which an entry was committed
@@ -127,7 +136,7 @@ final class ElectionTimer {
      */
     void forgetLeader() {
         hasHeartbeat = false;
-        if (isWatchingLeader && !isLeaderSuspected) {
+        if (watch == Watch.TRUSTED) {
             final long roundEndsNs = state.nowNs() + schedule.roundNs();
             final long nextNs = detector.deadlineNs();
             electionAtNs = nextNs - roundEndsNs < 0 ? nextNs : roundEndsNs;
@@ -135,7 +144,7 @@ final class ElectionTimer {
                 takeTurns(electionAtNs);             // the others may have the same deadline
             }
         }
-        isWatchingLeader = false;
+        watch = Watch.AWAITED;
     }
 
     /** Restarts the wait for a leader at the next {@link #onTime}. */
@@ -145,8 +154,7 @@ final class ElectionTimer {
 
     /** Sets the election deadline one election timeout from now, and clears any suspicion. */
     void waitForLeader() {
-        isWatchingLeader = false;
-        isLeaderSuspected = false;
+        watch = Watch.AWAITED;
         electionAtNs = state.nowNs() + schedule.roundNs();
     }
 
@@ -170,7 +178,9 @@ final class ElectionTimer {
         waitForLeader();
         if (isLeaderGone) {
             final long endsNs = state.nowNs() + (slotNs() + 2 * rankDelayNs() << electionRounds);
-            electionAtNs = endsNs - electionAtNs < 0 ? endsNs : electionAtNs;
+            if (endsNs - electionAtNs < 0) {
+                electionAtNs = endsNs;
+            }
         }
     }
 
@@ -203,10 +213,14 @@ final class ElectionTimer {
 
     /** Applies what was received since the last call, then checks whether the leader is silent. */
     void onTime() {
-        lastLeaderMessageNs = hasLeaderMessage ? state.nowNs() : lastLeaderMessageNs;
-        leaderKnownNs = state.leaderId() == 0 ? leaderKnownNs : state.nowNs();
+        if (hasLeaderMessage) {
+            lastLeaderMessageNs = state.nowNs();
+        }
+        if (state.leaderId() != 0) {
+            leaderKnownNs = state.nowNs();
+        }
         hasLeaderMessage = false;
-        final boolean wasWatching = isWatchingLeader;
+        final boolean wasWatching = watch != Watch.AWAITED;
         if (isResignationNew && hasLeaderResigned()) {
             waitForLeader();
             suspectedNs = state.nowNs();
@@ -219,11 +233,13 @@ final class ElectionTimer {
         hasHeartbeat = false;
         isRestartDue = false;
         isResignationNew = false;
-        if (isWatchingLeader) {
-            final boolean wasSuspected = isLeaderSuspected;
+        if (watch != Watch.AWAITED) {
+            final Watch before = watch;
             applyConnectionLoss();
             updateSuspicion(wasWatching);
-            suspectedNs = isLeaderSuspected && !wasSuspected ? state.nowNs() : suspectedNs;
+            if (before == Watch.TRUSTED && watch == Watch.SUSPECTED) {
+                suspectedNs = state.nowNs();
+            }
         }
         isConnectionLost = false;
         if (establishedTerm < state.term() && state.leaderId() != 0
@@ -243,11 +259,12 @@ final class ElectionTimer {
         } else {
             detector.onHeard(state.nowNs());             // failed health checks still count
         }
-        isLeaderSuspected &= isWatchingLeader && !isAnother;
+        if (isAnother || watch != Watch.SUSPECTED) {
+            watch = Watch.TRUSTED;
+            isTakingTurns = false;
+        }
         isLeaderGone = false;
-        isTakingTurns &= isLeaderSuspected;
         hasYielded = false;
-        isWatchingLeader = true;
     }
 
     /** Begins the turns if the leader's process has ended. */
@@ -257,7 +274,7 @@ final class ElectionTimer {
         }
         if (isConnectionLost && !isLeaderGone) {
             isLeaderGone = true;
-            isLeaderSuspected = true;
+            watch = Watch.SUSPECTED;
             takeTurns(state.nowNs());
         }
     }
@@ -313,20 +330,23 @@ final class ElectionTimer {
      * pre-vote, and the next one comes after a random delay, so that it can follow in between.
      */
     private void updateSuspicion(final boolean wasWatching) {
-        final boolean wasSuspected = isLeaderSuspected;
-        isLeaderSuspected = detector.isSuspicious(state.nowNs());
-        if (isLeaderSuspected && !wasSuspected && isRanked && wasWatching) {
-            takeTurns(state.nowNs());
-        } else if (isLeaderSuspected && !wasSuspected) {
-            electionAtNs = state.nowNs() + schedule.standDelayNs();
-        } else if (!isLeaderSuspected) {
+        if (!detector.isSuspicious(state.nowNs())) {
+            watch = Watch.TRUSTED;
             isTakingTurns = false;
+        } else if (watch == Watch.TRUSTED) {
+            watch = Watch.SUSPECTED;
+            if (isRanked && wasWatching) {
+                takeTurns(state.nowNs());
+            } else {
+                electionAtNs = state.nowNs() + schedule.standDelayNs();
+            }
         }
     }
 
     /** Whether the leader is suspected, or no leader has appeared in time. */
     boolean isLeaderSuspected() {
-        return isWatchingLeader ? isLeaderSuspected : state.nowNs() - electionAtNs >= 0;
+        return watch == Watch.AWAITED ? state.nowNs() - electionAtNs >= 0
+                : watch == Watch.SUSPECTED;
     }
 
     /** Whether it is time to start an election. */
@@ -336,7 +356,7 @@ final class ElectionTimer {
 
     /** Returns the time at which this timer changes its state if no message arrives. */
     long deadlineNs() {
-        return isWatchingLeader && !isLeaderSuspected ? detector.deadlineNs() : electionAtNs;
+        return watch == Watch.TRUSTED ? detector.deadlineNs() : electionAtNs;
     }
 
     /**
@@ -345,8 +365,8 @@ final class ElectionTimer {
      */
     long nextDueNs(final long otherwiseNs) {
         final long dueNs = detector.deadlineNs();
-        return isWatchingLeader && dueNs - state.nowNs() > 0 && dueNs - otherwiseNs < 0 ? dueNs
-                : otherwiseNs;
+        return watch != Watch.AWAITED && dueNs - state.nowNs() > 0 && dueNs - otherwiseNs < 0
+                ? dueNs : otherwiseNs;
     }
 
     /** The number of the check to send to the leader, or {@link FailureDetector#NO_CHECK}. */

@@ -62,6 +62,18 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
         SLOW
     }
 
+    private enum State {
+        OPEN,
+        /** It takes no more frames, and ends behind the last. */
+        ENDING,
+        CLOSED
+    }
+
+    /** Whether the socket takes bytes. */
+    private enum Output {
+        CONNECTING, WRITABLE, BLOCKED
+    }
+
     Owner owner;
     Lane lane = Lane.UPKEEP;
     int frameMax = HANDSHAKE_FRAME_MAX;
@@ -84,13 +96,11 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
     private long waitingNs;                      // since when the unsent bytes have not moved
     private long readBytes;
     private SendWindow window;                   // null if only TCP limits what is under way
-    private boolean isEnding;                    // takes no more frames, and ends behind the last
-    private boolean isConnecting;
+    private State state = State.OPEN;
+    private Output output = Output.WRITABLE;
     private boolean isReadable;
-    private boolean isBlocked;                   // the socket takes no more for now
     private boolean isPaused;
     private boolean isDelivering;
-    private boolean isClosed;
 
     /** Takes over a channel, and closes it if it throws. */
     Connection(final Sockets sockets, final SocketChannel channel, final Owner owner,
@@ -113,7 +123,7 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
     /** Begins to connect. Frames may be offered at once. */
     void connect(final InetSocketAddress address) {
         try {
-            isConnecting = !channel.connect(address);
+            output = channel.connect(address) ? Output.WRITABLE : Output.CONNECTING;
             updateInterest();
         } catch (final IOException | UnsupportedAddressTypeException refusedOrNoIpv6) {
             close(End.BROKEN);
@@ -132,8 +142,12 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
     }
 
     private void updateInterest() {
-        interest(isConnecting ? SelectionKey.OP_CONNECT
-                : (isPaused ? 0 : SelectionKey.OP_READ) | (isBlocked ? SelectionKey.OP_WRITE : 0));
+        final int read = isPaused ? 0 : SelectionKey.OP_READ;
+        interest(switch (output) {
+            case CONNECTING -> SelectionKey.OP_CONNECT;
+            case WRITABLE -> read;
+            case BLOCKED -> read | SelectionKey.OP_WRITE;
+        });
     }
 
     // ---- reading --------------------------------------------------------------------------------
@@ -144,7 +158,7 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
         int frames = 0;
         isDelivering = true;
         try {
-            if (isReadable && !isClosed && !hasWholeFrame()) {
+            if (isReadable && !isClosed() && !hasWholeFrame()) {
                 read();
             }
             while (frames < limit && lane == startLane && !isPaused && hasWholeFrame()) {
@@ -154,7 +168,7 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
         } finally {
             isDelivering = false;
             releaseBuffers();
-            if (!isClosed && !isPaused && (isReadable || hasWholeFrame())) {
+            if (!isClosed() && !isPaused && (isReadable || hasWholeFrame())) {
                 sockets.toRead(this);
             }
         }
@@ -164,7 +178,9 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
     /** A long frame gets room as its bytes arrive, so that claiming a length costs nothing. */
     private void read() {
         final int kept = in == null ? 0 : in.size();
-        frameNs = kept == 0 ? sockets.nowNs : frameNs;
+        if (kept == 0) {
+            frameNs = sockets.nowNs;
+        }
         if (in == null || in.capacity() - in.end < readLength / 2) {
             in = sockets.pool.resize(in, Math.max(readLength, kept + readLength / 2));
         }
@@ -175,7 +191,9 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
                 return;
             }
             in.end += count;
-            heardNs = count > 0 ? sockets.nowNs : heardNs;
+            if (count > 0) {
+                heardNs = sockets.nowNs;
+            }
             isReadable = in.end == in.capacity();
             readLength = isReadable ? Math.min(READ_MAX, 4 * readLength)
                     : Math.max(BufferPool.LENGTH_MIN, Math.min(readLength, 4 * count));
@@ -190,7 +208,7 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
 
     /** A frame of an impossible length counts as whole, because nothing more of it is needed. */
     private boolean hasWholeFrame() {
-        if (isClosed || in == null || in.size() < PREFIX) {
+        if (isClosed() || in == null || in.size() < PREFIX) {
             return false;
         }
         final int length = in.bytes.getInt(in.start, LITTLE_ENDIAN);
@@ -207,7 +225,7 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
         sockets.handledBytes += length;
         frameNs = heardNs;
         in.start += PREFIX + length;             // first, in case the owner throws
-        if (!isEnding && !owner.onFrame(in.bytes, at + PREFIX, length) && !isClosed) {
+        if (!isEnding() && !owner.onFrame(in.bytes, at + PREFIX, length) && !isClosed()) {
             in.start = at;
             isPaused = true;
             updateInterest();
@@ -215,7 +233,7 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
     }
 
     void resumeReading() {
-        if (isPaused && !isClosed) {
+        if (isPaused && !isClosed()) {
             isPaused = false;
             updateInterest();
             sockets.toRead(this);
@@ -240,7 +258,7 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
 
     /** Whether {@link #offer} would take a frame, however long. */
     boolean hasRoom() {
-        return out == null || out.size() < UNSENT_MAX || isEnding;
+        return out == null || out.size() < UNSENT_MAX || isEnding();
     }
 
     @Override
@@ -251,8 +269,8 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
     /** Copies a head and a body as one frame; returns false if there is no room now. */
     boolean offer(final DirectBuffer head, final int headLength, final DirectBuffer body,
             final int offset, final int length) {
-        if (isClosed || isEnding || !hasRoom()) {
-            return isClosed || isEnding;
+        if (state != State.OPEN || !hasRoom()) {
+            return state != State.OPEN;
         }
         final int total = PREFIX + headLength + length;
         makeRoom(total);
@@ -264,7 +282,7 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
             out.bytes.putBytes(out.end + PREFIX + headLength, body, offset, length);
         }
         out.end += total;
-        if (!isBlocked && !isConnecting) {
+        if (output == Output.WRITABLE) {
             if (hasRoom()) {
                 sockets.toWrite(this);
             } else {
@@ -295,7 +313,7 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
     boolean flush() {
         final boolean wasFull = !hasRoom();
         write();
-        if (wasFull && hasRoom() && !isClosed) {
+        if (wasFull && hasRoom() && !isClosed()) {
             owner.onRoom();
         }
         return wasFull && hasRoom();
@@ -303,10 +321,9 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
 
     private void write() {
         try {
-            if (isClosed || isConnecting && !channel.finishConnect()) {
+            if (isClosed() || output == Output.CONNECTING && !channel.finishConnect()) {
                 return;
             }
-            isConnecting = false;
             final int allowed = out == null ? 0
                     : window == null ? out.size() : window.allow(out.size(), sockets.nowNs);
             final int count = allowed == 0 ? 0 : channel.write(out.content(allowed));
@@ -319,10 +336,10 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
             if (window != null) {
                 window.onWritten(count, sockets.nowNs);
             }
-            isBlocked = count < allowed;
+            output = count < allowed ? Output.BLOCKED : Output.WRITABLE;
             updateInterest();
             releaseBuffers();
-            if (isEnding && out == null) {
+            if (isEnding() && out == null) {
                 channel.shutdownOutput();
             }
         } catch (final IOException refusedOrReset) {
@@ -345,7 +362,7 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
 
     /** How long the socket has taken none of the bytes that wait; 0 if none wait. */
     long blockedNs() {
-        return isBlocked ? sockets.nowNs - waitingNs : 0;
+        return output == Output.BLOCKED ? sockets.nowNs - waitingNs : 0;
     }
 
     // ---- memory and the end ---------------------------------------------------------------------
@@ -362,11 +379,11 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
 
     /** The input stays during a delivery, because the owner may close and still read its frame. */
     private void releaseBuffers() {
-        if (in != null && !isDelivering && (isClosed || in.size() == 0)) {
+        if (in != null && !isDelivering && (isClosed() || in.size() == 0)) {
             sockets.pool.giveBack(in);
             in = null;
         }
-        if (out != null && (isClosed || out.size() == 0)) {
+        if (out != null && (isClosed() || out.size() == 0)) {
             sockets.pool.giveBack(out);
             out = null;
         }
@@ -393,7 +410,7 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
     }
 
     boolean isClosed() {
-        return isClosed;
+        return state == State.CLOSED;
     }
 
     /**
@@ -401,13 +418,15 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
      * other end closes, because a reset could cost it the last frames.
      */
     void endBehindUnsent() {
-        isEnding = true;
+        if (state == State.OPEN) {
+            state = State.ENDING;
+        }
         resumeReading();
         sockets.toWrite(this);
     }
 
     boolean isEnding() {
-        return isEnding;
+        return state == State.ENDING;
     }
 
     /** Hands the socket what it takes at once, and closes it. */
@@ -418,8 +437,8 @@ final class Connection extends WatchedChannel implements HandshakeFrameSender {
 
     /** Closes the socket and drops what is unsent. Idempotent. */
     void close(final End end) {
-        if (!isClosed) {
-            isClosed = true;
+        if (!isClosed()) {
+            state = State.CLOSED;
             release();
             releaseBuffers();
             owner.onClosed(end);

@@ -55,6 +55,13 @@ public final class Loan {
         }
     }
 
+    private enum State {
+        RUNNING,
+        /** The call that is under way must end the cycle when it returns. */
+        STOPPED_IN_CALL,
+        STOPPED
+    }
+
     private final Queue<Runnable> completions = new ArrayDeque<>();
     private final Member member;
     private StandIn standIn = new StandIn();
@@ -62,8 +69,7 @@ public final class Loan {
     private boolean isTaken;
     private boolean wasTaken;                            // since the cycle began
     private boolean isOverdue;
-    private boolean isStopped;
-    private boolean isToUnwind;
+    private State state = State.RUNNING;
 
     Loan(final Member member) {
         this.member = member;
@@ -104,8 +110,8 @@ public final class Loan {
 
     private void reclaim() {
         isOverdue |= standIn.reclaim();
-        if (isToUnwind) {
-            isToUnwind = false;
+        if (state == State.STOPPED_IN_CALL) {
+            state = State.STOPPED;
             throw new Stopped();
         }
     }
@@ -182,7 +188,7 @@ public final class Loan {
         source.whenComplete((value, failure) -> {
             final Runnable completion = failure == null ? () -> result.complete(value)
                     : () -> result.completeExceptionally(failure);
-            if (standIn.isCurrentThread() && !isStopped) {
+            if (standIn.isCurrentThread() && state == State.RUNNING) {
                 completions.add(completion);
             } else {
                 completion.run();
@@ -202,9 +208,8 @@ public final class Loan {
 
     /** Ends the stand-in's work for this member, and the cycle of a call that is under way. */
     void onStopped() {
-        isStopped = true;
-        isToUnwind = standIn.isCallOf(this);
-        if (isToUnwind) {
+        state = standIn.isCallOf(this) ? State.STOPPED_IN_CALL : State.STOPPED;
+        if (state == State.STOPPED_IN_CALL) {
             standIn.onStoppedInCall();
         }
         standIn.remove(this);
