@@ -14,7 +14,6 @@ import io.quorate.server.client.MemberShardStatuses;
 import io.quorate.server.status.LogEnd;
 import io.quorate.server.status.Survivor;
 import io.quorate.server.status.SurvivorChoice;
-import io.quorate.session.HistoryState;
 import io.quorate.shard.ShardConfig;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -148,12 +147,6 @@ public final class RecoverCommand extends Verb {
         if (!members.isEmpty()) {
             final List<MemberShardStatuses> answers = askOthers(config);
             found.forEach((shard, remains) -> compare(config, shard, remains, answers));
-        }
-        if (found.values().stream()
-                .anyMatch(remains -> remains.markedVersion() < HistoryState.FIRST_VERSION)) {
-            note("WARNING: the cluster has not run \"upgrade\", so a new history ends no session,"
-                    + " and locks are granted at once; stop all owners of locks before you start"
-                    + " this member");
         }
     }
 

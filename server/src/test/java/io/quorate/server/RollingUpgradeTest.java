@@ -8,13 +8,15 @@ import io.quorate.client.QuorateClient;
 import io.quorate.node.MemberStatus.Formats;
 import io.quorate.node.MemberStatus;
 import io.quorate.node.ReadLevel;
-import io.quorate.node.UpgradeState;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.server.MixedBuilds.Build;
 import io.quorate.wire.Message;
+import io.quorate.wire.UpgradeEntry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URISyntaxException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -44,6 +46,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(1200)
 class RollingUpgradeTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
+    private static final Path OLD_BACKUP = Path.of(
+            "../consensus-core/services/src/test/resources/golden/b527f619/backup-sessions.zip");
     private static final String UPGRADED = "0 the cluster is upgraded";
     /**
      * The log is short, so that a member that was stopped needs a snapshot from the leader. The
@@ -82,6 +86,7 @@ class RollingUpgradeTest {
         useTransport("aeron-udp");
         startTheRelease();
         final int released = status(1).formats().newest();
+        assertEquals(released, status(leader()).formats().inEffect());
         final boolean isNewer = Message.NEWEST_VERSION > released;
         restart(1, Build.TODAY);
         lead(1);
@@ -110,6 +115,33 @@ class RollingUpgradeTest {
         requireValuesOnEachMember();
         assertEquals(new Formats(Message.NEWEST_VERSION, Message.NEWEST_VERSION),
                 status(3).formats());
+    }
+
+    /** The release restores a backup of wire version 5, and nobody runs {@code upgrade}. */
+    @Tag("long")
+    @Test
+    void aClusterThatWasNeverUpgradedGoesForwardAndBack() throws Exception {
+        useTransport("aeron-udp");
+        final Path backup = directory.resolve("backup");
+        try (FileSystem zip = FileSystems.newFileSystem(OLD_BACKUP)) {
+            Files.copy(zip.getPath("backup"), backup);
+        }
+        assertContains("0 ", builds.runReleased("backup", "restore", backup.toString(),
+                builds.file(1).toString(), builds.file(2).toString(), builds.file(3).toString()));
+        startTheRelease();
+        lead(2);
+        restart(1, Build.TODAY);
+        assertEquals(5, status(1).formats().inEffect());
+
+        lead(1);
+        for (int id = 1; id <= FOUNDERS; id++) {
+            assertEquals(UpgradeEntry.BASELINE_VERSION, status(id).formats().inEffect());
+        }
+        restart(1, Build.RELEASED);
+        lead(1);
+        endLoads();
+
+        requireValuesOnEachMember();
     }
 
     private static void assertContains(final String expected, final String actual) {
@@ -148,7 +180,6 @@ class RollingUpgradeTest {
             startLoad(build);
         }
         awaitRounds();
-        assertEquals(UpgradeState.UPGRADED, status(leader()).upgrade());
     }
 
     private void rollForwardAndBack() throws Exception {

@@ -4,7 +4,6 @@ import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
 import io.quorate.raft.RefusalReason;
 import io.quorate.security.Right;
-import java.util.stream.Stream;
 
 /**
  * Chooses the exception for a reply that is no success, and its words.
@@ -58,20 +57,8 @@ record CallExceptionFactory(CallKind kind, Reply reply, MemberTable asked, int t
         }
         return kind == CallKind.READ || kind == CallKind.CHECK
                 ? new QueryFailedException(Outcome.REFUSED, reply.text() + where())
-                : new NotAllowedException(reason(), reply.leaderId(), reply.text(), where());
-    }
-
-    private RefusalReason reason() {
-        return reply.index() == 0 && (kind == CallKind.CHANGE || kind == CallKind.TRANSFER)
-                ? reasonOfReleasedMember(reply.text()) : RefusalReason.ofCode(reply.index());
-    }
-
-    /** Members up to b527f619 send no number, but begin their text with the reason's name. */
-    private static RefusalReason reasonOfReleasedMember(final String text) {
-        final String name =
-                text.replace("leadership was not transferred: ", "").split("[:,]", 2)[0];
-        return Stream.of(RefusalReason.values()).filter(reason -> reason.name().equals(name))
-                .findAny().orElse(RefusalReason.OTHER);
+                : new NotAllowedException(RefusalReason.ofCode(reply.index()), reply.leaderId(),
+                        reply.text(), where());
     }
 
     private ClientException unsupported() {

@@ -290,27 +290,18 @@ public final class QuorateClient implements AutoCloseable {
      * lost meanwhile, the call can fail with an {@link InDoubtException}; it is safe to repeat.
      */
     public CompletableFuture<Reply> upgrade() {
-        // The oldest builds would not answer the request.
-        return afterStatus(status -> status.formats().isOldBuild()
-                ? refuseUpgrade("member " + status.id(), status.leaderId())
-                : agent.future(CallKind.UPGRADE, 0, NOTHING)
-                        .thenCompose(QuorateClient::requireNewestVersion));
+        return agent.future(CallKind.UPGRADE, 0, NOTHING)
+                .thenApply(QuorateClient::requireNewestVersion);
     }
 
-    /**
-     * The request may have gone to another member than the one that gave its status, for example
-     * during an election. An old build takes an earlier upgrade for this one, and reports success.
-     */
-    private static CompletableFuture<Reply> requireNewestVersion(final Reply upgraded) {
-        return upgraded.bytes().length > 0 && upgraded.bytes()[0] >= Message.NEWEST_VERSION
-                ? CompletableFuture.completedFuture(upgraded)
-                : refuseUpgrade("a member", upgraded.leaderId());
-    }
-
-    private static CompletableFuture<Reply> refuseUpgrade(final String member, final int leaderId) {
-        return CompletableFuture.failedFuture(new NotAllowedException(RefusalReason.OTHER, leaderId,
-                "the cluster was not upgraded: " + member + " runs an old build; start every member"
-                        + " with the new build, or remove it, and try again", ""));
+    /** An old build takes an earlier upgrade for this one, and reports success. */
+    private static Reply requireNewestVersion(final Reply upgraded) {
+        if (upgraded.bytes()[0] < Message.NEWEST_VERSION) {
+            throw new NotAllowedException(RefusalReason.OTHER, upgraded.leaderId(), "the cluster"
+                    + " was not upgraded: a member runs an old build; start every member with the"
+                    + " new build, or remove it, and try again", "");
+        }
+        return upgraded;
     }
 
     private CompletableFuture<Reply> afterStatus(

@@ -10,8 +10,7 @@ import io.quorate.node.Outcome;
 public final class ReplyTooLongException extends ClientException {
     private static final long serialVersionUID = 1L;
     private static final String ABOVE_MAX_REPLY = "its reply was lost because it is longer than the"
-            + " members' max-reply; raise max-reply, or upgrade a cluster that still has the old"
-            + " default of 1KiB";
+            + " members' max-reply; raise max-reply";
 
     private final long index;
 

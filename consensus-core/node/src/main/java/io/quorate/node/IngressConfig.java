@@ -33,7 +33,7 @@ public record IngressConfig(int maxCommandLength, int maxReplyLength, int ringBy
     public static final int READ_OVERHEAD = 16;
 
     private static final int RING_BYTES_MIN = 4096;
-    private static final int OWN_REPLY_BYTES = Math.max(MemberStatus.LENGTH_MIN,
+    private static final int OWN_REPLY_BYTES = Math.max(MemberStatus.LENGTH,
             Math.max(SessionEntry.OPENED_LENGTH, Overload.LENGTH));
     private static final long STALENESS_NS = 1_000_000_000;
 

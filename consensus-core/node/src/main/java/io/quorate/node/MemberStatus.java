@@ -23,7 +23,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *  |  id   | role  |voting |leader | health|cluster|     term      |
  *  +-------+-------+-------+-------+-------+-------+---------------+
  *  |first, last, durable, commit, applied, snapshot, configuration |
- *  +-------+-------+---------------+---------------+---------------+ 88: an old build's ends
+ *  +-------+-------+---------------+---------------+---------------+ 88
  *  |upgrade|formats|  state items  |  state bytes  |  state limit  |
  *  +-------+-------+---------------+---------------+---------------+ 120
  *  |snapshot length|   received    |   restored    | version, 32 bytes of ASCII, 0 behind it
@@ -42,37 +42,18 @@ import org.agrona.concurrent.UnsafeBuffer;
  * @param cluster   the health of its cluster
  * @param term      the newest term that it knows
  * @param positions the positions in its log
- * @param upgrade   how far it is in the first upgrade of its cluster
+ * @param upgrade   how far it is in the upgrade of its cluster
  * @param state     the size of its state machine
  * @param loading   how far it is with a snapshot that it receives or restores
- * @param version   its version of Quorate; empty if it does not tell
+ * @param version   its version of Quorate
  * @param formats   the formats that its build reads, and those that its cluster writes
- * @param lastTerm  the term of its log's last entry; {@link #UNKNOWN_TERM} if it does not report it
+ * @param lastTerm  the term of its log's last entry
  * @param termBeforeLast the term of the entry before that one; {@code lastTerm} if there is none
  */
 public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderId, Health health,
         ClusterHealth cluster, long term, Positions positions, UpgradeState upgrade,
         StateSize state, Loading loading, String version, Formats formats, long lastTerm,
         long termBeforeLast) {
-    /** The {@link #lastTerm} of a member that does not report it, such as an older build. */
-    public static final long UNKNOWN_TERM = -1;
-    /** Creates the status of a member whose build knows one upgrade at most. */
-    public MemberStatus(final int id, final Role role, final MemberRole memberRole,
-            final int leaderId, final Health health, final ClusterHealth cluster, final long term,
-            final Positions positions, final UpgradeState upgrade, final StateSize state,
-            final Loading loading, final String version) {
-        this(id, role, memberRole, leaderId, health, cluster, term, positions, upgrade, state,
-                loading, version, Formats.of(upgrade), UNKNOWN_TERM, UNKNOWN_TERM);
-    }
-
-    /** Creates the status of a member that runs an old build. */
-    public MemberStatus(final int id, final Role role, final MemberRole memberRole,
-            final int leaderId, final Health health, final ClusterHealth cluster, final long term,
-            final Positions positions) {
-        this(id, role, memberRole, leaderId, health, cluster, term, positions,
-                UpgradeState.OLD_BUILD, StateSize.UNKNOWN, Loading.NONE, "");
-    }
-
     /**
      * The formats of a member, as wire versions; docs/internals/formats.md lists them.
      *
@@ -80,12 +61,6 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
      * @param inEffect the newest whose upgrade it knows to be committed
      */
     public record Formats(int newest, int inEffect) {
-        private static Formats of(final UpgradeState first) {
-            return new Formats(
-                    first == UpgradeState.OLD_BUILD ? Message.VERSION : UpgradeEntry.FIRST_VERSION,
-                    first == UpgradeState.UPGRADED ? UpgradeEntry.FIRST_VERSION : Message.VERSION);
-        }
-
         /** Whether the member's build lacks formats that the caller's has. */
         public boolean isOldBuild() {
             return newest < Message.NEWEST_VERSION;
@@ -94,6 +69,13 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
         /** Whether the member's build has formats that its cluster does not write yet. */
         public boolean isUpgradeDue() {
             return inEffect < newest;
+        }
+
+        private UpgradeState state() {
+            if (isOldBuild()) {
+                return UpgradeState.OLD_BUILD;
+            }
+            return isUpgradeDue() ? UpgradeState.NOT_UPGRADED : UpgradeState.UPGRADED;
         }
     }
 
@@ -138,9 +120,6 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
 
     @Internal
     public static final int LENGTH = 192;
-    /** The part that each reply has room for; a submitter with short replies gets no more. */
-    @Internal
-    public static final int LENGTH_MIN = 120;
     private static final int ID = 0;
     private static final int ROLE = 4;
     private static final int MEMBER_ROLE = 8;
@@ -149,7 +128,7 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
     private static final int CLUSTER = 20;
     private static final int TERM = 24;
     private static final int UPGRADED = 88;
-    private static final int NEWEST_FORMAT = 92;         // a byte each; 0 up to version 5
+    private static final int NEWEST_FORMAT = 92;         // a byte each
     private static final int FORMAT_IN_EFFECT = 93;
     private static final int STORE = 94;                 // a byte each; 0 if it does not say
     private static final int LOCKS = 95;
@@ -206,7 +185,7 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
 
     @SuppressWarnings("EnumOrdinal")
     private static Support supportAt(final byte[] status, final int at) {
-        return at < status.length ? Support.values()[status[at]] : Support.UNKNOWN;
+        return Support.values()[status[at]];
     }
 
     private static void putLongs(final MutableDirectBuffer target, final int at,
@@ -231,14 +210,14 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
             case TERM -> term;
             case FIRST_INDEX -> positions.first;
             case LAST_INDEX -> positions.last;
-            case LAST_TERM -> Math.max(0, lastTerm);
-            case TERM_BEFORE_LAST -> Math.max(0, termBeforeLast);
+            case LAST_TERM -> lastTerm;
+            case TERM_BEFORE_LAST -> termBeforeLast;
             case DURABLE_INDEX -> positions.durable;
             case COMMIT_INDEX -> positions.commit;
             case APPLIED_INDEX -> positions.applied;
             case SNAPSHOT_INDEX -> positions.snapshot;
             case CONFIGURATION_INDEX -> positions.configuration;
-            case UPGRADED -> upgrade == UpgradeState.UPGRADED ? 1 : 0;
+            case UPGRADED -> formats.inEffect >= UpgradeEntry.FIRST_VERSION ? 1 : 0;
             case FORMAT_VERSION -> formats.inEffect;
             case STATE_ITEMS -> state.items;
             case STATE_BYTES -> state.bytes;
@@ -257,48 +236,28 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
      */
     public static MemberStatus of(final byte[] bytes) {
         final DirectBuffer body = new UnsafeBuffer(bytes);
-        if (bytes.length < UPGRADED) {
-            throw new IllegalArgumentException("a member's status must have " + UPGRADED
+        if (bytes.length < LENGTH) {
+            throw new IllegalArgumentException("a member's status must have " + LENGTH
                     + " bytes or more, not " + bytes.length);
         }
         final long[] log = longsAt(body, TERM, FROM_TERM.length);
-        final long[] state = longsAt(body, STATE, 3);
-        final long[] loading = longsAt(body, LENGTH_MIN, 3);
+        final long[] state = longsAt(body, STATE, FROM_STATE.length);
+        final Formats formats = new Formats(bytes[NEWEST_FORMAT], bytes[FORMAT_IN_EFFECT]);
         return new MemberStatus(body.getInt(ID, LITTLE_ENDIAN), oneOf(ROLES, body, ROLE),
                 oneOf(MEMBER_ROLES, body, MEMBER_ROLE), body.getInt(LEADER, LITTLE_ENDIAN),
                 oneOf(HEALTHS, body, HEALTH), oneOf(CLUSTERS, body, CLUSTER), log[0],
                 new Positions(log[1], log[2], log[3], log[4], log[5], log[6], log[7]),
-                upgradeIn(body), new StateSize(state[0], state[1], state[2]),
-                new Loading(loading[0], loading[1], loading[2]), bytes.length < LAST_TERM ? ""
-                        : body.getStringWithoutLengthAscii(VERSION, VERSION_BYTES).trim(),
-                formatsIn(body), termAt(body, LAST_TERM), termAt(body, TERM_BEFORE_LAST));
+                formats.state(), new StateSize(state[0], state[1], state[2]),
+                new Loading(state[3], state[4], state[5]),
+                body.getStringWithoutLengthAscii(VERSION, VERSION_BYTES).trim(), formats,
+                body.getLong(LAST_TERM, LITTLE_ENDIAN),
+                body.getLong(TERM_BEFORE_LAST, LITTLE_ENDIAN));
     }
 
-    private static long termAt(final DirectBuffer body, final int at) {
-        return body.capacity() < LENGTH ? UNKNOWN_TERM : body.getLong(at, LITTLE_ENDIAN);
-    }
-
-    private static Formats formatsIn(final DirectBuffer body) {
-        return body.capacity() < STATE || body.getByte(NEWEST_FORMAT) == 0
-                ? Formats.of(upgradeIn(body))
-                : new Formats(body.getByte(NEWEST_FORMAT), body.getByte(FORMAT_IN_EFFECT));
-    }
-
-    /** Reads that many numbers; all are 0 if the body ends before the last. */
     private static long[] longsAt(final DirectBuffer body, final int at, final int count) {
         final long[] values = new long[count];
-        if (at + count * Long.BYTES <= body.capacity()) {
-            Arrays.setAll(values, i -> body.getLong(at + i * Long.BYTES, LITTLE_ENDIAN));
-        }
+        Arrays.setAll(values, i -> body.getLong(at + i * Long.BYTES, LITTLE_ENDIAN));
         return values;
-    }
-
-    private static UpgradeState upgradeIn(final DirectBuffer body) {
-        if (body.capacity() < UPGRADED + Integer.BYTES) {
-            return UpgradeState.OLD_BUILD;
-        }
-        return body.getInt(UPGRADED, LITTLE_ENDIAN) == 0 ? UpgradeState.NOT_UPGRADED
-                : UpgradeState.UPGRADED;
     }
 
     private static <E> E oneOf(final E[] all, final DirectBuffer body, final int at) {

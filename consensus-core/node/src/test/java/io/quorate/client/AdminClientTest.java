@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.LocalCluster;
+import io.quorate.node.MemberStatus;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
 import io.quorate.raft.Configuration;
@@ -84,7 +85,8 @@ class AdminClientTest {
 
     @SuppressWarnings("EnumOrdinal")
     private byte[] statusOf(final int member) {
-        return ByteBuffer.allocate(88).order(ByteOrder.LITTLE_ENDIAN).putInt(member)
+        return ByteBuffer.allocate(MemberStatus.LENGTH)
+                .order(ByteOrder.LITTLE_ENDIAN).putInt(member)
                 .putInt((member == leader ? Role.LEADER : Role.FOLLOWER).ordinal())
                 .putLong(24, term).putLong(56, commitIndex).array();
     }
@@ -432,21 +434,8 @@ class AdminClientTest {
         assertEquals(List.of(), ordered);
     }
 
-    @ParameterizedTest
-    @CsvSource(delimiter = '|', textBlock = """
-            ABORTED                                       | ABORTED
-            LOST: member 3 leads in term 3 (0 is none)    | LOST
-            leadership was not transferred: NO_SUCCESSOR  | NO_SUCCESSOR
-            QUORUM_LOST, leader 3: too few of the voters  | QUORUM_LOST
-            member.4 = LOST must be host:port             | OTHER
-            """)
-    void aReleasedMembersReasonIsReadFromItsText(final String text, final RefusalReason reason) {
-        answers.add(Reply.of(Outcome.REFUSED, 0, 3, text.getBytes(StandardCharsets.UTF_8)));
-        assertEquals(reason, reasonOf(() -> admin.transfer(2)));
-    }
-
     @Test
-    void aRealMemberSendsTheReasonAsANumberBesideTheTextThatReleasedClientsSearch() {
+    void aRealMemberSendsTheReasonAsANumberBesideTheText() {
         try (LocalCluster cluster = LocalCluster.launch(1, id -> (at, in, from, length, out) -> 0);
                 QuorateClient real = QuorateClient.of(cluster)) {
             real.submit(new byte[1]).join();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.ConfigException;
+import io.quorate.node.MemberStatus;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
 import io.quorate.port.TransportFactory.Peer;
@@ -82,7 +83,8 @@ class LeaderSearchTest {
 
     @SuppressWarnings("EnumOrdinal")
     private static byte[] statusOf(final Member member) {
-        return ByteBuffer.allocate(88).order(LITTLE_ENDIAN).putInt(member.peer.id())
+        return ByteBuffer.allocate(MemberStatus.LENGTH)
+                .order(LITTLE_ENDIAN).putInt(member.peer.id())
                 .putInt(member.role.ordinal()).putLong(24, 1)
                 .putLong(80, member.cluster == NO_LOG ? 0 : 1).array();
     }

@@ -5,44 +5,32 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.MemberStatus;
-import io.quorate.node.NodeCounters;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
-import io.quorate.raft.MemberRole;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.Message;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** An upgrade in virtual time. Member 1 runs this build and knows no leader; member 2 answers. */
 class UpgradeRequestTest {
-    private static final int OLD_STATUS_LENGTH = 88;
-
     private final ScriptedChannel channel = new ScriptedChannel();
     private final List<Integer> ordered = new ArrayList<>();
-    private byte[] confirmation = {};            // as b527f619 sends it
+    private byte[] confirmation;
     private long nowNs;
     private final QuorateClient client = QuorateClient.builder(7).member(1, "a:1").member(2, "b:1")
             .connect(channel, () -> nowNs);
 
     @Test
-    void anOldBuildThatGetsTheRequestDuringAnElectionCannotConfirmTheUpgrade() {
-        assertRefused("a member runs an old build");
-        assertEquals(List.of(1, 2), ordered);
-    }
-
-    @Test
     void theConfirmationOfAnEarlierVersionDoesNotCount() {
         confirmation = new byte[] {Message.NEWEST_VERSION - 1};
         assertRefused("a member runs an old build");
+        assertEquals(List.of(1, 2), ordered);
     }
 
     @ParameterizedTest
@@ -50,13 +38,6 @@ class UpgradeRequestTest {
     void theConfirmationOfThisVersionOrALaterOneCounts(final byte version) {
         confirmation = new byte[] {version};
         assertEquals(Outcome.ANSWERED, upgrade().outcome());
-    }
-
-    @Test
-    void anOldBuildThatConnectsFirstIsNamedAndGetsNoRequest() {
-        channel.unconnected.add(1);
-        assertRefused("member 2 runs an old build");
-        assertEquals(List.of(), ordered);
     }
 
     private void assertRefused(final String reason) {
@@ -78,15 +59,9 @@ class UpgradeRequestTest {
 
     private Reply answerTo(final String request) {
         final int member = request.charAt(0) - '0';
-        if (request.endsWith("kind " + ClientRequest.UPGRADE)) {
-            ordered.add(member);
-            return member == 1 ? Reply.of(Outcome.NOT_LEADER, 0, 0, new byte[0])
-                    : Reply.of(Outcome.ANSWERED, 0, 0, confirmation);
-        }
-        final byte[] status = new byte[MemberStatus.LENGTH];
-        MemberStatus.write(new UnsafeBuffer(status), member, MemberRole.VOTER,
-                NodeCounters.inMemory(), "");
-        return Reply.of(Outcome.ANSWERED, 0, 0,
-                member == 1 ? status : Arrays.copyOf(status, OLD_STATUS_LENGTH));
+        assertTrue(request.endsWith("kind " + ClientRequest.UPGRADE), request);
+        ordered.add(member);
+        return member == 1 ? Reply.of(Outcome.NOT_LEADER, 0, 0, new byte[0])
+                : Reply.of(Outcome.ANSWERED, 0, 0, confirmation);
     }
 }

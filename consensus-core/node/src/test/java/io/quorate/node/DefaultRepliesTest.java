@@ -7,10 +7,10 @@ import io.quorate.Await;
 import io.quorate.client.QuorateClient;
 import io.quorate.port.Durability;
 import io.quorate.port.StateMachine;
-import io.quorate.raft.FormatUpgradeAttempt;
 import io.quorate.raft.Role;
 import io.quorate.storage.memory.MemoryLog;
 import io.quorate.wire.ClientRequest;
+import io.quorate.wire.Message;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
@@ -77,20 +77,15 @@ class DefaultRepliesTest {
     @Test
     void entriesBeforeTheUpgradeHaveTheOldLimitInEveryReplay() {
         try (InlineCluster cluster = open()) {
-            cluster.node(1).raft().upgrade().foundWithoutUpgrade();
-            final Submitter submitter = cluster.lead().submitter(4);
-            command(cluster, submitter, 0, 0, 8);
-            final long old = openSession(cluster, submitter);
-            assertEquals(Outcome.ANSWER_TOO_LONG,
-                    command(cluster, submitter, old, 1, 2000).outcome());
-            assertEquals(1000, command(cluster, submitter, old, 2, 1000).bytes().length);
-            assertEquals(1000, command(cluster, submitter, old, 2, 1000).bytes().length);
+            cluster.node(1).raft().upgrade().actAsBuild(Message.VERSION, Message.VERSION);
+            command(cluster, cluster.lead().submitter(4), 0, 0, 8);
 
-            final FormatUpgradeAttempt upgrade = new FormatUpgradeAttempt(cluster.node(1).raft());
-            cluster.runUntil(() -> upgrade.poll() == FormatUpgradeAttempt.State.DONE);
-            openSession(cluster, submitter);
-            assertEquals(2000, command(cluster, submitter, old, 3, 2000).bytes().length);
-            final List<Integer> expected = List.of(1024, 1024, 1024, 256 << 10);
+            cluster.node(1).onClose();
+            cluster.start(1);
+            assertEquals(2000,
+                    command(cluster, cluster.lead().submitter(4), 0, 0, 2000).bytes().length);
+            final List<Integer> expected = List.of(1024, 256 << 10);
+            assertEquals(1024, capacities.removeFirst());
             assertEquals(expected, capacities);
 
             capacities.clear();

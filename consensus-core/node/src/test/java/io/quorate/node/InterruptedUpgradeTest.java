@@ -25,7 +25,7 @@ class InterruptedUpgradeTest {
 
     @BeforeEach
     void foundWithTheOldFormats() {
-        cluster.nodes.forEach(node -> node.raft().upgrade().foundWithVersion(5));
+        cluster.nodes.forEach(node -> node.raft().upgrade().actAsBuild(6, 6));
         leader = cluster.lead();
     }
 

@@ -137,16 +137,20 @@ class LargeStateTest {
     }
 
     @Test
-    void aClusterThatIsNotUpgradedGoesOnWithoutTheSnapshotAndSaysWhatToDo() {
-        begin(1);
-        cluster.node(1).raft().upgrade().foundWithoutUpgrade();
+    void aSnapshotWaitsForTheUpgradeAndTheMemberSaysWhatHelps() {
+        begin(3);
+        cluster.nodes.forEach(node -> node.raft().upgrade().actAsBuild(6, 6));
         commit(1);
-        cluster.node(1).takeSnapshot();
-        cluster.run(100 * MS);
-        commit(1);
-        assertFalse(hasSnapshot(cluster.node(1)));
-        final List<String> warnings = cluster.logged("WARNING .*");
-        assertTrue(warnings.get(0).matches(".* " + LONG + " bytes.* 16 MiB .* upgrade.*"),
-                warnings::toString);
+        final int id = cluster.id(cluster.aFollower());
+        cluster.node(id).onClose();
+        cluster.start(id);
+        cluster.node(id).takeSnapshot();
+        cluster.run(500 * MS);
+        assertFalse(hasSnapshot(cluster.node(id)));
+        assertEquals(1, cluster.logged("WARNING .*takes no snapshot.*").size());
+
+        assertTrue(cluster.lead().raft().transfer(id) > 0);
+
+        cluster.runUntil(() -> hasSnapshot(cluster.node(id)));
     }
 }

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.engine.NodeAgent;
 import java.util.Random;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -103,22 +102,6 @@ class LogTimeTest {
                     assertEquals(cluster.lead().sessions().hash(), node.sessions().hash());
                 }
             }
-        }
-    }
-
-    @Test
-    void beforeTheUpgradeTheTimeDriftsTowardsTheWallClock() {
-        try (InlineCluster cluster = InlineCluster.of(1)) {
-            cluster.node(1).raft().upgrade().foundWithoutUpgrade();
-            final Patient living = new Patient(cluster);
-            cluster.skewMs[0] = 1_000;
-            for (int i = 0; i < 60; i++) {
-                cluster.run(400 * MS);
-                living.speak(cluster);
-            }
-            final long wallMs = cluster.nowNs() / MS + cluster.skewMs[0];
-            final long behindMs = wallMs - cluster.lead().sessions().nowMs();
-            assertTrue(behindMs >= 0 && behindMs < 20, behindMs + " ms behind the wall clock");
         }
     }
 }

@@ -1,12 +1,16 @@
 package io.quorate.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.quorate.raft.MemberRole;
+import io.quorate.wire.Message;
 import java.util.Arrays;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class MemberStatusTest {
     private final byte[] body = new byte[MemberStatus.LENGTH];
@@ -29,19 +33,23 @@ class MemberStatusTest {
     }
 
     @Test
-    void onlyTheStatusOfThisBuildHasTheTermOfTheLastEntry() {
-        final MemberStatus older = MemberStatus.of(Arrays.copyOf(body, 176));
-
+    void itTellsTheTermOfTheLastEntry() {
         assertEquals(5, MemberStatus.of(body).lastTerm());
-        assertEquals(MemberStatus.UNKNOWN_TERM, older.lastTerm());
-        assertEquals("1.2.3", older.version());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-1, -1, OLD_BUILD", "0, -1, NOT_UPGRADED", "0, 0, UPGRADED"})
+    void theUpgradeIsThatToThisBuildsVersion(final int newest, final int inEffect,
+            final UpgradeState expected) {
+        body[92] = (byte) (Message.NEWEST_VERSION + newest);
+        body[93] = (byte) (Message.NEWEST_VERSION + inEffect);
+
+        assertEquals(expected, MemberStatus.of(body).upgrade());
     }
 
     @Test
-    void aShorterOneTellsNeither() {
-        final MemberStatus status = MemberStatus.of(Arrays.copyOf(body, MemberStatus.LENGTH_MIN));
-
-        assertEquals("", status.version());
-        assertEquals(MemberStatus.Loading.NONE, status.loading());
+    void aShorterOneIsRefused() {
+        assertThrows(IllegalArgumentException.class,
+                () -> MemberStatus.of(Arrays.copyOf(body, MemberStatus.LENGTH - 1)));
     }
 }

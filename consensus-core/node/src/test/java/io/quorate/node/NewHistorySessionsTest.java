@@ -85,13 +85,26 @@ class NewHistorySessionsTest {
     }
 
     @Test
-    void beforeTheUpgradeSessionsGoOnAsInOlderBuilds() {
-        cluster.node(1).raft().upgrade().foundWithVersion(5);
+    void aLossEndsTheSessionsOfALogThatWasNeverUpgraded() {
+        cluster.node(1).raft().upgrade().actAsBuild(5, 5);
         final SessionClient client = open();
 
         loseAllAfter(cluster.log(1).lastIndex());
 
+        assertEquals("SESSION_EXPIRED", callAgain(client, 1));
+    }
+
+    @Test
+    void aHistoryFromBeforeVersionSixKeepsItsSessionsInEveryReplay() {
+        cluster.node(1).raft().upgrade().actAsBuild(5, 5);
+        final SessionClient client = open();
+        loseAllAfter(cluster.log(1).lastIndex());
+        cluster.node(1).raft().upgrade().actAsBuild(5, 5);
         assertTrue(callAgain(client, 1).startsWith("COMMITTED"));
-        assertEquals(open().session(), cluster.log(1).lastIndex());
+
+        cluster.node(1).onClose();
+        cluster.start(1);
+
+        assertTrue(callAgain(client, 2).startsWith("COMMITTED"));
     }
 }

@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.engine.NodeAgent;
-import io.quorate.raft.FormatUpgradeAttempt;
 import io.quorate.raft.Role;
 import io.quorate.storage.memory.MemoryLog;
 import java.util.List;
@@ -248,7 +247,7 @@ class ReplicatedWallClockTest {
     void sessionsDoNotEndBecauseOfAnOutage(final boolean isUpgraded) {
         cluster = InlineCluster.of(3);
         if (!isUpgraded) {
-            cluster.nodes.forEach(node -> node.raft().upgrade().foundWithoutUpgrade());
+            cluster.nodes.forEach(node -> node.raft().upgrade().actAsBuild(4, 4));
         }
         final SessionClient client = new SessionClient(cluster.lead());
         client.open(cluster);
@@ -278,22 +277,16 @@ class ReplicatedWallClockTest {
     }
 
     @Test
-    void beforeTheUpgradeTheDateStaysBehindAndTheLeaderSaysWhatHelps() {
+    void theFirstLeaderOfAnOldLogSetsTheDateRight() {
         begin(3);
-        cluster.nodes.forEach(node -> node.raft().upgrade().foundWithoutUpgrade());
+        cluster.nodes.forEach(node -> node.raft().upgrade().actAsBuild(4, 4));
         cluster.lead();
         call("first");
-        stopAllFor(8 * HOUR);
-        assertNear(-8 * HOUR, aheadMs(), 1_000);
-        assertNoticed("upgrade` to let the date jump");
         final List<String> before = List.copyOf(machines[cluster.id(cluster.lead())].events);
 
-        final FormatUpgradeAttempt attempt = new FormatUpgradeAttempt(cluster.lead().raft());
-        cluster.runUntil(() -> attempt.poll() == FormatUpgradeAttempt.State.DONE);
-        cluster.run(500 * MS);
+        stopAllFor(8 * HOUR);
+
         assertDateIsRight();
-        stopAllFor(1);
-        cluster.lead();
         assertEquals(before, machines[1].events.subList(0, before.size()));
     }
 }

@@ -1,6 +1,7 @@
 package io.quorate.port;
 
 import io.quorate.Internal;
+import java.util.function.IntSupplier;
 import org.agrona.DirectBuffer;
 
 /**
@@ -9,15 +10,6 @@ import org.agrona.DirectBuffer;
  */
 @Internal
 public interface CommandValidator {
-    /** The wire versions of the cluster, as this member knows them. For the node's thread. */
-    interface Versions {
-        /** The version in effect at the last applied entry. */
-        int applied();
-
-        /** The version in effect for an entry that is appended now. */
-        int appended();
-    }
-
     /**
      * Returns the validator for a node's commands; null if there is none, or if a wrapper may
      * change the commands on their way to it.
@@ -37,8 +29,13 @@ public interface CommandValidator {
         return false;
     }
 
-    /** Called once, before any command; {@code isAsked} tells whether a leader will use it. */
-    void onStart(Versions versions, boolean isAsked);
+    /**
+     * Called once, before any command.
+     *
+     * @param appliedVersion the wire version at the last applied entry, for the node's thread
+     * @param isAsked        whether a leader will use this validator
+     */
+    void onStart(IntSupplier appliedVersion, boolean isAsked);
 
     /**
      * Returns why a command must not enter the log; null if it may. Only a leader calls it. It must

@@ -9,8 +9,8 @@ import org.agrona.MutableDirectBuffer;
  * change some of the calls.
  *
  * <p>Register all typed handlers in the one state machine that you pass to the constructor. The
- * member cannot see a second typed state machine inside the wrapper. That one would never learn of
- * the cluster's upgrade, and would keep writing its snapshots in the older format.
+ * member cannot see a second typed state machine inside the wrapper. The leader would append that
+ * one's commands without checking that it can decode them.
  */
 public abstract class ForwardingStateMachine implements StateMachine {
     /** The state machine that gets the calls. */

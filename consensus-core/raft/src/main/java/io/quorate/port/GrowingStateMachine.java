@@ -4,12 +4,9 @@ import org.agrona.DirectBuffer;
 
 /**
  * Optional: a {@link StateMachine} that implements this tells how much memory it takes. The leader
- * of an upgraded cluster then refuses a command, before it enters the log, that would take the
- * state beyond the lowest {@code max-state} of all voters. So {@code apply} needs no limit of its
- * own, which would make members differ.
- *
- * <p>All members must count the same bytes for the same state. The methods are called between
- * entries, for each command or duty cycle, and must be fast and change nothing.
+ * then refuses a command, before it enters the log, that would take the state beyond the lowest
+ * {@code max-state} of all voters. So {@code apply} needs no limit of its own, which would make
+ * members differ.
  */
 public interface GrowingStateMachine {
     /** How many items, such as keys, the state has; shown in the member's status. */

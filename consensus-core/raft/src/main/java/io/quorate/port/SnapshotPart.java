@@ -13,8 +13,8 @@ import org.agrona.DirectBuffer;
  */
 public interface SnapshotPart {
     /**
-     * The longest record in a cluster that is not upgraded, in bytes. In an upgraded one, which
-     * each new cluster is, a record may have any length.
+     * The longest record that is stored in one piece, in bytes. {@link SnapshotSink#put} copies a
+     * longer one, and stores it in several.
      */
     int MAX_RECORD_LENGTH = 16 << 20;
 

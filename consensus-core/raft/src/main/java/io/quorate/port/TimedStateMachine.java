@@ -9,8 +9,7 @@ package io.quorate.port;
  * <p>The date jumps only forward, and only to a time on which a majority of the voters agrees.
  * Otherwise it is corrected by 3 seconds per minute. If the clock of a new leader differs from the
  * log's date, that leader first asks the other voters for their time, and commands wait for their
- * answers. The clocks of observers have no effect. In a cluster that is not upgraded, the date
- * never jumps.
+ * answers. The clocks of observers have no effect.
  */
 public interface TimedStateMachine {
     /**

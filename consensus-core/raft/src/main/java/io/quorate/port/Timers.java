@@ -19,8 +19,8 @@ public interface Timers {
 
     /**
      * Schedules a timer to expire {@code delayMs} after the current entry, replacing one with the
-     * same id. Clock corrections and time without a leader do not count. Before the cluster's
-     * upgrade it is an ordinary timer for the date {@code delayMs} ahead.
+     * same id. Clock corrections and time without a leader do not count. In an entry from before
+     * wire version 5, it is an ordinary timer for the date {@code delayMs} ahead.
      *
      * <p>A restart can delay the timer by up to ten more seconds. A restarted member resumes from
      * the last time in the log, which an idle leader writes only every ten seconds.

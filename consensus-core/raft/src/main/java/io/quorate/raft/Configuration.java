@@ -32,7 +32,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  *                                  16 = a restore's floor of tokens comes last, 8 bytes
  *                                  32 = in a reply to a client: all members follow the leader
  *                                  bits 16 to 23 count the {@link #recoveries}
- *                                  bit 31 = no older build has run since the last of them
+ *                                  bit 31 = all members have known that count since the last
  *  0        4      5      6        8                16       20       24
  *  +--------+------+------+--------+----------------+--------+--------+------------------+
  *  |   id   |before| after| length |    identity    |priority|reserved| address, padded  |
@@ -296,14 +296,10 @@ public final class Configuration {
                 floorMs, before.history);
     }
 
-    /**
-     * The same members in the history that replaces that of {@code before}.
-     *
-     * @param isCountedByAll whether the log keeps out older builds, which do not know the count
-     */
-    Configuration replacing(final Configuration before, final boolean isCountedByAll) {
+    /** The same members in the history that replaces that of {@code before}. */
+    Configuration replacing(final Configuration before) {
         return new Configuration(members, isForced, before.clusterIdentity,
-                before.isClusterIdentityCommitted, 0, (isCountedByAll ? ALL_COUNT : 0)
+                before.isClusterIdentityCommitted, 0, ALL_COUNT
                         | Math.min(before.recoveries() + 1, RECOVERIES_MAX) << RECOVERIES_SHIFT);
     }
 
@@ -318,7 +314,7 @@ public final class Configuration {
 
     /**
      * Whether a member whose log has that count of {@link #recoveries} must not speak for the
-     * cluster. While older builds may take part, one of these members may just not know the count.
+     * cluster. If the recovery was made below wire version 7, its survivors may not know the count.
      */
     @Internal
     public boolean overrules(final int id, final int itsRecoveries) {
@@ -343,7 +339,7 @@ public final class Configuration {
         return clusterIdentity;
     }
 
-    /** The same with a {@link #floorMs}, which only wire version 6 and later ones can read. */
+    /** The same with a {@link #floorMs}. */
     Configuration withFloorMs(final long ms) {
         return new Configuration(members, isForced, clusterIdentity, isClusterIdentityCommitted,
                 ms, history);

@@ -14,16 +14,16 @@ import org.agrona.collections.Int2IntHashMap;
  * them. An <em>old build</em> is one whose newest wire version is below this build's.
  *
  * <p>New formats, and new meanings of old entries, begin with an {@link UpgradeEntry}. A new
- * cluster has one as its first entry; an older one gets the next by a {@link FormatUpgradeAttempt}.
- * A build never holds the entry of a version that it lacks, so by §5.4 it never leads a cluster
- * that has committed it:
+ * cluster has one as its first entry. A log below the {@linkplain UpgradeEntry#BASELINE_VERSION
+ * baseline} gets one among a leader's {@link FirstEntries}, and each later version takes a {@link
+ * FormatUpgradeAttempt}. A build never holds the entry of a version that it lacks, so by §5.4 it
+ * never leads a cluster that has committed it:
  * <ul>
  * <li>A leader sends entries and snapshots with the newest version in its log, which older builds
  * drop. Heartbeats keep version 4, so that an old build answers and can be named.
  * <li>A member marks its storage before it stores such a message, and older builds refuse the mark.
  * </ul>
- * The methods without a version are about the first upgrade, that to version 5. Only the node's
- * thread may call this.
+ * Only the node's thread may call this.
  */
 @Internal
 public final class FormatUpgrade {
@@ -33,6 +33,7 @@ public final class FormatUpgrade {
     /** The versions of old builds, by their members' newest messages. */
     private final Int2IntHashMap versions = new Int2IntHashMap(Message.NEWEST_VERSION);
     private int markedVersion = Message.VERSION;                 // of the storage, durably
+    private int baselineVersion = UpgradeEntry.BASELINE_VERSION;
     private int foundingVersionMax = Message.NEWEST_VERSION;
 
     FormatUpgrade(final RaftLog log, final VoteStore votes, final Membership membership) {
@@ -69,19 +70,14 @@ public final class FormatUpgrade {
         return index >= index(version);
     }
 
-    /** Whether the first upgrade is in effect at that entry. */
-    public boolean isInEffectAt(final long index) {
-        return isInEffectAt(UpgradeEntry.FIRST_VERSION, index);
+    /** Whether the {@linkplain UpgradeEntry#BASELINE_VERSION baseline} is in effect there. */
+    public boolean hasBaselineAt(final long index) {
+        return isInEffectAt(baselineVersion, index);
     }
 
     /** Whether {@link #versionInLog} is {@code version} or a later one. */
     public boolean isInLog(final int version) {
         return index(version) != Long.MAX_VALUE;
-    }
-
-    /** Whether the log has the first upgrade. */
-    public boolean isInLog() {
-        return isInLog(UpgradeEntry.FIRST_VERSION);
     }
 
     /** Whether the newest message of that member came from an old build. */
@@ -112,14 +108,16 @@ public final class FormatUpgrade {
                 + (member == null || member.address().isEmpty() ? "" : " at " + member.address());
     }
 
-    /** Makes clusters that this member bootstraps start as an old build's do. For tests only. */
-    public void foundWithVersion(final int version) {
-        foundingVersionMax = version;
-    }
-
-    /** Makes clusters that this member bootstraps start without any upgrade. For tests only. */
-    public void foundWithoutUpgrade() {
-        foundWithVersion(Message.VERSION);
+    /**
+     * Makes this member act as an earlier build, so that the simulator gets logs of old versions
+     * and can take them through an operator's upgrade.
+     *
+     * @param baseline the version to which it upgrades a log unasked
+     * @param newest   the version with which it founds a cluster
+     */
+    public void actAsBuild(final int baseline, final int newest) {
+        baselineVersion = baseline;
+        foundingVersionMax = newest;
     }
 
     /**
@@ -159,30 +157,29 @@ public final class FormatUpgrade {
     }
 
     /**
-     * The version with which this member, if elected, would start a new cluster: the newest that
-     * all members read. It is {@link Message#VERSION} if the cluster exists.
+     * The version that this member's log must have before it serves as the leader. That is the
+     * baseline, or for a new cluster the newest that all members read.
      */
-    int foundingVersion() {
-        int version = log.lastIndex() == 0 ? foundingVersionMax : Message.VERSION;
-        while (version > Message.VERSION && !membersBelow(version).isEmpty()) {
+    int firstVersion() {
+        int version = log.lastIndex() == 0 ? foundingVersionMax : baselineVersion;
+        while (version > baselineVersion && !membersBelow(version).isEmpty()) {
             version--;
         }
         return version;
     }
 
-    /**
-     * Marks the storage if this candidate is founding a cluster. The mark is synced with the vote,
-     * which saves a sync later.
-     */
+    /** Marks a candidate's storage. The mark is synced with the vote, which saves a sync later. */
     void onElection() {
-        markStorage(foundingVersion());
+        markStorage(firstVersion());
     }
 
-    /** Marks an empty storage with the version of the cluster that the candidate starts. */
+    /**
+     * Marks a voter's storage likewise. A member with a log takes no version above the baseline
+     * from a candidate, which may be about to found another cluster.
+     */
     void onRequestVote(final Message request) {
-        if (log.lastIndex() == 0) {
-            markStorage(request.version());
-        }
+        markStorage(log.lastIndex() == 0 ? request.version()
+                : Math.min(request.version(), baselineVersion));
     }
 
     /**

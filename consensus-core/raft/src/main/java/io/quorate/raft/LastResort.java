@@ -38,9 +38,6 @@ import org.agrona.DirectBuffer;
  * entry that admitted that disk. So it answers vote requests, and the candidate checks the disk
  * against its own log, as for every vote. The forced entry keeps what the log says about the other
  * survivors' disks, because an unrecorded disk could be replaced and vote twice.
- *
- * <p>Older builds drop the count of recoveries. So only the recovery of an upgraded cluster also
- * forbids a lagging survivor to lead.
  */
 @Internal
 public final class LastResort {
@@ -48,8 +45,6 @@ public final class LastResort {
     private static final long BLOCK = 1_000;
     /** The last terms of a skipped block are for forced entries, one for each member. */
     private static final long FORCED_TERMS = 100;
-    /** The wire version from which every build knows {@link Configuration#recoveries}. */
-    private static final int FIRST_COUNTING_VERSION = 7;
 
     private LastResort() {
     }
@@ -182,7 +177,7 @@ public final class LastResort {
         final Configuration forced = Configuration
                 .forced(voters(config, log.membership.upTo(kept), survivors).stream()
                         .map(m -> m.id() == config.self() ? m.withIdentity(identity) : m).toList())
-                .replacing(now, log.upgrades.versionAt(kept) >= FIRST_COUNTING_VERSION);
+                .replacing(now);
         final long term =
                 (disk.votes().term() / BLOCK - 1) * BLOCK + placeInBlock(now, config.self());
         if (!isTermOfForce(log.lastTerm(), term) || disk.votes().votedFor() != VoteStore.NOBODY) {

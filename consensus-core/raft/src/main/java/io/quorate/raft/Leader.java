@@ -5,20 +5,15 @@ import io.quorate.port.Snapshot;
 import io.quorate.port.SnapshotStore;
 import io.quorate.wire.AppendEntries;
 import io.quorate.wire.AppendReply;
-import io.quorate.wire.EntryType;
 import io.quorate.wire.Message;
 import io.quorate.wire.ReadRequest;
 import io.quorate.wire.SnapshotReply;
-import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Leads the cluster (§5.3): replicates the log to every peer, commits entries of its own term that
  * a quorum has on disk, and steps down when no quorum acknowledges it any more (thesis §6.2).
  */
 final class Leader {
-    private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
-
     final LeadershipTransfer transfer;
     final ProgressTracker tracker;
     final Reconfiguration reconfiguration;
@@ -29,13 +24,12 @@ final class Leader {
     private final Reads reads;
     private final ReadIndexResponder readRequests;
     private final PreferredLeaderPolicy preferredLeader;
+    private final FirstEntries firstEntries;
     private final EntrySender entries;
     private final SnapshotSender snapshots;
     private final long[] positions = new long[MemberSlots.CAPACITY];     // one per slot, reused
     private long heartbeatDueNs;
     private long quorumLostNs;                                           // unless replies arrive
-    private boolean hasAppendedNoOp;
-    private boolean isHistoryDue;
     private boolean hasCommitted;                                        // an entry of its own term
 
     Leader(final RaftState state, final SnapshotStore store, final Reads reads) {
@@ -49,14 +43,14 @@ final class Leader {
         clocks = new VoterWallClocks(state);
         stall = new StalledLeadership(state);
         tracker = new ProgressTracker(state, message);
+        firstEntries = new FirstEntries(state);
         entries = new EntrySender(state, message, lease, tracker, snapshots);
         preferredLeader = new PreferredLeaderPolicy(state, transfer);
         reconfiguration = new Reconfiguration(state, tracker, lease, transfer);
     }
 
     /**
-     * Starts a term with a no-op entry: only with an entry of its own term can a leader commit the
-     * entries of earlier ones (§8).
+     * Starts a term with its {@link FirstEntries}.
      *
      * @param beginsHistory whether this log may lack committed entries
      */
@@ -67,44 +61,12 @@ final class Leader {
         entries.begin();
         heartbeatDueNs = nowNs;
         quorumLostNs = nowNs;
-        hasAppendedNoOp = false;
-        isHistoryDue = beginsHistory;
         hasCommitted = false;
         tracker.begin(nowNs);
         preferredLeader.begin(nowNs, isInterim);
         reconfiguration.begin();
-        appendFirstEntries();
-    }
-
-    /**
-     * Appends what the term begins with, as far as the log has room. Only a new cluster's upgrade
-     * comes before a new history, so that a log with an entry of this term has that one too.
-     */
-    private void appendFirstEntries() {
-        final int founding = state.upgrade.foundingVersion();
-        if (founding > Message.VERSION) {
-            hasAppendedNoOp = state.upgrade.append(state.term(), founding);
-        }
-        if (isHistoryDue && (hasAppendedNoOp || founding == Message.VERSION)) {
-            isHistoryDue = !appendHistory();
-        }
-        if (!hasAppendedNoOp && !isHistoryDue && founding == Message.VERSION
-                && state.log.hasRoom(0)) {
-            state.log.append(state.term(), EntryType.NO_OP, 1, NOTHING, 0, 0);
-            hasAppendedNoOp = true;
-        }
-    }
-
-    /**
-     * Begins a new history. If the loss took an upgrade, that is repeated and the history begins
-     * again behind it, because only there it ends sessions and lets locks wait.
-     */
-    private boolean appendHistory() {
-        if (!state.log.append(state.term(), state.configuration().asNewHistory())) {
-            return false;
-        }
-        final int lost = state.upgrade.lostVersion();
-        return lost == 0 || state.upgrade.append(state.term(), lost) && appendHistory();
+        firstEntries.begin(beginsHistory);
+        firstEntries.append();
     }
 
     /** Handles a follower's reply, which tells how far the logs agree or rejects an append. */
@@ -239,7 +201,7 @@ final class Leader {
         if (nowNs - quorumLostNs >= 0) {
             return RoleChangeReason.QUORUM_LOST;
         }
-        appendFirstEntries();
+        firstEntries.append();
         tracker.updateAwaited();
         clocks.onTime(nowNs);
         readRequests.assignRounds(nowNs);
@@ -299,7 +261,7 @@ final class Leader {
     int room(final int length) {
         final RaftLog log = state.log;
         final long uncommitted = log.lastIndex() - state.commitIndex();
-        return !hasAppendedNoOp || isHistoryDue || !log.hasRoom(length) || transfer.isUnderWay()
+        return !firstEntries.areAppended() || !log.hasRoom(length) || transfer.isUnderWay()
                 || preferredLeader.isInterim() ? 0
                         : (int) Math.max(0, state.config.maxUncommitted() - uncommitted);
     }

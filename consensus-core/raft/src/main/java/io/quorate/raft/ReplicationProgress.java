@@ -376,7 +376,7 @@ final class ReplicationProgress {
         return heldEntry;
     }
 
-    /** The last entry that the peer has stored and applied. Older builds report only the former. */
+    /** The last entry that the peer has stored and applied; only stored, until it reports both. */
     long appliedIndex() {
         return appliedIndex < 0 ? matchIndex : Math.min(appliedIndex, matchIndex);
     }

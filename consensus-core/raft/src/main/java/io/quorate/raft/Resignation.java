@@ -21,13 +21,11 @@ final class Resignation {
         notice = state.fromSelf(TimeoutNow.allocated()).resignation();
     }
 
-    /** Starts the notices for this term, if the cluster is upgraded to a version that has them. */
+    /** Starts the notices for this term. */
     void begin() {
-        if (state.upgrade.isInEffectAt(TimeoutNow.RESIGNATION_VERSION, state.commitIndex())) {
-            term = state.term();
-            repeatNs = state.nowNs();
-            endsNs = state.nowNs() + state.config.electionTimeoutNsMin();
-        }
+        term = state.term();
+        repeatNs = state.nowNs();
+        endsNs = state.nowNs() + state.config.electionTimeoutNsMin();
     }
 
     int emit(final Outbound outbound) {

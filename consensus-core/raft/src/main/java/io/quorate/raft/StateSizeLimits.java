@@ -10,7 +10,7 @@ import org.agrona.collections.Long2LongHashMap;
  */
 @Internal
 public final class StateSizeLimits {
-    /** The report of a member without a limit, or of an old build. */
+    /** The report of a member without a limit. */
     static final long NONE = 0;
 
     private final int self;

@@ -155,7 +155,7 @@ final class VoteTally {
                         .ordered(bootstrap.isOrdered())
                         .ofTwoVoters(state.repair.isOneOfTwoVoters())
                         .identity(state.identity());
-                request.version(isPreVote ? Message.VERSION : state.upgrade.foundingVersion());
+                request.version(isPreVote ? Message.VERSION : state.upgrade.firstVersion());
                 if (outbound.send(slots.idOf(slot), request)) {
                     askAtNs[slot] = state.nowNs() + state.config.heartbeatNs();
                     sent++;

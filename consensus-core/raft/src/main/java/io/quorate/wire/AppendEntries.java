@@ -23,7 +23,7 @@ public final class AppendEntries extends Message {
     /** The length of the message without entries, in bytes. */
     public static final int LENGTH_FIXED = 88;
     private static final int DEGRADED = 1;
-    private static final int STARVED = 2;                // older builds read it as BEHIND
+    private static final int STARVED = 2;
     private static final int HEARD_ALL = 4;
     private static final int TROUBLE_SHIFT = 6;          // two flags
     private static final int TAG_SHIFT = 8;              // the flags' higher byte
@@ -76,8 +76,8 @@ public final class AppendEntries extends Message {
     }
 
     /**
-     * The leader's round trip to a quorum, in whole milliseconds; 0 from older builds. The
-     * followers space their elections by it.
+     * The leader's round trip to a quorum, in whole milliseconds. The followers space their
+     * elections by it.
      */
     public long roundTripNs() {
         final int steps = Byte.toUnsignedInt(buffer().getByte(ROUND_TRIP));
@@ -129,7 +129,7 @@ public final class AppendEntries extends Message {
         return this;
     }
 
-    /** Whether every member has lately answered this leader; false from older builds. */
+    /** Whether every member has lately answered this leader. */
     public boolean hasHeardAll() {
         return flag(HEARD_ALL);
     }

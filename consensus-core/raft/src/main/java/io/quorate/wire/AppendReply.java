@@ -17,7 +17,6 @@ import io.quorate.Internal;
  * {@code prevIndex} that the follower lacks, and as a hint its newest entry that may match: at most
  * that index, at most that entry's term. An acceptance may have a reading of the follower's wall
  * clock in place of {@code hintIndex}, and its applied index in place of {@code rejectedPrev}.
- * Older builds ignore both.
  */
 @Internal
 public final class AppendReply extends Message {
@@ -60,17 +59,14 @@ public final class AppendReply extends Message {
         return flag(UNFIT);
     }
 
-    /**
-     * Whether the follower's state machine has a snapshot to restore. Older builds never set this
-     * flag.
-     */
+    /** Whether the follower's state machine has a snapshot to restore. */
     public boolean isRestoring() {
         return flag(RESTORING);
     }
 
     /**
      * Whether data of the leader arrives that is not stored yet, as a long message is under way or
-     * the follower's disk is busy. Older builds never set this flag.
+     * the follower's disk is busy.
      */
     public boolean isReceiving() {
         return flag(RECEIVING);

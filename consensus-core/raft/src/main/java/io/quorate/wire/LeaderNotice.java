@@ -5,8 +5,7 @@ import io.quorate.Internal;
 /**
  * How a member tells its clients of a new leader. A client asks for that with the correlation id
  * {@link #POLL} in its regular request for the members. The notice is a further {@link ClientReply}
- * with the id {@link #CORRELATION}: it names the leader, and its index is the term. Older clients
- * poll with another id and get none, and older members send none.
+ * with the id {@link #CORRELATION}: it names the leader, and its index is the term.
  *
  * <p>A poll of the level {@link #ALSO_BUSY} also asks for notices with the id {@link #BUSY}. They
  * say that the sender is alive, but waits for its state machine. A leader sends them to all who

@@ -27,7 +27,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <li>The cluster id is set by users. The cluster identity is a random number from the cluster's
  * log, 0 while unknown; {@code com} is 1 if its entry is known to be committed.
  * <li>{@code rec} counts how often {@code recover --members} has replaced the history in the
- * sender's log. Builds before wire version 7 send 0.
+ * sender's log.
  * <li>The checksum covers the header (except itself) and the fixed fields of the message; entries
  * in a body have their own. It detects damage, not attacks.
  * </ul>
@@ -38,7 +38,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public abstract class Message {
     /** The length of the header in bytes. */
     public static final int HEADER_LENGTH = 40;
-    /** The wire version of all frames that old builds may read. */
+    /** The oldest wire version that is read. Frames carry it unless old builds must drop them. */
     public static final byte VERSION = 4;
     /** The newest wire version that this build writes and reads. */
     public static final byte NEWEST_VERSION = 7;
@@ -207,7 +207,7 @@ public abstract class Message {
         return buffer.getByte(NEWEST_VERSION_AT);
     }
 
-    /** The wire version of this frame. It is above {@link #VERSION} only in an upgraded cluster. */
+    /** The wire version of this frame. Only votes, entries and snapshots raise it. */
     public final int version() {
         return buffer.getByte(VERSION_AT);
     }
@@ -215,16 +215,6 @@ public abstract class Message {
     /** Sets {@link #version}. Builds that do not support it drop the frame unread. */
     public final void version(final int version) {
         buffer.putByte(VERSION_AT, (byte) version);
-    }
-
-    /** Whether this frame has a wire version that only an upgraded cluster writes. */
-    public final boolean isUpgraded() {
-        return version() > VERSION;
-    }
-
-    /** Sets the version of the first upgrade, or {@link #VERSION}. */
-    public final void upgraded(final boolean isUpgraded) {
-        version(isUpgraded ? UpgradeEntry.FIRST_VERSION : VERSION);
     }
 
     /**

@@ -78,10 +78,7 @@ public final class SnapshotBuilder {
         putBytes(record, offset, byteCount);
     }
 
-    /**
-     * Adds the next piece of {@code record}, a buffer that holds exactly one record. Builds from
-     * before the cluster's upgrade cannot read pieces.
-     */
+    /** Adds the next piece of {@code record}, a buffer that holds exactly one record. */
     public void putPiece(final DirectBuffer record, final int offset, final int byteCount) {
         makeRoom(byteCount);
         putInt(~byteCount);

@@ -15,9 +15,6 @@ import io.quorate.Internal;
  */
 @Internal
 public final class TimeoutNow extends Message {
-    /** The first wire version that has resignations. */
-    public static final int RESIGNATION_VERSION = 7;
-
     static final int LENGTH_FIXED = 56;
     private static final int RESIGNATION = 1;
     private static final int LAST_INDEX = 48;
@@ -45,10 +42,9 @@ public final class TimeoutNow extends Message {
         return flag(RESIGNATION);
     }
 
-    /** Makes this a resignation, which older builds drop. */
+    /** Makes this a resignation. */
     public TimeoutNow resignation() {
         putFlag(RESIGNATION, true);
-        version(RESIGNATION_VERSION);
         return this;
     }
 

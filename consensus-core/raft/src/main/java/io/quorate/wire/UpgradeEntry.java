@@ -18,6 +18,11 @@ public final class UpgradeEntry {
     public static final int LENGTH = 2 * Short.BYTES;
     /** The version of the first upgrade that there was. */
     public static final byte FIRST_VERSION = 5;
+    /**
+     * The newest version of the last release, which all members of a running cluster know. A leader
+     * upgrades an older log to it unasked, so nothing older is written.
+     */
+    public static final byte BASELINE_VERSION = 7;
 
     private UpgradeEntry() {
     }

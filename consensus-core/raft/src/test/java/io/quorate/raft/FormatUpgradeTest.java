@@ -11,6 +11,7 @@ import io.quorate.port.SnapshotBytes;
 import io.quorate.port.SnapshotWriter;
 import io.quorate.raft.FormatUpgradeAttempt.State;
 import io.quorate.wire.Message;
+import io.quorate.wire.RequestVote;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -18,9 +19,12 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Where new formats begin, and that no old build gets past that entry. */
+/**
+ * Where new formats begin, and that no old build gets past that entry. The new build's baseline is
+ * the old build's newest version, as it will be for the next version.
+ */
 @ParameterizedClass(name = "from version {0}")
-@ValueSource(ints = {4, 5})
+@ValueSource(ints = {4, 5, 6})
 class FormatUpgradeTest {
     private static final int NEW = Message.NEWEST_VERSION;
 
@@ -34,9 +38,9 @@ class FormatUpgradeTest {
 
     /** Founds the cluster with old builds, then restarts those members with the new one. */
     private void foundOldAndRestart(final TestMember... renewed) {
-        cluster.members.forEach(member -> member.restartAs(old));
+        cluster.members.forEach(member -> member.restartAs(old, old));
         cluster.elect(1).run(5 * HEARTBEAT);
-        List.of(renewed).forEach(member -> member.restartAs(NEW));
+        List.of(renewed).forEach(member -> member.restartAs(old, NEW));
         cluster.members.forEach(TestMember::restart);
         cluster.elect(1).run(5 * HEARTBEAT);
         assertEquals(List.of(1), cluster.leaders());
@@ -80,9 +84,24 @@ class FormatUpgradeTest {
 
     @Test
     void aClusterThatAnOldBuildHelpsToFoundHasThatBuildsVersion() {
-        third.restartAs(old);
+        cluster.members.forEach(member -> member.restartAs(old, NEW));
+        third.restartAs(old, old);
         cluster.elect(1).run(5 * HEARTBEAT);
         assertEquals(leader.raft().lastIndex(), third.raft().commitIndex());
+        assertNothingIsUpgraded();
+    }
+
+    @Test
+    void aCandidateThatWouldFoundAnotherClusterDoesNotKeepAMemberFromGoingBack() {
+        foundOldAndRestart(leader, second, third);
+        final TestMember empty = TestMember.withIdentity(3, 3, 1003).timeOut();
+        final RequestVote preVote = empty.outbox.take().getLast().read(new RequestVote());
+        List.of(1, 2).forEach(voter -> empty.onVoteReply(voter, 0, true, preVote));
+        final Outbox.SentMessage vote = empty.cycle().cycle().outbox.take().getLast();
+        assertEquals(NEW, vote.read().version());
+
+        second.receive(vote);
+
         assertNothingIsUpgraded();
     }
 
@@ -189,7 +208,7 @@ class FormatUpgradeTest {
     void aMemberThatGoesBackAtTheLastMomentGetsNothingNewAndCountsForNothing() {
         foundOldAndRestart(leader, second, third);
         final long index = appendUpgrade();
-        third.restartAs(old);
+        third.restartAs(old, old);
         leader.propose();
         cluster.run(2 * TIMEOUT_MAX);
 
@@ -199,7 +218,7 @@ class FormatUpgradeTest {
         cluster.isolate(2);
         assertEquals(List.of(), cluster.run(5 * TIMEOUT_MAX).leaders());
 
-        third.restartAs(NEW);
+        third.restartAs(old, NEW);
         cluster.runUntil("commit", () -> third.raft().commitIndex() > index);
         assertUpgradedAt(index, third);
         assertEquals(List.of(), leader.raft().upgrade().oldBuilds());
@@ -209,8 +228,8 @@ class FormatUpgradeTest {
     void anUpgradeThatWasNotCommittedGivesWayToAnOldLeader() {
         foundOldAndRestart(leader, second, third);
         final long index = appendUpgrade();
-        second.restartAs(old);
-        third.restartAs(old);
+        second.restartAs(old, old);
+        third.restartAs(old, old);
         cluster.runUntil("commit", () -> leader.raft().commitIndex() >= index);
         assertFalse(leader.raft().upgrade().isInLog(NEW));
         assertEquals(Role.FOLLOWER, leader.raft().role());

@@ -15,12 +15,10 @@ import org.junit.jupiter.api.Test;
 
 /** Member 1 leads, but receives nothing any more, and so gives up. */
 class ResignationTest {
-    private static TestCluster resigned(final int version, final long promiseNs,
-            final int... unreached) {
+    private static TestCluster resigned(final long promiseNs, final int... unreached) {
         final TestCluster cluster = TestCluster.of(IntStream.rangeClosed(1, 3)
                 .mapToObj(id -> new TestMember(id, TestMember.config(id, 3, id, promiseNs)))
                 .toArray(TestMember[]::new));
-        cluster.members.forEach(member -> member.raft().upgrade().foundWithVersion(version));
         cluster.elect(1).run(TIMEOUT_MAX);
         cluster.cut(2, 1);
         cluster.cut(3, 1);
@@ -38,7 +36,7 @@ class ResignationTest {
 
     @Test
     void theFirstFollowerIsElectedAtOnce() {
-        final TestCluster cluster = resigned(TimeoutNow.RESIGNATION_VERSION, 0).run(MS);
+        final TestCluster cluster = resigned(0).run(MS);
         assertEquals(List.of(2), cluster.leaders());
         assertEquals(RoleChangeReason.LEADER_RESIGNED,
                 cluster.member(3).raft().status().lastLeaderLoss().reason());
@@ -46,21 +44,15 @@ class ResignationTest {
 
     @Test
     void aLostNoticeIsRepeatedWithTheNextHeartbeat() {
-        final TestCluster cluster = resigned(TimeoutNow.RESIGNATION_VERSION, 0, 3).run(MS);
+        final TestCluster cluster = resigned(0, 3).run(MS);
         assertNull(cluster.leader());
         cluster.heal();
         assertEquals(List.of(2), cluster.run(HEARTBEAT + MS).leaders());
     }
 
     @Test
-    void aClusterThatIsNotUpgradedGetsNoNotice() {
-        final TestCluster cluster = resigned(TimeoutNow.RESIGNATION_VERSION - 1, 0);
-        assertEquals(1, cluster.run(TIMEOUT_MIN / 2).member(2).raft().leaderId());
-    }
-
-    @Test
     void aLeaseIsWaitedOut() {
-        final TestCluster cluster = resigned(TimeoutNow.RESIGNATION_VERSION, TIMEOUT_MIN);
+        final TestCluster cluster = resigned(TIMEOUT_MIN);
         assertNull(cluster.run(TIMEOUT_MIN - 2 * HEARTBEAT).leader());
         assertTrue(cluster.member(2).raft().nextDeadlineNs() > cluster.member(2).nowNs(),
                 "it can sleep meanwhile");

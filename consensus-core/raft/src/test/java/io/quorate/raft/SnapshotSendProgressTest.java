@@ -178,7 +178,8 @@ class SnapshotSendProgressTest {
         isLost = letter -> isPiece(letter) && pieces.size() > 3;
         run(40);
         assertTrue(lagging.raft().compaction().isReceiving());
-        isLost = letter -> letter.to() == 1;           // so that it loses its leadership
+        // It loses its leadership, and nobody hears of that.
+        isLost = letter -> letter.to() == 1 || letter.read().type() == MessageType.TIMEOUT_NOW;
         run(100);
         pieces.clear();
         other.timeOut();

@@ -8,7 +8,9 @@ import io.quorate.wire.AppendReply;
 import io.quorate.wire.EntryFrame;
 import io.quorate.wire.EntryType;
 import io.quorate.wire.Message;
+import io.quorate.wire.MessageType;
 import io.quorate.wire.RequestVote;
+import io.quorate.wire.UpgradeEntry;
 import io.quorate.wire.VoteReply;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -30,6 +32,7 @@ final class TestMember {
     private final RaftConfig config;
     private Raft raft;
     private byte version = Message.NEWEST_VERSION;       // of its build
+    private int baseline = UpgradeEntry.BASELINE_VERSION;
     private long nowNs = 1_000 * MS;
 
     /** Creates member {@code id} of 1..n, with entries of those terms in its log. */
@@ -82,14 +85,15 @@ final class TestMember {
     /** Opens the member with what its disk has. */
     void open() {
         raft = new Raft(config, disk(), nowNs);
-        raft.upgrade().foundWithVersion(version);
+        raft.upgrade().actAsBuild(baseline, version);
     }
 
-    /** Starts the member again with a build whose newest wire version is that. */
-    void restartAs(final int newestVersion) {
+    /** Starts the member again with a build that has those wire versions. */
+    void restartAs(final int baselineVersion, final int newestVersion) {
         if (votes.markedVersion() > newestVersion) {
             throw new AssertionError("an old build refuses the disk of member " + id);
         }
+        baseline = baselineVersion;
         version = (byte) newestVersion;
         outbox.newestVersion(version);
         restart();
@@ -243,7 +247,8 @@ final class TestMember {
     TestMember becomeLeader(final int n) {
         timeOut();
         for (int round = 0; round < 2 && raft.role() != Role.LEADER; round++) {
-            final List<Outbox.SentMessage> letters = outbox.take();
+            final List<Outbox.SentMessage> letters = outbox.take().stream()
+                    .filter(letter -> letter.read().type() == MessageType.REQUEST_VOTE).toList();
             final RequestVote request = letters.isEmpty() ? null
                     : letters.getLast().read(new RequestVote());
             for (int voter = 1; voter <= n; voter++) {

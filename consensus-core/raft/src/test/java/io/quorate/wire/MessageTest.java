@@ -92,7 +92,7 @@ class MessageTest {
                                 0300000000000000 1100000000000000"""),
                 new Golden("Resignation", () -> spoken(TimeoutNow.allocated().resignation()
                         .term(3)), """
-                                38000000 07 07 0100 07010000 02000000 04000000 CRC 0807060504030201
+                                38000000 04 07 0100 07010000 02000000 04000000 CRC 0807060504030201
                                 1817161514131211
                                 0300000000000000 0000000000000000"""),
                 new Golden("ReadRequest", () -> spoken(ReadRequest.allocated().term(3).number(5)
@@ -205,11 +205,11 @@ class MessageTest {
     }
 
     @Test
-    void aFrameThatOldBuildsMustDropHasVersionFive() {
+    void aFrameThatOldBuildsMustDropHasTheirSuccessorsVersion() {
         final AppendEntries message = AppendEntries.allocated();
-        message.upgraded(true);
+        message.version(Message.NEWEST_VERSION);
         final UnsafeBuffer frame = new UnsafeBuffer(spoken(message).buffer());
-        assertEquals(5, frame.getByte(4));
+        assertEquals(Message.NEWEST_VERSION, frame.getByte(4));
         assertEquals(Validity.SOUND, Message.validate(frame, 0, frame.capacity(), CLUSTER));
     }
 

@@ -2,7 +2,6 @@ package io.quorate.backup;
 
 import static java.nio.file.StandardOpenOption.READ;
 
-import io.quorate.raft.BackupRestoreBootstrap;
 import io.quorate.wire.BackupSnapshotOffer;
 import io.quorate.wire.SnapshotBlock;
 import io.quorate.wire.SnapshotCheck;
@@ -18,7 +17,6 @@ final class BackupReader implements AutoCloseable {
     private final Path path;
     private final FileChannel file;
     private final BackupIndex index;
-    private final int[] wireVersions;                    // by shard; 0 until it was read
 
     /** Receives the blocks of a snapshot, each after it was checked. */
     @FunctionalInterface
@@ -37,16 +35,10 @@ final class BackupReader implements AutoCloseable {
             CloseHelper.quietClose(file);
             throw e;
         }
-        wireVersions = new int[index.shards().size()];
     }
 
     BackupIndex index() {
         return index;
-    }
-
-    /** The wire version that was in effect at a shard's snapshot. Call {@link #check} first. */
-    int wireVersion(final int shard) {
-        return wireVersions[shard];
     }
 
     /** Reads all snapshots, and throws if one is damaged. */
@@ -75,10 +67,6 @@ final class BackupReader implements AutoCloseable {
             final DirectBuffer block = bytes(at, SnapshotBlock.HEADER_LENGTH + bodyLength);
             if (!check.take(block, 0, block.capacity())) {
                 throw damaged(at);
-            }
-            if (SnapshotBlock.section(block, 0) == SnapshotBlock.CONFIGURATION) {
-                wireVersions[shard] =
-                        BackupRestoreBootstrap.version(block, SnapshotBlock.HEADER_LENGTH);
             }
             handler.onBlock(block, check.length());
         }

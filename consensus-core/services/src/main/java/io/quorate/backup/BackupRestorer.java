@@ -1,5 +1,7 @@
 package io.quorate.backup;
 
+import static io.quorate.wire.UpgradeEntry.BASELINE_VERSION;
+
 import io.quorate.DurableFiles;
 import io.quorate.node.Adapters;
 import io.quorate.node.ConfigException;
@@ -61,7 +63,6 @@ final class BackupRestorer {
             requireFree(directory);
         }
         backup.check(progress);
-        plan.requireFloorFits(backup);
         final List<ExclusiveFile> marks = new ArrayList<>();
         try {
             for (final Path directory : directories) {
@@ -79,12 +80,6 @@ final class BackupRestorer {
             unmark(directories);
         } finally {
             CloseHelper.quietCloseAll(marks);
-        }
-        if (!plan.knowsHistories(backup)) {
-            progress.onWarning("the backup is of a cluster that was not upgraded, so the restored"
-                    + " cluster keeps its sessions and does not wait before it grants locks; stop"
-                    + " all clients and lock owners of the original cluster before you start the"
-                    + " restored one");
         }
         members.forEach(this::warnOfHeldEntries);
     }
@@ -246,7 +241,7 @@ final class BackupRestorer {
                         "the backup is of a cluster that a newer version of Quorate"
                                 + " has upgraded; restore it with that version");
             }
-            while (version > Message.VERSION && !storage.votes().markUpgraded(version)) {
+            while (!storage.votes().markUpgraded(Math.max(version, BASELINE_VERSION))) {
                 pause();
             }
         }

@@ -7,7 +7,6 @@ import io.quorate.node.NodeConfig;
 import io.quorate.port.Durability;
 import io.quorate.raft.BackupRestoreBootstrap;
 import io.quorate.raft.RaftConfig;
-import io.quorate.session.HistoryState;
 import io.quorate.session.TokenFloor;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -17,7 +16,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.stream.IntStream;
 
 /**
  * Checks that members' settings fit a back-up and each other, and gives the new cluster its
@@ -80,20 +78,6 @@ final class RestorePlan {
         if (!holds) {
             throw new ConfigException(otherwise);
         }
-    }
-
-    /** Whether each shard's snapshot is of a cluster in which a restore begins a new history. */
-    boolean knowsHistories(final BackupReader backup) {
-        return IntStream.range(0, index.shards().size())
-                .allMatch(shard -> backup.wireVersion(shard) >= HistoryState.FIRST_VERSION);
-    }
-
-    /** Throws if a floor was named, and a shard's snapshot is from before floors were known. */
-    void requireFloorFits(final BackupReader backup) {
-        require(tokenFloor == 0 || knowsHistories(backup), "the backup is of a cluster that was not"
-                + " upgraded, so it cannot take a token floor; restore it without one, and then,"
-                + " before any client starts, run \"quorate client FILE upgrade\" and \"quorate"
-                + " client FILE locks --token-floor " + tokenFloor + "\"");
     }
 
     /** Returns the initial state that all restored members of a shard share. */

@@ -2,9 +2,7 @@ package io.quorate.backup;
 
 import io.quorate.client.ClientException;
 import io.quorate.client.QuorateClient;
-import io.quorate.node.MemberStatus;
 import io.quorate.node.Reply;
-import io.quorate.node.UpgradeState;
 import io.quorate.wire.BackupSnapshotOffer;
 import io.quorate.wire.SnapshotCheck;
 import java.io.IOException;
@@ -45,12 +43,6 @@ final class SnapshotFetcher {
      * Fetches a snapshot into {@code file} at position {@code start}, and returns its description.
      */
     BackupSnapshotOffer into(final FileChannel file, final long start) throws IOException {
-        final MemberStatus status = join(client.status());
-        if (status.upgrade() == UpgradeState.OLD_BUILD) {
-            throw new BackupException("member " + status.id() + " runs an old build, which does not"
-                    + " support backups; restart it with the new build, or transfer leadership to"
-                    + " another member");
-        }
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             number = ThreadLocalRandom.current().nextLong();
             final BackupSnapshotOffer offer = awaitOffer();

@@ -59,10 +59,6 @@ final class CborTreeBuilder {
     }
 
     private Object tree(final Object value, final StoredType type) {
-        if (!type.isOfFormat1() && (value == null ? !(type.declared() instanceof Class)
-                : type.kind() != StoredType.Kind.UNSUPPORTED)) {
-            requireNewReader(type);
-        }
         if (value == null && !type.isPrimitive()) {
             note(type.declared());
             return type.kind() == StoredType.Kind.OPTIONAL
@@ -114,21 +110,12 @@ final class CborTreeBuilder {
         }
     }
 
-    private void requireNewReader(final StoredType type) {
-        if (encoding == Encoding.OLD_CALL || encoding == Encoding.OLD_SNAPSHOT) {
-            throw Encoding.needsUpgrade("a " + type.raw().getTypeName());
-        }
-    }
-
     private Object special(final Cbor.Simple tree, final String what) {
-        return switch (encoding) {
-            case COMPLETE -> tree;
-            case OLD_CALL -> throw Encoding.needsUpgrade(what);
-            case OLD_SNAPSHOT, OLD_REPLY, DIRECT -> {
-                warnOfLoss(what);
-                yield null;
-            }
-        };
+        if (encoding == Encoding.COMPLETE) {
+            return tree;
+        }
+        warnOfLoss(what);
+        return null;
     }
 
     private void warnOfLoss(final String what) {
@@ -136,7 +123,8 @@ final class CborTreeBuilder {
                 + (encoding == Encoding.DIRECT
                         ? "Codec.records().encode cannot store " + what + "; use"
                                 + " Codec.exactRecords() once all readers have this build"
-                        : Encoding.needsUpgrade(what).getMessage()));
+                        : "the reply to a call of an old client cannot hold " + what
+                                + "; update that client"));
     }
 
     private long integer(final long number) {
@@ -219,9 +207,7 @@ final class CborTreeBuilder {
             final Object value = each.of(record);
             try {
                 final boolean isDefault = isDefault(value, each.type());
-                if (value == null && !isDefault && encoding == Encoding.OLD_CALL) {
-                    throw Encoding.needsUpgrade("null in place of a " + each.type());
-                } else if (value == null && !isDefault && encoding == Encoding.DIRECT) {
+                if (value == null && !isDefault && encoding == Encoding.DIRECT) {
                     warnOfLoss("null in place of a " + each.type());
                 }
                 note(isDefault);

@@ -5,10 +5,7 @@ package io.quorate.typed;
  * one does that first checks a lock.
  */
 public interface CommandWrapper {
-    /**
-     * Returns the bytes to submit in place of {@code command}. A client that does not know yet that
-     * the cluster is upgraded wraps the command once in each format, and submits one of the two.
-     */
+    /** Returns the bytes to submit in place of {@code command}. */
     byte[] wrap(byte[] command);
 
     /**

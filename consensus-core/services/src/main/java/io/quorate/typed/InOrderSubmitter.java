@@ -22,10 +22,10 @@ final class InOrderSubmitter {
         final EncodedCall command;
         final GuardedFuture<Sent> sent = new GuardedFuture<>(client.thread().guard());
         final Runnable timeout = client.startTimeout();
-        CompletableFuture<EncodedCall.Form> check;
+        CompletableFuture<Void> check;
         boolean areAllAsked;
 
-        Waiting(final EncodedCall command, final CompletableFuture<EncodedCall.Form> check) {
+        Waiting(final EncodedCall command, final CompletableFuture<Void> check) {
             this.command = command;
             this.check = check;
         }
@@ -47,14 +47,13 @@ final class InOrderSubmitter {
 
     /** Submits a command after all earlier ones, unless a check fails. */
     CompletableFuture<Reply> submit(final EncodedCall command) {
-        final EncodedCall.Form known = checks.uncheckedForm(command);
-        final boolean isKnown = known != null;
-        final CompletableFuture<EncodedCall.Form> check = isKnown
-                ? CompletableFuture.completedFuture(known) : checks.askOne(command);
+        final boolean isKnown = checks.isKnownCommand(command);
+        final CompletableFuture<Void> check =
+                isKnown ? CompletableFuture.completedFuture(null) : checks.askOne(command);
         final Waiting queued;
         synchronized (this) {
             if (isKnown && waiting.isEmpty()) {
-                return client.submitUncopied(known.sent().array());
+                return client.submitUncopied(command.sent);
             }
             queued = new Waiting(command, check);
             waiting.add(queued);
@@ -89,9 +88,8 @@ final class InOrderSubmitter {
     }
 
     private void advance(final Waiting first, final List<Runnable> callbacks) {
-        final EncodedCall.Form form;
         try {
-            form = first.check.join();
+            first.check.join();
             if (!first.areAllAsked) {
                 first.timeout.run();
             }
@@ -105,12 +103,12 @@ final class InOrderSubmitter {
         }
         if (!first.areAllAsked && !checks.isAccepted(first.command)) {
             first.areAllAsked = true;
-            first.check = checks.askAll(first.command, form).thenApply(ok -> form);
+            first.check = checks.askAll(first.command);
             callbacks.add(() -> releaseAfter(first.check));
             return;
         }
         waiting.remove();
-        final CompletableFuture<Reply> reply = client.submitUncopied(form.sent().array());
+        final CompletableFuture<Reply> reply = client.submitUncopied(first.command.sent);
         inPortion = inPortion % PORTION + 1;
         final boolean beginsPortion = inPortion == 1;
         firstOfPortion = beginsPortion ? reply : firstOfPortion;
@@ -121,7 +119,7 @@ final class InOrderSubmitter {
 
     /** Fails queued commands without asking, as each round trip would hold up the valid ones. */
     private void refuseAll(final Predicate<EncodedCall> isLike, final CodecException refusal) {
-        final CompletableFuture<EncodedCall.Form> failed = CompletableFuture
+        final CompletableFuture<Void> failed = CompletableFuture
                 .failedFuture(new CodecException("an earlier command of the same kind was refused",
                         refusal));
         waiting.stream().filter(each -> isLike.test(each.command))

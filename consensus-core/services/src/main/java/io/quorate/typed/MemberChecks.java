@@ -1,6 +1,5 @@
 package io.quorate.typed;
 
-import io.quorate.client.QueryFailedException;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
@@ -11,16 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Asks the members which format the cluster has, and whether they can read a command. Any thread.
+ * Asks the members whether they can read a command. Any thread.
  *
- * <p>The leader of an upgraded cluster refuses each command that it cannot read, but it does not
+ * <p>The leader refuses each command that it cannot read, but it does not
  * know the programs of the other members. So all members are asked before the first use of each
  * {@link CborTreeBuilder.Feature}, unless all have this client's types. Other commands wait for no
  * check, because the untyped commands of the same client would overtake them. The exception is a
@@ -36,17 +33,11 @@ final class MemberChecks {
     private final Map<Class<?>, Set<CborTreeBuilder.Feature>> accepted = new ConcurrentHashMap<>();
     private final Set<Class<?>> sameEverywhere = ConcurrentHashMap.newKeySet();
     private final Set<Class<?>> differing = ConcurrentHashMap.newKeySet();
-    private final AtomicBoolean isProbing = new AtomicBoolean();
-    private volatile boolean isUpgraded;
+    private volatile boolean hasAnswer;
     private volatile boolean isUnvalidated;
 
     MemberChecks(final QuorateClient client) {
         this.client = client;
-    }
-
-    /** Whether the cluster is known to have format 2. */
-    boolean isUpgraded() {
-        return isUpgraded;
     }
 
     /** Whether all members have been asked about everything that a command uses. */
@@ -58,28 +49,18 @@ final class MemberChecks {
 
     /** Whether the leader is known to refuse what it cannot decode. */
     boolean isValidated() {
-        return isUpgraded && !isUnvalidated;
+        return hasAnswer && !isUnvalidated;
     }
 
-    /** Returns the form in which a command can be sent without a check; null if it needs one. */
-    EncodedCall.Form uncheckedForm(final EncodedCall command) {
-        final boolean hasFormat2 = isUpgraded;
-        if (!isAccepted(command) || !names.isOwner(command.type)
-                || isUnvalidated && differing.contains(command.type)) {
-            return null;
-        } else if (hasFormat2) {
-            return command.complete;
-        }
-        if (isProbing.compareAndSet(false, true)) {      // so that it notices the upgrade
-            var _ = client.checkCommand(ReadLevel.LOCAL, RequestFormat.probe(""))
-                    .thenApply(this::read).whenComplete((answer, failure) -> isProbing.set(false));
-        }
-        return command.hasOld() ? command.old() : null;
+    /** Whether a command can be sent without {@link #askOne}. */
+    boolean isKnownCommand(final EncodedCall command) {
+        return isAccepted(command) && names.isOwner(command.type)
+                && !(isUnvalidated && differing.contains(command.type));
     }
 
-    /** Whether a query can be sent in format 2 without {@link #formOf}. */
+    /** Whether a query can be sent without {@link #claimName}. */
     boolean isKnownQuery(final EncodedCall query) {
-        return isUpgraded && queryNames.isOwner(query.type);
+        return queryNames.isOwner(query.type);
     }
 
     /** Returns a test for the commands that use all that was new in a refused one. */
@@ -90,34 +71,22 @@ final class MemberChecks {
                 && other.features.containsAll(fresh);
     }
 
-    /** Finds the format for a query. It is not stored, so any new build may get format 2. */
-    CompletableFuture<EncodedCall.Form> formOf(final EncodedCall query, final ReadLevel level) {
-        final byte[] probe = RequestFormat.probe(query.complete.request().name());
-        return client.readUncopied(level, probe).handle((reply, failure) -> {
-            // An older build answers with an error, which may exceed max-reply.
-            if (failure != null && !(failure instanceof QueryFailedException)) {
-                throw new CompletionException(failure);
-            }
-            final ResponseFormat.Check answer = failure == null ? read(reply) : NO_ANSWER;
-            if (!queryNames.isOwner(query.type)) {
-                queryNames.claim(query.type, answer.handledClass());
-            }
-            return isUpgraded || answer.format() > 0 && !query.hasOld() ? query.complete
-                    : query.old();
-        });
+    /** Fails if a member would pass a query to the handler of another class. */
+    CompletableFuture<Void> claimName(final EncodedCall query, final ReadLevel level) {
+        return client.readUncopied(level, RequestFormat.probe(query.request.name()))
+                .thenAccept(reply -> queryNames.claim(query.type, read(reply).handledClass()));
     }
 
-    /** Finds the format for a command, and fails if the member that is asked cannot read it. */
-    CompletableFuture<EncodedCall.Form> askOne(final EncodedCall command) {
-        if (isUpgraded) {
-            return client.checkCommand(ReadLevel.LOCAL, command.complete.request().check())
-                    .thenApply(answer -> require(command, command.complete, read(answer)));
-        }
-        return client.checkCommand(ReadLevel.LINEARIZABLE,
-                command.hasOld() ? command.old().request().check() : RequestFormat.probe(""))
-                .thenApply(this::read)
-                .thenCompose(answer -> isUpgraded ? askOne(command) : CompletableFuture
-                        .completedFuture(require(command, command.old(), answer)));
+    /** Fails if the member that is asked cannot read a command. */
+    CompletableFuture<Void> askOne(final EncodedCall command) {
+        return client.checkCommand(ReadLevel.LOCAL, command.request.check()).thenAccept(reply -> {
+            final ResponseFormat.Check answer = read(reply);
+            if (answer.error() != null) {
+                throw new CodecException(answer.error());
+            }
+            names.claim(command.type, answer.handledClass());
+            compareTypes(command, answer);
+        });
     }
 
     private ResponseFormat.Check read(final Reply reply) {
@@ -125,22 +94,8 @@ final class MemberChecks {
         if (answer.format() >= ResponseFormat.Check.UNVALIDATED) {
             isUnvalidated = true;
         }
-        if (answer.format() % ResponseFormat.Check.UNVALIDATED > 1 && !isUpgraded) {
-            accepted.clear();                            // format 2 tells members more
-            isUpgraded = true;
-        }
+        hasAnswer = true;
         return answer;
-    }
-
-    private EncodedCall.Form require(final EncodedCall command, final EncodedCall.Form form,
-            final ResponseFormat.Check answer) {
-        if (answer.error() != null) {
-            throw new CodecException(answer.error());
-        } else if (!names.isOwner(command.type)) {
-            names.claim(command.type, answer.handledClass());
-        }
-        compareTypes(command, answer);
-        return form;
     }
 
     private void compareTypes(final EncodedCall command, final ResponseFormat.Check answer) {
@@ -151,22 +106,20 @@ final class MemberChecks {
     }
 
     /** Fails if any member that answers cannot read a command. */
-    CompletableFuture<Void> askAll(final EncodedCall command, final EncodedCall.Form form) {
-        return client.checkCommandEverywhere(form.request().check()).thenAccept(replies -> {
+    CompletableFuture<Void> askAll(final EncodedCall command) {
+        return client.checkCommandEverywhere(command.request.check()).thenAccept(replies -> {
             replies.forEach((member, reply) -> {
                 final ResponseFormat.Check answer = answerIn(reply);
                 compareTypes(command, answer);           // any of them may lead
-                final String error = answer.error();
-                // A build that lacks the format is no longer sent any entries.
-                if (error != null && !error.equals(ResponseFormat.NOT_TYPED)) {
-                    throw new CodecException(error + " (member " + member + ")");
+                if (answer.error() != null) {
+                    throw new CodecException(answer.error() + " (member " + member + ")");
                 }
             });
             final String digest = TypeDigest.of(command.type);
             if (!digest.isEmpty() && replies.values().stream()
                     .allMatch(reply -> answerIn(reply).digest().equals(digest))) {
                 sameEverywhere.add(command.type);
-            } else if (form.request().isComplete() == isUpgraded) {
+            } else {
                 accepted.computeIfAbsent(command.type, absent -> ConcurrentHashMap.newKeySet())
                         .addAll(command.features);
             }
@@ -197,7 +150,7 @@ final class MemberChecks {
          * @param handledClass the class that a member's handler takes; empty if that is not known
          */
         void claim(final Class<?> type, final String handledClass) {
-            if (isNamed(type)) {
+            if (isOwner(type)) {
                 return;
             } else if (type.getName().equals(handledClass)) {
                 owners.put(StoredNames.of(type), type);

@@ -14,9 +14,8 @@ import org.agrona.DirectBuffer;
  *  | 0xC1 | 'Q' | form | length | name in UTF-8 | the codec's bytes  |
  *  +------+-----+------+--------+---------------+--------------------+
  * </pre>
- * Forms 1 and 2 are a call and a check in format 1; forms 3 and 4 are the same in format 2. A build
- * that knows only format 1 answers these two with an error and goes on, so it would differ from a
- * member that executes the call.
+ * Forms 1 and 2 are a call and a check in format 1; forms 3 and 4 are the same in format 2. Only
+ * forms 3 and 4 are written. The others come from old logs, and from clients of the last release.
  *
  * @param isCheck    whether it is a query that asks if the member could execute this command
  * @param isComplete whether it has format 2, and wants its reply in that; see {@link Encoding}
@@ -28,13 +27,13 @@ record RequestFormat(boolean isCheck, boolean isComplete, String name, ByteBuffe
     private static final int NAME_MAX = 255;
 
     /** Encodes a command or query, and adds to {@code features} unless that is null. */
-    static RequestFormat of(final Object call, final Codec codec, final Encoding encoding,
+    static RequestFormat of(final Object call, final Codec codec,
             final Set<CborTreeBuilder.Feature> features) {
         final Class<?> type = StoredNames.classOf(call);
         try {
-            return new RequestFormat(false, encoding == Encoding.COMPLETE, nameOf(type),
+            return new RequestFormat(false, true, nameOf(type),
                     ByteBuffer.wrap(RecordCodec.encode(codec,
-                            new CborTreeBuilder(encoding, features), call, type).clone()));
+                            new CborTreeBuilder(Encoding.COMPLETE, features), call, type).clone()));
         } catch (final Exception e) {
             throw new CodecException(type.getName() + " cannot be encoded, and was not sent", e);
         }
@@ -51,12 +50,12 @@ record RequestFormat(boolean isCheck, boolean isComplete, String name, ByteBuffe
     }
 
     /**
-     * Returns a check without a name, which every build answers without executing anything. As a
-     * query it asks for the cluster's format, and for the class of the queries named {@code text}.
+     * Returns a check without a name, which a member answers without executing anything. As a
+     * query it asks for the class of the queries named {@code text}.
      * In the log it stands for a command that the leader has refused with that text.
      */
     static byte[] probe(final String text) {
-        return new RequestFormat(true, false, "", ByteBuffer.wrap(text.getBytes(UTF_8))).bytes();
+        return new RequestFormat(true, true, "", ByteBuffer.wrap(text.getBytes(UTF_8))).bytes();
     }
 
     /** The text of a {@link #probe}. */

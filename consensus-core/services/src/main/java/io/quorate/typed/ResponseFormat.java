@@ -15,9 +15,8 @@ import org.agrona.DirectBuffer;
  *   0xC2  a refusal   its message, the name of its reason's class, the codec's bytes
  *   0xC3  an error    its message
  * </pre>
- * The answer to a check is an error, or a value without bytes. Two things follow, which older
- * builds neither write nor read: the cluster's format in one byte, and in UTF-8 a class name, a
- * semicolon and a digest.
+ * The answer to a check is an error, or a value without bytes. Two things follow: the
+ * cluster's format in one byte, and in UTF-8 a class name, a semicolon and a digest.
  */
 final class ResponseFormat {
     static final String NOT_TYPED = "these bytes are no typed call, and were not executed;"
@@ -34,8 +33,8 @@ final class ResponseFormat {
      * A member's answer to a check.
      *
      * @param error        why it cannot execute the command; null if it can
-     * @param format       the format in effect, as far as it has applied the log; 0 from an older
-     *                     build
+     * @param format       the format in effect, as far as it has applied the log; 0 if the answer
+     *                     is no typed state machine's
      * @param handledClass the class that its handler takes; empty if it does not tell
      * @param digest       the {@link TypeDigest} of that class; likewise
      */

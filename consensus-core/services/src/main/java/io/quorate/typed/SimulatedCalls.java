@@ -14,9 +14,9 @@ public final class SimulatedCalls {
     private SimulatedCalls() {
     }
 
-    /** Encodes a command as the client of an upgraded cluster does. */
+    /** Encodes a command as a client does. */
     public static byte[] encode(final Command<?> command, final Codec codec) {
-        return RequestFormat.of(command, codec, Encoding.COMPLETE, null).bytes();
+        return RequestFormat.of(command, codec, null).bytes();
     }
 
     /** Returns the error that a typed state machine gave in place of a reply; null if none. */

@@ -32,11 +32,11 @@ final class SingleValueSnapshotter<S> {
     }
 
     /** Encodes the state. It is decoded once too, because the snapshot will replace the log. */
-    SnapshotView take(final Encoding encoding) {
+    SnapshotView take() {
         final S value = state.get();
         final byte[] encoded;
         try {
-            encoded = RecordCodec.encode(codec, encoding, value, type);
+            encoded = RecordCodec.encode(codec, Encoding.COMPLETE, value, type);
         } catch (final Exception e) {
             throw new CodecException("the state cannot be encoded for a snapshot", e);
         }

@@ -77,9 +77,6 @@ record StoredType(Type declared, Kind kind, Class<?> raw, List<StoredType> argum
             HashSet.class, LinkedHashSet.class, SortedSet.class, NavigableSet.class, TreeSet.class);
     private static final Set<Class<?>> MAPS = Set.of(Map.class, HashMap.class, LinkedHashMap.class,
             SortedMap.class, NavigableMap.class, TreeMap.class);
-    private static final Set<Class<?>> OF_FORMAT_1 = Set.of(String.class, UUID.class,
-            BigInteger.class, BigDecimal.class, Instant.class, Duration.class, LocalDate.class,
-            List.class, Set.class, Map.class);
     private static final ClassValue<StoredType> OF_CLASSES = new ClassValue<>() {
         @Override
         protected StoredType computeValue(final Class<?> type) {
@@ -152,15 +149,6 @@ record StoredType(Type declared, Kind kind, Class<?> raw, List<StoredType> argum
 
     boolean isSorted() {
         return SortedSet.class.isAssignableFrom(raw) || SortedMap.class.isAssignableFrom(raw);
-    }
-
-    /** Whether a build that knows only format 1 reads this type, its elements aside. */
-    boolean isOfFormat1() {
-        return !(declared instanceof WildcardType) && switch (kind) {
-            case TEXT, COLLECTION, MAP -> OF_FORMAT_1.contains(raw);
-            case ARRAY, UNIT, UNSUPPORTED -> false;
-            default -> true;
-        };
     }
 
     Object parse(final String text) {

@@ -8,7 +8,6 @@ import io.quorate.node.Reply;
 import java.lang.reflect.Type;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -85,7 +84,7 @@ public final class TypedClient implements AutoCloseable {
     private <R> CompletableFuture<R> submit(final Command<R> command,
             final UnaryOperator<byte[]> wrap, final UnaryOperator<byte[]> unwrap) {
         final Type reply = ReplyTypeResolver.OF_COMMANDS.get(StoredNames.classOf(command));
-        final EncodedCall call = new EncodedCall(command, codec, wrap, checks.isUpgraded());
+        final EncodedCall call = new EncodedCall(command, codec, wrap);
         if (codec instanceof RecordCodec records && !checks.isValidated()) {
             try {
                 call.requireReadable(records);
@@ -118,12 +117,10 @@ public final class TypedClient implements AutoCloseable {
     public <R> CompletableFuture<R> read(final ReadLevel level, final Query<R> query) {
         final Class<?> type = StoredNames.classOf(query);
         final Type reply = ReplyTypeResolver.OF_QUERIES.get(type);
-        final EncodedCall call =
-                new EncodedCall(query, codec, UnaryOperator.identity(), checks.isUpgraded());
-        final Function<EncodedCall.Form, CompletableFuture<Reply>> send =
-                form -> client.readUncopied(level, form.sent().array());
-        return (checks.isKnownQuery(call) ? send.apply(call.complete)
-                : checks.formOf(call, level).thenCompose(send))
+        final EncodedCall call = new EncodedCall(query, codec, UnaryOperator.identity());
+        return (checks.isKnownQuery(call) ? client.readUncopied(level, call.sent)
+                : checks.claimName(call, level)
+                        .thenCompose(claimed -> client.readUncopied(level, call.sent)))
                 .thenApply(answer -> decode(answer.bytes(), reply));
     }
 

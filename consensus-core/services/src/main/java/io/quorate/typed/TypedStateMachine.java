@@ -115,14 +115,13 @@ public abstract class TypedStateMachine implements StateMachine {
 
     /**
      * Returns this state machine's codec for the records of a snapshot that you write yourself.
-     * Call it in {@link #snapshot}: it writes the newest format that all members read by then.
+     * Unlike a direct call of {@link Codec#records}, it keeps each value exactly.
      */
     protected final Codec codecForSnapshot() {
-        final Encoding encoding = validator.ofSnapshots();
         return new Codec() {
             @Override
             public byte[] encode(final Object value, final Type type) throws Exception {
-                return RecordCodec.encode(codec, encoding, value, type);
+                return RecordCodec.encode(codec, Encoding.COMPLETE, value, type);
             }
 
             @Override
@@ -233,7 +232,7 @@ public abstract class TypedStateMachine implements StateMachine {
 
     @Override
     public SnapshotView snapshot() {
-        return snapshots == null ? null : snapshots.take(validator.ofSnapshots());
+        return snapshots == null ? null : snapshots.take();
     }
 
     @Override

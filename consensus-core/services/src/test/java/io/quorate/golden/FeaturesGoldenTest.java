@@ -138,6 +138,18 @@ class FeaturesGoldenTest {
         assertOnlyTheValuesThatFitted("old", "rolled");
     }
 
+    @ParameterizedTest
+    @FieldSource("WITH_BACKUPS")
+    void aRestoreEndsTheSessionsOfABackupOfAnyVersion(final String commit) throws IOException {
+        restore(commit, "backup-sessions");
+        assertEquals(8, Golden.hardStateVersion(folder));
+
+        try (GoldenMember member = GoldenMember.launch(folder, new KeyValueStore())) {
+            assertEquals("x", member.get("session"));
+            member.runUntil(() -> member.counter(NodeCounter.SESSIONS) == 0);
+        }
+    }
+
     private void restore(final String commit, final String name) throws IOException {
         Golden.unpack(commit, name, folder);
         BackupsWriter.in(folder).restore(List.of(GoldenMember.alone(folder).build()));

@@ -1,5 +1,8 @@
 package io.quorate.golden;
 
+import static io.quorate.wire.UpgradeEntry.BASELINE_VERSION;
+
+import io.quorate.node.NodeCounter;
 import io.quorate.port.StateMachine;
 import java.io.IOException;
 import java.io.InputStream;
@@ -46,15 +49,19 @@ public final class Golden {
         return Files.readAllBytes(folder.resolve("member-1/hard-state"))[7];
     }
 
+    /** Asserts that a member which has answered a call has upgraded its log unasked. */
+    static void assertUpgraded(final GoldenMember member) {
+        member.runUntil(() -> member.counter(NodeCounter.FORMAT_VERSION) == BASELINE_VERSION);
+    }
+
     /**
-     * Checks the only member of a folder three times: as the release has left it, with an upgrade
-     * at the end of its log, and with a snapshot of today's build.
+     * Checks the only member of a folder three times: as the release has left it, with the upgrade
+     * of its first election in its log, and with a snapshot of today's build.
      */
     public static void checkThroughAnUpgrade(final Path folder,
             final Supplier<StateMachine> machine, final Consumer<GoldenMember> check) {
         final List<Consumer<GoldenMember>> steps = List.of(
-                member -> member.await(member.node().upgrade()), GoldenMember::takeSnapshot,
-                member -> {});
+                Golden::assertUpgraded, GoldenMember::takeSnapshot, member -> {});
         for (final Consumer<GoldenMember> step : steps) {
             try (GoldenMember member = GoldenMember.launch(folder, machine.get())) {
                 check.accept(member);

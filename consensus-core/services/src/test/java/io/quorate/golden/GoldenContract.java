@@ -4,10 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.backup.Backup;
-import io.quorate.backup.BackupProgress;
-import io.quorate.client.QuorateClient;
-import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.Recovery;
@@ -15,18 +11,14 @@ import io.quorate.port.Durability;
 import io.quorate.port.StorageException;
 import io.quorate.storage.segment.SimulatedHostRestart;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Directories that earlier formats left behind are opened whole. Each was written by the build of
@@ -45,46 +37,6 @@ public abstract class GoldenContract {
     /** On directories of the storage of that name. */
     protected GoldenContract(final String storage) {
         this.storage = storage;
-    }
-
-    @Test
-    void aBackupFromBeforeTheUpgradeIsRestoredWholeAndNotUpgraded() throws IOException {
-        unpack("0e15c26a", "sessions");
-        final Backup backup = Backup.at(directory.resolve("out"));
-        final NodeConfig original = config(1, 1, Durability.FSYNC);
-        try (GoldenMember member = GoldenMember.launch(original);
-                QuorateClient client = QuorateClient.connect(original)) {
-            final CompletableFuture<?> saved =
-                    CompletableFuture.runAsync(() -> backup.save(client));
-            member.runUntil(saved::isDone);
-            saved.join();
-        }
-        Files.move(directory.resolve("member-1"), directory.resolve("old"));
-
-        final List<String> warnings = new ArrayList<>();
-        final Backup watched = backup.reportingTo(new BackupProgress() {
-            @Override
-            public void onProgress(final String step, final long done, final long total) {
-                // only the warnings matter here
-            }
-
-            @Override
-            public void onWarning(final String warning) {
-                warnings.add(warning);
-            }
-        });
-        assertThrows(ConfigException.class,
-                () -> watched.withTokenFloor(1).restore(List.of(original)));
-
-        watched.restore(List.of(original));
-
-        assertEquals(1, warnings.size());
-        assertTrue(warnings.get(0).contains("does not wait before it grants locks"));
-        assertEquals(4, Golden.hardStateVersion(directory));
-        try (GoldenMember member = GoldenMember.launch(original)) {
-            assertEquals(GoldenMember.value(GoldenMember.KEYS), member.get(GoldenMember.KEYS));
-            assertEquals(0, member.node().counters().get(NodeCounter.UPGRADED));
-        }
     }
 
     private void unpack(final String commit, final String state) throws IOException {
@@ -167,17 +119,13 @@ public abstract class GoldenContract {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"d93fde2", "0e15c26a"})
-    void anOldDirectoryKeepsItsVersionUntilTheUpgradeWhichASnapshotRemembers(final String commit)
-            throws IOException {
+    @CsvSource({"d93fde2, 3", "0e15c26a, 4", "b527f619, 6", "7da6097a, 7"})
+    void theFirstElectionUpgradesAnOldDirectoryWhichASnapshotRemembers(final String commit,
+            final int version) throws IOException {
         unpack(commit, "snapshot");
+        assertEquals(version, Golden.hardStateVersion(directory));
         try (GoldenMember member = GoldenMember.launch(config(1, 1, Durability.FSYNC))) {
-            member.put(1, 1);
-            assertEquals(0, member.node().counters().get(NodeCounter.UPGRADED));
-            assertEquals(4, Golden.hardStateVersion(directory));
-            final CompletableFuture<Void> upgraded = member.node().upgrade();
-            member.runUntil(upgraded::isDone);
-            upgraded.join();
+            Golden.assertUpgraded(member);
             assertEquals(8, Golden.hardStateVersion(directory));
 
             final long upgradeIndex = member.node().counters().get(NodeCounter.COMMIT_INDEX);
@@ -187,23 +135,8 @@ public abstract class GoldenContract {
                     member.node().counters().get(NodeCounter.FIRST_INDEX) > upgradeIndex + 1);
         }
         try (GoldenMember member = GoldenMember.launch(config(1, 1, Durability.FSYNC))) {
-            assertEquals(1, member.node().counters().get(NodeCounter.UPGRADED));
+            assertEquals(7, member.counter(NodeCounter.FORMAT_VERSION));
             assertEquals(GoldenMember.value(1), member.get(1));
-        }
-    }
-
-    @ParameterizedTest
-    @CsvSource({"b527f619, 6", "7da6097a, 7"})
-    void anUpgradedDirectoryKeepsItsVersionUntilTheNextUpgrade(final String commit,
-            final int version) throws IOException {
-        unpack(commit, "snapshot");
-        try (GoldenMember member = GoldenMember.launch(config(1, 1, Durability.FSYNC))) {
-            member.put(1, 1);
-            assertEquals(version, Golden.hardStateVersion(directory));
-            final CompletableFuture<Void> upgraded = member.node().upgrade();
-            member.runUntil(upgraded::isDone);
-            upgraded.join();
-            assertEquals(8, Golden.hardStateVersion(directory));
         }
     }
 

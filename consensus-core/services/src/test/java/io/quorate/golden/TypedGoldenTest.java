@@ -2,11 +2,8 @@ package io.quorate.golden;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.typed.Codec;
-import io.quorate.typed.SimulatedCalls;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,9 +12,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -82,58 +76,24 @@ class TypedGoldenTest {
     }
 
     private void assertStateThroughAnUpgrade(final String expected) throws IOException {
-        assertEquals(expected, TypedLedger.run(directory, c -> c.untyped().upgrade().join()));
+        assertEquals(expected, TypedLedger.run(directory, client -> {}));
         assertEquals(expected, TypedLedger.run(directory, TypedLedger::takeSnapshot));
         assertEquals(expected, TypedLedger.run(directory, client -> {}));
         assertTrue(hasFormat2());
     }
 
     @Test
-    void nothingIsStoredInTheNewFormatBeforeTheUpgrade() throws IOException {
-        unpack(LAST_OF_FORMAT_1, "log");
-
-        final String state = TypedLedger.run(directory, client -> {
-            client.submit(ZEROS).join();
-            assertTrue(client.untyped().submit(SimulatedCalls.encode(ZEROS, Codec.records())).join()
-                    .text().contains("quorate client FILE upgrade"));
-            TypedLedger.takeSnapshot(client);
-        });
-
-        assertFalse(hasFormat2());
-        assertEquals(state, TypedLedger.run(directory, client -> {}));
-    }
-
-    @Test
-    void aValueThatTheOldFormatWouldChangeFailsUntilTheUpgrade() throws IOException {
+    void theFirstCommandsAfterALogOfFormat1AreStoredExactly() throws IOException {
         final String before = unpack(LAST_OF_FORMAT_1, "log");
+        assertFalse(hasFormat2());
 
         final String after = TypedLedger.run(directory, client -> {
-            assertNeedsUpgrade(client.submit(NULLS));
-            client.untyped().upgrade().join();
             client.submit(ZEROS).join();
             client.submit(NULLS).join();
         });
 
         assertEquals(before + new TypedLedger.Changed(Optional.of(0L), 0, Set.of(), 0, 0) + "\n"
                 + NULLS + "\n", after);
-    }
-
-    @Test
-    void aClientThatOnlyRepeatsOneCommandNoticesTheUpgrade() throws IOException {
-        unpack(LAST_OF_FORMAT_1, "log");
-
-        final String state = TypedLedger.run(directory, client -> {
-            client.submit(ZEROS).join();
-            client.untyped().upgrade().join();
-            IntStream.range(0, 3).forEach(i -> client.submit(ZEROS).join());
-        });
-
-        assertTrue(state.contains("limit=Optional[0]"), state);
-    }
-
-    private static void assertNeedsUpgrade(final CompletableFuture<?> call) {
-        final String message = assertThrows(CompletionException.class, call::join).getMessage();
-        assertTrue(message.contains("quorate client FILE upgrade"), message);
     }
 
     private boolean hasFormat2() throws IOException {

@@ -104,21 +104,6 @@ class CodecPropertiesTest {
     }
 
     @Test
-    void beforeTheUpgradeACallComesBackExactlyOrIsRefused() throws ReflectiveOperationException {
-        final AtomicInteger exact = new AtomicInteger();
-        forAll((value, newer) -> {
-            try {
-                assertMeansTheSame(value, convert(value, Encoding.OLD_CALL, value.getClass()));
-                exact.incrementAndGet();
-            } catch (final CodecException e) {
-                assertTrue(e.getMessage().contains("upgrade"), e::getMessage);
-            }
-        });
-
-        assertTrue(exact.get() > 10 * VALUES, exact + " came back");
-    }
-
-    @Test
     void everyValueKeepsItsMeaningAfterTheSafeChanges() throws ReflectiveOperationException {
         forAll((value, newer) -> assertMeansTheSame(value,
                 convert(value, Encoding.COMPLETE, newer)));
@@ -190,9 +175,9 @@ class CodecPropertiesTest {
         final Object read = convert(new Before(7), Encoding.COMPLETE, circle);
 
         assertEquals("Circle[radius=7]", read.toString());
-        assertEquals(read, convert(new Before(7), Encoding.OLD_CALL, circle));
-        assertEquals(read, convert(new Ignored(7), Encoding.OLD_CALL, circle));
-        assertEquals(new Ignored(7), convert(read, Encoding.OLD_CALL, Ignored.class));
+        assertEquals(read, convert(new Before(7), Encoding.OLD_REPLY, circle));
+        assertEquals(read, convert(new Ignored(7), Encoding.OLD_REPLY, circle));
+        assertEquals(new Ignored(7), convert(read, Encoding.OLD_REPLY, Ignored.class));
     }
 
     /** Compares a value with one of the same or of the newer version, the order included. */

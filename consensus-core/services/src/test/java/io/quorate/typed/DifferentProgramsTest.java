@@ -2,7 +2,6 @@ package io.quorate.typed;
 
 import static io.quorate.typed.TypedCommandsTest.failure;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -14,7 +13,6 @@ import io.quorate.client.QuorateClient;
 import io.quorate.node.LocalCluster;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
-import io.quorate.port.CommandValidator;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.StateMachine;
 import java.lang.reflect.Type;
@@ -35,8 +33,6 @@ import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Clients and members whose programs differ: a bad call fails alone, and no member stops. */
 class DifferentProgramsTest {
@@ -100,37 +96,6 @@ class DifferentProgramsTest {
         }
     };
 
-    /** Like b527f619, it validates nothing, tells no format, and must not get format 2. */
-    private static final class OlderBuild extends ForwardingStateMachine {
-        OlderBuild(final StateMachine machine) {
-            super(machine);
-        }
-
-        @Override
-        public <T> T ability(final Class<T> type) {
-            return type == CommandValidator.class ? null : super.ability(type);
-        }
-
-        @Override
-        public int apply(final long index, final DirectBuffer command, final int offset,
-                final int length, final MutableDirectBuffer reply) {
-            assertFalse(RequestFormat.read(command, offset, length).isComplete());
-            return machine.apply(index, command, offset, length, reply);
-        }
-
-        @Override
-        public int query(final DirectBuffer query, final int offset, final int length,
-                final MutableDirectBuffer reply) {
-            final RequestFormat request = RequestFormat.read(query, offset, length);
-            assertFalse(request.isComplete());
-            final int replied = machine.query(query, offset, length, reply);
-            if (!request.isCheck()) {
-                return replied;
-            }
-            return ResponseFormat.errorIn(reply, replied - 1) == null ? 1 : replied - 1;
-        }
-    }
-
     private LocalCluster cluster;
     private TypedClient client;
 
@@ -157,23 +122,21 @@ class DifferentProgramsTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void badValuesAmongGoodOnesFailAloneAndTheOthersKeepTheirOrder(final boolean isOlderBuild) {
-        final Bank bank = new Bank(Codec.records(), false);
-        launch(1, Codec.records(), id -> isOlderBuild ? new OlderBuild(bank) : bank);
+    @Test
+    void badValuesAmongGoodOnesFailAloneAndTheOthersKeepTheirOrder() {
+        launchOne();
         client.submit(new NewerDeposit(1, null)).join();
         final List<CompletableFuture<Long>> calls = new ArrayList<>();
 
         for (int i = 0; i < 10; i++) {
-            LongStream.of(1, isOlderBuild ? Long.MIN_VALUE : -1, 1, 5_000_000_000L)
+            LongStream.of(1, -1, 1, 5_000_000_000L)
                     .forEach(cents -> calls.add(client.submit(new NewerDeposit(cents, null))));
         }
 
         for (int i = 0; i < calls.size(); i += 2) {
             assertEquals(2 + i / 2, calls.get(i).join());
             failure(CodecException.class,
-                    i % 4 == 0 && !isOlderBuild ? "is positive" : "does not fit", calls.get(i + 1));
+                    i % 4 == 0 ? "is positive" : "does not fit", calls.get(i + 1));
         }
     }
 
@@ -181,9 +144,8 @@ class DifferentProgramsTest {
     void theLeaderRefusesWhatAnOlderClientSendsWithoutACheck() {
         launchOne();
 
-        final byte[] unchecked = RequestFormat
-                .of(new NewerDeposit(1L << 40, null), Codec.records(), Encoding.OLD_CALL, null)
-                .bytes();
+        final byte[] unchecked =
+                OldCalls.of(new NewerDeposit(1L << 40, null), Codec.records()).bytes();
 
         final List<Reply> replies = Stream.generate(() -> client.untyped().submit(unchecked))
                 .limit(100).toList().stream().map(CompletableFuture::join).toList();
@@ -289,10 +251,9 @@ class DifferentProgramsTest {
     }
 
     @Test
-    void noUntypedCommandOvertakesAKnownOneBeforeTheUpgrade() {
-        launch(1, Codec.records(), id -> new OlderBuild(new Bank(Codec.records(), false)));
-        final byte[] untyped =
-                RequestFormat.of(new Deposit(10), Codec.records(), Encoding.OLD_CALL, null).bytes();
+    void noUntypedCommandOvertakesAKnownOne() {
+        launchOne();
+        final byte[] untyped = OldCalls.of(new Deposit(10), Codec.records()).bytes();
         client.submit(new Deposit(1)).join();
 
         for (int i = 0; i < 20; i++) {
@@ -303,7 +264,7 @@ class DifferentProgramsTest {
     }
 
     @Test
-    void aClassThatMayDifferIsCheckedEachTimeBehindAWrapperBeforeTheUpgradeToo() {
+    void aClassThatMayDifferIsCheckedEachTimeBehindAWrapper() {
         launch(1, BASE64, id -> hidden(new Bank(BASE64, false)));
         client.submit(new NewerDeposit(1, null)).join();
 
@@ -311,7 +272,7 @@ class DifferentProgramsTest {
         assertEquals("", TypeDigest.of(StringBuilder.class));
     }
 
-    /** Hides the machine from the leader's validation; it never learns of the upgrade either. */
+    /** Hides the machine from the leader's validation. */
     private static StateMachine hidden(final StateMachine bank) {
         return new ForwardingStateMachine(bank) {
             @Override
@@ -344,12 +305,11 @@ class DifferentProgramsTest {
     }
 
     @Test
-    void anOlderBuildGetsNoNullListEvenThroughAnotherCodec() {
-        launch(1, BASE64, id -> new OlderBuild(new Bank(BASE64, false)));
+    void aNullListStaysNullThroughAnotherCodec() {
+        launch(1, BASE64, id -> new Bank(BASE64, false));
 
-        assertEquals(new Tag(List.of()), client.read(new Tag(List.of())).join());
-        failure(CodecException.class, "upgrade", client.submit(new Tag(null)));
-        failure(CodecException.class, "upgrade", client.read(new Tag(null)));
+        assertEquals(new Tag(null), client.read(new Tag(null)).join());
+        assertEquals(new Tag(null), client.submit(new Tag(null)).join());
     }
 
     @Test

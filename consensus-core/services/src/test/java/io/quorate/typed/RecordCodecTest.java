@@ -10,7 +10,6 @@ import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
-import java.time.LocalDateTime;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HexFormat;
@@ -120,10 +119,10 @@ class RecordCodecTest {
     @Test
     void theStoredFormNeverChanges() {
         assertEquals("c15101054669727374" + FIRST, HexFormat.of().formatHex(
-                RequestFormat.of(new First("a", 7), CODEC, Encoding.OLD_CALL, null).bytes()));
+                OldCalls.of(new First("a", 7), CODEC).bytes()));
         assertEquals("c15103054669727374d9d9f7a266776f726b65726161f6a165636f756e7400",
                 HexFormat.of().formatHex(RequestFormat
-                        .of(new First("a", 0), CODEC, Encoding.COMPLETE, null).bytes()));
+                        .of(new First("a", 0), CODEC, null).bytes()));
         assertEquals("64424c5545", HexFormat.of().formatHex(CODEC.encode(Colour.NAVY,
                 Colour.class)));
         assertEquals("a163446f74a0",
@@ -203,7 +202,7 @@ class RecordCodecTest {
                 .forEach((words, value) -> assertFails(words,
                         () -> CODEC.decode(encode(Encoding.COMPLETE, value), Strict.class)));
         assertFails("0.1 does not fit", () -> RecordCodec.decodeNew(() -> CODEC
-                .decode(encode(Encoding.OLD_CALL, new Loose(0, List.of(), 0.1)), Strict.class)));
+                .decode(encode(Encoding.OLD_REPLY, new Loose(0, List.of(), 0.1)), Strict.class)));
     }
 
     @Test
@@ -217,17 +216,8 @@ class RecordCodecTest {
 
     @Test
     @SuppressWarnings("NullOptional")
-    void anOlderBuildIsGivenNothingThatItCannotRead() {
+    void theReplyToAnOldCallKeepsANullOptional() {
         final Nested nullOptional = new Nested(List.of(), Set.of(), Map.of(), null);
-        for (final Encoding encoding : List.of(Encoding.OLD_CALL, Encoding.OLD_SNAPSHOT)) {
-            assertFails("upgrade", () -> encode(encoding, new Sorted(null)));
-            assertFails("upgrade", () -> encode(encoding, new Sorted(new TreeSet<>())));
-            assertFails("upgrade", () -> encode(encoding, new int[0]));
-            assertFails("upgrade", () -> encode(encoding, LocalDateTime.MIN));
-        }
-        assertFails("upgrade", () -> encode(Encoding.OLD_CALL, nullOptional));
-        assertArrayEquals(encode(Encoding.OLD_REPLY, nullOptional),
-                encode(Encoding.OLD_SNAPSHOT, nullOptional));
         assertEquals("a1646e657874f6",
                 HexFormat.of().formatHex(encode(Encoding.OLD_REPLY, nullOptional)));
     }

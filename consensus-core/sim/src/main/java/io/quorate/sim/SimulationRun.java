@@ -197,7 +197,11 @@ final class SimulationRun {
         ofLoss.fork();                                   // skipped, so that seeds keep their runs
         final InvariantChecker lossChecks = InvariantChecker.attachTo(running);
         ProcessFaults.attachTo(running, lossChecks);
-        new RecoveryRun(running, lossChecks, ofLoss).run();
+        final RecoveryRun accidents = new RecoveryRun(running, lossChecks, ofLoss);
+        if (sim.has(Fault.UPGRADE)) {
+            accidents.foundWith(sim.builds.oldVersion());
+        }
+        accidents.run();
         sim.countIf(Fault.ACCEPTED_LOSS, running.coverage.of(Fault.ACCEPTED_LOSS) > 0);
         running = sim;
     }

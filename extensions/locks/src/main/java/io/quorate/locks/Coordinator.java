@@ -36,6 +36,7 @@ import io.quorate.port.UrgentCommands;
 import io.quorate.port.WaitingStateMachine;
 import io.quorate.session.HistoryState;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -329,8 +330,8 @@ public final class Coordinator extends ForwardingStateMachine
     /** Lets a service validate its commands also if a {@link Condition} has wrapped them. */
     private record GuardedCommandValidator(CommandValidator service) implements CommandValidator {
         @Override
-        public void onStart(final Versions versions, final boolean isAsked) {
-            service.onStart(versions, isAsked);
+        public void onStart(final IntSupplier appliedVersion, final boolean isAsked) {
+            service.onStart(appliedVersion, isAsked);
         }
 
         @Override

@@ -121,7 +121,7 @@ class SessionKeepAlive {
                             onRefusal(response);
                         } else if (response.status() == ResponseStatus.OK) {
                             isAwaitingEnd = false;
-                        } else {                         // an older member does not know the query
+                        } else {                         // a refusal, which may pass
                             connection.after(timeoutNs / KEEP_ALIVES_PER_TIMEOUT, this::awaitEnd);
                         }
                     });

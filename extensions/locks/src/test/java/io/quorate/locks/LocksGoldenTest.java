@@ -1,5 +1,6 @@
 package io.quorate.locks;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -80,6 +81,21 @@ class LocksGoldenTest {
             assertEquals(List.of("for-a-year=expiring", "watched/b=3"), keys(client));
             assertEquals(List.of(), LockAdmin.of(client).sessions());
             assertEquals(List.of(), LockAdmin.of(client).claims());
+        });
+    }
+
+    @ParameterizedTest
+    @FieldSource("RELEASES")
+    void aRestoreDelaysLocksAndKeepsTokensAboveItsFloor(final String commit) throws IOException {
+        final long floor = 3_000_000_000_000_000L;
+        unpack(commit, "backup");
+        BackupsWriter.in(folder).withTokenFloor(floor)
+                .restore(List.of(GoldenMember.alone(folder).build()));
+        run(Coordinator.create(), client -> {
+            assertTrue(LockRecovery.of(client).endWait().isPositive());
+            try (Session session = Session.open(client, "eve")) {
+                assertTrue(assertDoesNotThrow(() -> session.lock("invoice")).token() > floor);
+            }
         });
     }
 

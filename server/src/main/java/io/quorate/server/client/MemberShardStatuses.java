@@ -191,10 +191,9 @@ public record MemberShardStatuses(Peer member, List<MemberStatus> shards, String
         return members.getOrDefault(shard, Configuration.EMPTY);
     }
 
-    /** The member's version of Quorate, if it has told it. */
+    /** The member's version of Quorate, if it has answered. */
     public Optional<String> version() {
-        return shards.stream().filter(Objects::nonNull).map(MemberStatus::version)
-                .filter(version -> !version.isEmpty()).findFirst();
+        return shards.stream().filter(Objects::nonNull).map(MemberStatus::version).findFirst();
     }
 
     /** Whether the member answered for no shard. */

@@ -182,7 +182,7 @@ public record ClusterStatus(int shards, List<MemberShardStatuses> answers) {
                         + bestExplanation(answers, shard).toString().stripTrailing()));
     }
 
-    /** Whether a member's answer has findings; that of an older build has none. */
+    /** Whether a member's answer has findings. */
     private static boolean explains(final MemberShardStatuses answer, final int shard) {
         return answer.why().containsKey(shard) && !answer.why().get(shard).findings().isEmpty();
     }

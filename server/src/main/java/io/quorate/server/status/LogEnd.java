@@ -27,11 +27,6 @@ public record LogEnd(long term, long index) implements Comparable<LogEnd> {
                 : new LogEnd(term, index);
     }
 
-    /** Whether the member has reported the term; older builds do not. */
-    boolean isKnown() {
-        return term != MemberStatus.UNKNOWN_TERM;
-    }
-
     @Override
     public int compareTo(final LogEnd other) {
         return ORDER.compare(this, other);
@@ -39,6 +34,6 @@ public record LogEnd(long term, long index) implements Comparable<LogEnd> {
 
     @Override
     public String toString() {
-        return "entry " + index + (isKnown() ? " of term " + term : " of an unknown term");
+        return "entry " + index + " of term " + term;
     }
 }

@@ -35,8 +35,7 @@ final class MemberStatusTable {
             status.leaderId() == 0 ? "-" : status.leaderId(), at.first(), at.last(), at.durable(),
             at.commit(), at.applied(), at.snapshot() == 0 ? "-" : at.snapshot(),
             keysOf(status), bytesOf(status), words(status.health()), words(status.cluster()),
-            status.version().isEmpty() ? "-" : status.version(),
-            LogEnd.of(status).isKnown() ? status.lastTerm() : "-"};
+            status.version(), status.lastTerm()};
     }
 
     /** Returns the number of keys in a member's store; a dash if the member does not report it. */

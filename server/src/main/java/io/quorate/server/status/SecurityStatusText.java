@@ -1,14 +1,11 @@
 package io.quorate.server.status;
 
-import io.quorate.node.MemberStatus;
-import io.quorate.node.UpgradeState;
 import io.quorate.security.SecurityMode;
 import io.quorate.security.SecurityStatus;
 import io.quorate.server.client.MemberShardStatuses;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -34,19 +31,8 @@ final class SecurityStatusText {
                 .forEach((modes, ids) -> lines.add(modes + " on members " + ids));
         told.forEach(answer -> addTroubles("member " + answer.member().id(), answer.security(),
                 lines));
-        if (answers.stream().flatMap(answer -> answer.shards().stream()).filter(Objects::nonNull)
-                .anyMatch(SecurityStatusText::leadsWithoutFirstUpgrade)) {
-            lines.add("client sessions are not tied to the name of a key until the cluster is"
-                    + " upgraded");
-        }
         nextStep(answers).ifPresent(lines::add);
         return lines;
-    }
-
-    /** Other members may not know yet that the upgrade is committed, for example after a start. */
-    private static boolean leadsWithoutFirstUpgrade(final MemberStatus status) {
-        return status.leaderId() == status.id() && status.positions().commit() > 0
-                && status.upgrade() != UpgradeState.UPGRADED;
     }
 
     private static String modes(final SecurityStatus security) {

@@ -36,7 +36,7 @@ final class StatusJson {
                 .with("upgrade", status.upgrade()).with("loading", of(status.loading()))
                 .with("format", status.formats().inEffect())
                 .with("newestFormat", status.formats().newest())
-                .with("lastTerm", LogEnd.of(status).isKnown() ? status.lastTerm() : null);
+                .with("lastTerm", status.lastTerm());
     }
 
     private static Json of(final SecurityStatus security) {

@@ -16,6 +16,10 @@ import java.util.stream.Collectors;
  * @param answers   the members of the shard that answer
  */
 public record SurvivorChoice(int shard, boolean isSharded, List<Survivor> answers) {
+    private static final String SEVERAL_CLUSTERS = "these members belong to different clusters, as"
+            + " happens if they are restored from different backups or under different names;"
+            + " restore one backup on all of them, with the same name";
+
     /** Says why {@code own} must not be recovered with those survivors; empty if it may. */
     public Optional<String> refusal(final Survivor own, final Set<Integer> named) {
         return answers.stream().filter(other -> other.id() != own.id())
@@ -40,17 +44,11 @@ public record SurvivorChoice(int shard, boolean isSharded, List<Survivor> answer
         } else if (other.end().index() == 0 || other.hasOtherDiskThanIn(own)) {
             return Optional.of(member + " does not have the data that this log expects of it, so"
                     + " its vote would not count; leave it out of --members, and add it later");
-        } else if (other.end().isKnown() && other.end().compareTo(own.end()) > 0) {
+        } else if (other.end().compareTo(own.end()) > 0) {
             return Optional.of(member + " has a more complete log, which ends with " + other.end()
                     + ", while this one ends with " + own.end() + "; stop " + member + " and run"
                     + " recover there. If this member was recovered before, then repeat recover"
                     + " here too, before you start either");
-        } else if (!other.end().isKnown()
-                && new LogEnd(other.term(), other.end().index()).compareTo(own.end()) > 0) {
-            return Optional.of(member + " runs an old build, which does not report how complete its"
-                    + " log is; stop it, run \"quorate recover FILE --dry-run\" of this build"
-                    + " there, and recover that member if its log has a higher last term than "
-                    + own.end() + ", or the same and more entries");
         }
         return Optional.empty();
     }
@@ -61,14 +59,9 @@ public record SurvivorChoice(int shard, boolean isSharded, List<Survivor> answer
 
     /** The most complete log, the lowest id among equals; empty if they cannot be compared. */
     Optional<Survivor> best() {
-        return withLogs().size() > 1 && !oldBuilds().isEmpty() || hasSeveralClusters()
-                ? Optional.empty()
+        return hasSeveralClusters() ? Optional.empty()
                 : withLogs().stream().max(Comparator.comparing(Survivor::end)
                         .thenComparing(Survivor::id, Comparator.reverseOrder()));
-    }
-
-    private List<Survivor> oldBuilds() {
-        return withLogs().stream().filter(copy -> !copy.end().isKnown()).toList();
     }
 
     private boolean hasSeveralClusters() {
@@ -108,7 +101,7 @@ public record SurvivorChoice(int shard, boolean isSharded, List<Survivor> answer
                 + ", and the logs end with: " + withLogs().stream()
                         .map(copy -> "member " + copy.id() + ", " + copy.end())
                         .collect(Collectors.joining("; "))
-                + "\n" + best().map(this::adviceFor).orElseGet(this::adviceWithoutChoice));
+                + "\n" + best().map(this::adviceFor).orElse(SEVERAL_CLUSTERS));
     }
 
     private String adviceFor(final Survivor best) {
@@ -117,18 +110,6 @@ public record SurvivorChoice(int shard, boolean isSharded, List<Survivor> answer
                 + " member " + best.id() + " and run this with its FILE:\n  " + command)
                 .orElse("a majority of the voters answers, so no member needs to be left out; if"
                         + " they elect no leader soon, \"explain\" shows what they wait for");
-    }
-
-    private String adviceWithoutChoice() {
-        if (hasSeveralClusters()) {
-            return "these members belong to different clusters, as happens if they are restored"
-                    + " from different backups or under different names; restore one backup on all"
-                    + " of them, with the same name";
-        }
-        return "the most complete log is not known, because an old build (member "
-                + ids(oldBuilds(), ", ") + ") does not report the term of its last entry. Before"
-                + " you recover, stop each such member and run \"quorate recover FILE --dry-run\""
-                + " of this build with its FILE. The highest term wins, then the highest entry";
     }
 
     private static String ids(final List<Survivor> members, final String separator) {

@@ -47,15 +47,12 @@ public abstract class SingleKeyCommand extends StoreVerb {
             case MISMATCH -> throw new CommandFailedException(CommandFailureCode.MISMATCH,
                     value == null ? "the key has a different value, or does not exist"
                             : "the value is " + Printable.line(value));
-            case FULL -> throw new IllegalStateException("the store is FULL: until the cluster is"
-                    + " upgraded it holds at most " + KeyValueStore.OLD_KEYS_MAX + " keys, and a"
-                    + " key and its value together may have at most " + KeyValueStore.OLD_BYTES_MAX
-                    + " bytes; run \"quorate client FILE upgrade\" once all members have this"
-                    + " build");
+            case FULL -> throw new IllegalStateException("the store has no room for this key and"
+                    + " value; delete other keys, or use KeyValueStore, which grows");
             case TOO_LONG -> throw new IllegalStateException("the value is too long for a reply;"
                     + " raise max-reply in the members' files");
-            case MALFORMED -> throw new IllegalStateException("a key must not be empty, and must be"
-                    + " shorter than 32 KiB until the cluster is upgraded");
+            case MALFORMED -> throw new IllegalStateException("a key must not be empty, or longer"
+                    + " than the store allows");
         }
     }
 

@@ -2,13 +2,7 @@ package io.quorate.server.status;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.quorate.node.ClusterHealth;
-import io.quorate.node.Health;
-import io.quorate.node.MemberStatus;
-import io.quorate.node.UpgradeState;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.raft.MemberRole;
-import io.quorate.raft.Role;
 import io.quorate.security.ClearText;
 import io.quorate.security.SecurityMode;
 import io.quorate.security.SecurityStatus;
@@ -17,8 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** What {@code status} says while security is being turned on. */
 class SecurityStatusTextTest {
@@ -46,29 +38,6 @@ class SecurityStatusTextTest {
         assertEquals(List.of("security = accepted on members [1]", "security = off on members [2]",
                 "member 1 communicates in clear text with member 2 at b:1 (it has no key)"),
                 notes(accepted(new ClearText(2, "b:1", "it has no key")), SecurityStatus.OFF));
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        // leader, commit index
-        "1, 5, NOT_UPGRADED, true",
-        "1, 5, OLD_BUILD,    true",
-        "1, 5, UPGRADED,     false",
-        "1, 0, NOT_UPGRADED, false",
-        "2, 5, NOT_UPGRADED, false",
-        "0, 0, NOT_UPGRADED, false"})
-    void onlyALeaderThatHasCommittedShowsThatSessionsAreNotTiedToKeys(final int leader,
-            final long commit, final UpgradeState upgrade, final boolean isSaid) {
-        final MemberStatus status = new MemberStatus(1, leader == 1 ? Role.LEADER : Role.FOLLOWER,
-                MemberRole.VOTER, leader, Health.HEALTHY, ClusterHealth.GREEN, 3,
-                new MemberStatus.Positions(1, 9, 9, commit, commit, 0, 1), upgrade,
-                MemberStatus.StateSize.UNKNOWN, MemberStatus.Loading.NONE, "");
-
-        final List<String> lines = SecurityStatusText.of(List.of(new MemberShardStatuses(
-                new Peer(1, ""), List.of(status), null, Map.of(), accepted())));
-
-        assertEquals(isSaid, lines.contains("client sessions are not tied to the name of a key"
-                + " until the cluster is upgraded"));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.quorate.server.status;
 
-import static io.quorate.node.MemberStatus.UNKNOWN_TERM;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -121,28 +120,11 @@ class SurvivorChoiceTest {
     }
 
     @Test
-    void nobodyIsNamedWhileAnOldBuildHidesItsLastTerm() {
-        final String status =
-                status(member(copy(1, 0, 2, 200)), member(copy(2, 0, UNKNOWN_TERM, 9)));
-
-        assertHas("an old build (member 2) does not report", status);
-        assertHas("\"lastTerm\":null", status);
-        assertFalse(status.contains("--members"), status);
-    }
-
-    @Test
     void recoverRefusesOnlyALogThatIsLessCompleteThanAnothers() {
         assertEquals("", refusal(new LogEnd(2, 9), copy(2, 0, 1, 200), 1, 2));
         assertEquals("", refusal(new LogEnd(2, 9), copy(2, 0, 2, 9), 1, 2));
         assertHas("stop member 2 and run recover there",
                 refusal(new LogEnd(1, 200), copy(2, 0, 2, 9), 1, 2));
-    }
-
-    @Test
-    void recoverRefusesBesideAnOldBuildUnlessItsLogCannotBeMoreComplete() {
-        assertEquals("", refusal(new LogEnd(TERM, 9), copy(2, 0, UNKNOWN_TERM, 9), 1, 2));
-        assertHas("member 2 runs an old build",
-                refusal(new LogEnd(1, 200), copy(2, 0, UNKNOWN_TERM, 9), 1, 2));
     }
 
     @Test

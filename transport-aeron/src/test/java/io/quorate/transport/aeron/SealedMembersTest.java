@@ -84,7 +84,7 @@ class SealedMembersTest {
         final Transport one = net.member(1, KEYS.ofMember(1, ACCEPTED));
         net.member(2, Keyring.OFF);
         net.awaitExchange();
-        assertEquals(List.of("it has security = off, or runs an older build"), reasons(one));
+        assertEquals(List.of("it has security = off"), reasons(one));
 
         net.member(2, KEYS.ofMember(2, REQUIRED));
         net.awaitExchange();

@@ -295,8 +295,8 @@ final class Applier {
 
     /**
      * Begins a new history when a forced configuration is applied: ends the clients' sessions, and
-     * then tells the state machine. Before wire version 6 the sessions go on, as older builds keep
-     * them.
+     * then tells the state machine. Before wire version 6 the sessions go on, as they did when
+     * the entry was written.
      */
     private static final class HistoryStarter {
         private final HistoryListener listener;              // null if the state machine has none

@@ -8,7 +8,6 @@ import io.quorate.port.LeadershipListener;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Storage;
 import io.quorate.port.UpgradeListener;
-import io.quorate.raft.FormatUpgrade;
 import io.quorate.raft.Raft;
 import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Role;
@@ -40,20 +39,6 @@ final class ApplyPipeline {
     private int toldVersion = Message.VERSION;
     private long limit = Long.MAX_VALUE;                 // of the entries that a store may contain
 
-    private record Versions(FormatUpgrade upgrade, Applier applier)
-            implements
-                CommandValidator.Versions {
-        @Override
-        public int applied() {
-            return upgrade.versionAt(applier.appliedIndex());
-        }
-
-        @Override
-        public int appended() {
-            return upgrade.versionInLog();
-        }
-    }
-
     ApplyPipeline(final NodeDescription node, final Raft raft, final RequestPipeline requests) {
         final RaftConfig config = node.config;
         final Storage storage = node.storage;
@@ -64,7 +49,8 @@ final class ApplyPipeline {
         applier = new Applier(node, raft, requests);
         final CommandValidator validator = stateMachine.ability(CommandValidator.class);
         if (validator != null) {
-            validator.onStart(new Versions(raft.upgrade(), applier), requests.validator != null);
+            validator.onStart(() -> raft.upgrade().versionAt(applier.appliedIndex()),
+                    requests.validator != null);
         }
         committed = new StoredNodeState(config.clusterId(), storage.log(), requests, applier,
                 stateMachine);

@@ -14,6 +14,7 @@ import io.quorate.session.SessionTable;
 import io.quorate.wire.EntryFrame;
 import io.quorate.wire.EntryType;
 import io.quorate.wire.SessionEntry;
+import io.quorate.wire.UpgradeEntry;
 import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -76,7 +77,7 @@ final class EntryExecutor {
      */
     void limitReplies(final long index) {
         buffer.limit(table.maxReply() >= 0 ? table.maxReply()
-                : limits.maxCommandReply(upgrade.isInEffectAt(index)));
+                : limits.maxCommandReply(upgrade.isInEffectAt(UpgradeEntry.FIRST_VERSION, index)));
     }
 
     /** Executes an entry that has a frame of its own. */

@@ -99,7 +99,7 @@ final class ForwardedRequests {
     private boolean send(final IncomingRequest request) {
         message.term(term).correlation(next).session(request.session)
                 .seq(request.seq, request.firstOutstanding);
-        final String name = guard.nameFor(request, leaderId);
+        final String name = guard.senderOf(request);
         if (!name.isEmpty()) {
             return onBehalf.send(transport, leaderId, message, name, request);
         }

@@ -14,13 +14,9 @@ import io.quorate.session.SessionTable;
  *                                     ▲
  *                              monotonic clock
  * </pre>
- * Until the cluster is upgraded the stamps are the date, too. The clock then never stands still,
- * and drifts towards the wall clock by a twentieth of its rate at most.
  */
 final class LogClock {
     private static final long NS_PER_MS = 1_000_000;
-    private static final int RATE_PER_DRIFT = 20;
-    private static final long DRIFT_EVERY_NS = 10 * NS_PER_MS; // interval of reading the wall clock
     private static final long DIFFERENCE_MS_MAX = 1L << 40; // larger ones overflow as nanoseconds
 
     private final Raft raft;
@@ -47,7 +43,7 @@ final class LogClock {
     /** Updates this clock from the time stamps of applied entries. Call it once a cycle. */
     void followLog(final long nowNs) {
         final boolean isLeaderless = raft.leaderId() == 0;
-        if (isLeaderless && wasLeaderless && raft.upgrade().isInLog()) {
+        if (isLeaderless && wasLeaderless) {
             baseNs += nowNs - cycleNs;
         }
         wasLeaderless = isLeaderless;
@@ -99,8 +95,6 @@ final class LogClock {
         stampedTerm = raft.term();
         if (!isSet) {
             set(clocks.wall().time(), nowNs);
-        } else if (nowNs - baseNs >= DRIFT_EVERY_NS) {
-            rebase(nowNs);
         }
         return timeMs(nowNs);
     }
@@ -112,22 +106,7 @@ final class LogClock {
 
     /** Converts the log time {@code ms} to a time of the monotonic clock, in nanoseconds. */
     long whenNs(final long ms) {
-        final long aheadMs = clamp(ms - baseMs, DIFFERENCE_MS_MAX);
+        final long aheadMs = Math.clamp(ms - baseMs, -DIFFERENCE_MS_MAX, DIFFERENCE_MS_MAX);
         return isSet ? baseNs + aheadMs * NS_PER_MS : clocks.monotonic().nanoTime();
-    }
-
-    private void rebase(final long nowNs) {
-        final long movedNs = nowNs - baseNs + (raft.upgrade().isInLog() ? 0 : driftNs(nowNs));
-        baseMs += movedNs / NS_PER_MS;
-        baseNs = nowNs - movedNs % NS_PER_MS;
-    }
-
-    private long driftNs(final long nowNs) {
-        final long aheadMs = clamp(clocks.wall().time() - timeMs(nowNs), DIFFERENCE_MS_MAX);
-        return clamp(aheadMs * NS_PER_MS, (nowNs - baseNs) / RATE_PER_DRIFT);
-    }
-
-    private static long clamp(final long value, final long most) {
-        return Math.max(-most, Math.min(most, value));
     }
 }

@@ -16,6 +16,7 @@ import io.quorate.raft.Raft;
 import io.quorate.raft.ReceivedDamage;
 import io.quorate.raft.Role;
 import io.quorate.raft.StoredDamage;
+import io.quorate.wire.UpgradeEntry;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
@@ -88,8 +89,9 @@ final class MemberReporter {
         counters.set(NodeCounter.INACTIVE_PEERS, raft.status().inactivePeers());
         counters.set(NodeCounter.CONFIGURATION_INDEX, raft.configurationIndex());
         counters.set(NodeCounter.CLUSTER, ClusterHealth.of(raft).ordinal());
-        counters.set(NodeCounter.FORMAT_VERSION, raft.upgrade().versionAt(raft.commitIndex()));
-        counters.set(NodeCounter.UPGRADED, raft.upgrade().isInEffectAt(raft.commitIndex()) ? 1 : 0);
+        final int version = raft.upgrade().versionAt(raft.commitIndex());
+        counters.set(NodeCounter.FORMAT_VERSION, version);
+        counters.set(NodeCounter.UPGRADED, version >= UpgradeEntry.FIRST_VERSION ? 1 : 0);
         publishHealth();
         publishDamage();
         publishState(pipeline.loan.isTaken() ? null : pipeline.room.machine());

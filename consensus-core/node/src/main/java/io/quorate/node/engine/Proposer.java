@@ -251,12 +251,11 @@ final class Proposer {
             return sessionHead;
         }
         final SessionLimits sessions = limits.sessions();
-        final boolean isUpgraded = raft.upgrade().isInLog();
         SessionEntry.writeLimits(openHead, 0, sessions.maxSessions(), sessions.window(),
                 sessions.timeoutMs());
-        SessionEntry.writeMaxReply(openHead, 0, limits.maxCommandReply(isUpgraded));
-        SessionEntry.writeKeptBytes(openHead, 0, isUpgraded ? sessions.replyBytes() : 0);
-        ownedHead.wrap(openHead, 0, SessionEntry.writeOwner(openHead, 0, guard.ownerFor(request)));
+        SessionEntry.writeMaxReply(openHead, 0, limits.maxReplyLength());
+        SessionEntry.writeKeptBytes(openHead, 0, sessions.replyBytes());
+        ownedHead.wrap(openHead, 0, SessionEntry.writeOwner(openHead, 0, guard.senderOf(request)));
         return ownedHead;
     }
 

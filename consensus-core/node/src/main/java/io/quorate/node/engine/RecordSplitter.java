@@ -11,27 +11,14 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Passes a state machine's records on to the builder. A long record waits here, with all that come
- * after it, and is passed on a piece in each duty cycle. Older builds read no pieces, so until the
- * cluster is upgraded each record must fit into one block.
+ * after it, and is passed on a piece in each duty cycle.
  */
 final class RecordSplitter implements SnapshotSink {
     private static final int PIECE_BYTES = 64 << 10;
     private static final int ARRAY_LENGTH_MAX = Integer.MAX_VALUE - 8;
 
-    /** A record is too long for a cluster that is not upgraded. */
-    static final class TooLongException extends IllegalArgumentException {
-        private static final long serialVersionUID = 1L;
-
-        TooLongException(final int length) {
-            super("its state machine writes a record of " + length + " bytes, and older builds read"
-                    + " 16 MiB at most: run `quorate client FILE upgrade`, or write several"
-                    + " records");
-        }
-    }
-
     private final SnapshotBuilder builder;
     private final Queue<DirectBuffer> waiting = new ArrayDeque<>();
-    private boolean mayDivide;
     private int done;                                    // bytes of the first that waits
 
     RecordSplitter(final SnapshotBuilder builder) {
@@ -44,19 +31,11 @@ final class RecordSplitter implements SnapshotSink {
                 : new UnsafeBuffer(ByteBuffer.allocateDirect(length));
     }
 
-    /** Starts a snapshot, in which records may be divided if the cluster is upgraded. */
-    void begin(final boolean isUpgraded) {
-        mayDivide = isUpgraded;
-    }
-
     @Override
     public void put(final DirectBuffer record, final int offset, final int length) {
         if (waiting.isEmpty() && length <= SnapshotPart.MAX_RECORD_LENGTH) {
             builder.put(record, offset, length);
             return;
-        }
-        if (!mayDivide) {
-            throw new TooLongException(length);
         }
         final UnsafeBuffer copy = allocate(length);
         copy.putBytes(0, record, offset, length);
@@ -65,7 +44,7 @@ final class RecordSplitter implements SnapshotSink {
 
     @Override
     public void putUnchanging(final DirectBuffer record, final int offset, final int length) {
-        if (mayDivide && length > PIECE_BYTES) {
+        if (length > PIECE_BYTES) {
             waiting.add(new UnsafeBuffer(record, offset, length));
         } else {
             put(record, offset, length);

@@ -19,8 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /**
  * Keeps the log's date right while this member leads, if the state machine needs it. It appends a
  * {@link WallClockEntry} when the date differs from the one that a majority of the voters' clocks
- * agree on. Without such a majority the date only drifts, towards this member's clock. Until the
- * cluster is upgraded it appends nothing, and {@link LogClock} drifts instead.
+ * agree on. Without such a majority the date only drifts, towards this member's clock.
  *
  * <p>A new history always gets such an entry before its first command, so that the state machine
  * never goes on from the date of the state that has survived.
@@ -89,7 +88,7 @@ final class ReplicatedClockCorrector {
         if (checkedTerm == raft.term()) {
             return true;
         }
-        if (isNeeded && raft.upgrade().isInLog()) {
+        if (isNeeded) {
             return replayedTerm == raft.term() && date.isSet() && !history.isUndated()
                     && isDateOfOwnClock();
         }
@@ -123,12 +122,7 @@ final class ReplicatedClockCorrector {
             return 0;
         }
         dueNs = nowNs + intervalNs;
-        if (raft.upgrade().isInLog()) {
-            return check();
-        }
-        checkedTerm = raft.term();
-        reports.onNotUpgraded(clock.isSet() ? clocks.wall().time() - clock.stampMs() : 0);
-        return 0;
+        return check();
     }
 
     private boolean hasReplayed(final long nowNs, final long appliedIndex) {
@@ -216,7 +210,6 @@ final class ReplicatedClockCorrector {
         private boolean isAlone;                             // as last logged
         private boolean hasWarned;                           // in this term
         private long warnedNs;
-        private boolean hasAdvisedUpgrade;
 
         ClockCorrectionLogger(final Raft raft, final int self, final NodeLog log) {
             this.raft = raft;
@@ -228,7 +221,6 @@ final class ReplicatedClockCorrector {
         void begin() {
             isAlone = false;
             hasWarned = false;
-            hasAdvisedUpgrade = false;
         }
 
         void onAgreement() {
@@ -275,19 +267,6 @@ final class ReplicatedClockCorrector {
                 log.warn("sees that the replicated date is "
                         + distance(behindMs) + " of the voters' clocks; the date never runs"
                         + " backwards, so it loses 3 s per minute until it is correct");
-            }
-        }
-
-        /**
-         * Logs the advice to upgrade the cluster if the log's date lags far behind this member's
-         * clock. Logs it at most once a term.
-         */
-        void onNotUpgraded(final long behindMs) {
-            if (behindMs > NOTABLE_MS && !hasAdvisedUpgrade) {
-                hasAdvisedUpgrade = true;
-                log.warn("sees that the replicated date is "
-                        + distance(behindMs) + " its clock, and gains only 3 s per minute; run"
-                        + " `quorate client FILE upgrade` to let the date jump forward");
             }
         }
 

@@ -9,7 +9,6 @@ import io.quorate.raft.Role;
 import io.quorate.security.KeyList;
 import io.quorate.security.SecurityStatus;
 import io.quorate.security.TrustedKey;
-import io.quorate.session.HistoryState;
 import io.quorate.session.SessionTable;
 import io.quorate.wire.ClientRequest;
 import org.agrona.DirectBuffer;
@@ -129,8 +128,7 @@ final class RequestAuthorizer {
         if (openedIndex > 0 && openedIndex <= raft.lastIndex()) {
             return openedIndex > appliedIndex;
         }
-        return raft.configurationIndex() > appliedIndex
-                && raft.upgrade().isInLog(HistoryState.FIRST_VERSION);
+        return raft.configurationIndex() > appliedIndex;
     }
 
     /** Refuses a request, or each command of a run. */
@@ -151,21 +149,14 @@ final class RequestAuthorizer {
         read.firstOutstanding = 0;
     }
 
-    private String senderOf(final IncomingRequest request) {
-        return RequesterIds.isSubmitter(request.requester) ? SenderListener.MEMBER : sender;
-    }
-
-    /** The owner for a new session: its sender, or none without security or the upgrade. */
-    String ownerFor(final IncomingRequest open) {
-        return isOn() && raft.upgrade().isInLog() ? senderOf(open) : SenderListener.UNKNOWN;
-    }
-
     /**
-     * Returns the sender's name to attach to a forwarded request. Empty if there is none, or if the
-     * leader may be an old build.
+     * The name of a request's sender, which owns the session that it opens and goes with it to the
+     * leader. It is empty without security.
      */
-    String nameFor(final IncomingRequest request, final int leaderId) {
-        return isOn() && (raft.upgrade().isInLog() || transport.memberKey(leaderId) != null)
-                ? senderOf(request) : SenderListener.UNKNOWN;
+    String senderOf(final IncomingRequest request) {
+        if (!isOn()) {
+            return SenderListener.UNKNOWN;
+        }
+        return RequesterIds.isSubmitter(request.requester) ? SenderListener.MEMBER : sender;
     }
 }

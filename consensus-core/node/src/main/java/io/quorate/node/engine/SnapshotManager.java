@@ -33,6 +33,9 @@ import org.agrona.concurrent.UnsafeBuffer;
  * has written, and another leader with the same snapshot continues there. Entries behind a snapshot
  * that is being sent stay in the leader's log, for at most four newer snapshots.
  *
+ * <p>No snapshot is taken before the upgrade to the baseline version is applied, so that no older
+ * format needs a writer.
+ *
  * <p>A snapshot that finds no disk space, or that the state machine cannot give, is abandoned and
  * tried again later; the log is still complete.
  *
@@ -65,6 +68,7 @@ final class SnapshotManager {
     private boolean isOwed;                    // a requested snapshot was begun and is not finished
     private long owedIndex;                    // it must cover this entry
     private long purgedTo;
+    private long warnedTerm;                   // whose leader keeps this member from snapshots
     private boolean isPausing;                 // the snapshot is ahead of its pace
 
     SnapshotManager(final NodeDescription node, final Raft raft, final Applier applier,
@@ -116,7 +120,7 @@ final class SnapshotManager {
 
     /** Whether a snapshot was requested and can be begun now. */
     boolean isAsked() {
-        return isAsked && hasNewState() && storage.snapshots().isReady();
+        return isAsked && hasNewState() && hasBaseline() && storage.snapshots().isReady();
     }
 
     /** Whether a snapshot is being restored. Nothing may be applied or queried then. */
@@ -188,7 +192,29 @@ final class SnapshotManager {
             return work;
         }
         final int purged = purge();      // first, as under load one snapshot may follow another
-        return isDue(nowNs) && applier.hasWholeFrames() && begin(nowNs) ? 1 : purged;
+        if (!isDue(nowNs)) {
+            return purged;
+        }
+        if (!hasBaseline()) {
+            warnOfOldLeader();
+            return purged;
+        }
+        return applier.hasWholeFrames() && begin(nowNs) ? 1 : purged;
+    }
+
+    private boolean hasBaseline() {
+        return raft.upgrade().hasBaselineAt(applier.appliedIndex());
+    }
+
+    /** Warns once for each leader that has committed entries without upgrading the log. */
+    private void warnOfOldLeader() {
+        if (warnedTerm != raft.term() && !raft.upgrade().hasBaselineAt(raft.lastIndex())
+                && raft.compaction().termAt(raft.commitIndex()) == raft.term()) {
+            warnedTerm = raft.term();
+            log.warn("takes no snapshot, so its log grows, because member " + raft.leaderId()
+                    + " leads with the formats of an old release; run \"quorate client FILE"
+                    + " upgrade\", or let a member with the new build lead");
+        }
     }
 
     private boolean isAwaited() {

@@ -91,7 +91,6 @@ final class SnapshotTaker {
         builder.begin(clusterId, index, term, compaction.configurationIndexAsOf(index));
         builder.configuration(configuration, 0, configuration.capacity());
         builder.section(SnapshotBlock.SESSIONS);
-        records.begin(raft.upgrade().isInEffectAt(index));
         isViewDone = false;
         offeredBytes = 0;
         offered = 0;
@@ -173,9 +172,6 @@ final class SnapshotTaker {
     }
 
     private static String describe(final Throwable reason) {
-        if (reason instanceof RecordSplitter.TooLongException) {
-            return reason.getMessage();
-        }
         if (reason instanceof OutOfMemoryError) {
             return "there is not enough memory for a copy of the state (" + reason.getMessage()
                     + "); give the JVM more memory, or write the state in smaller records";

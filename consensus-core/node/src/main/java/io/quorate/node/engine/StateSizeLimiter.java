@@ -78,8 +78,7 @@ final class StateSizeLimiter {
         if (term != raft.term()) {
             countUnapplied();
         }
-        return !raft.upgrade().isInLog() ? Long.MAX_VALUE
-                : Math.max(0, limits.lowest() - machine.usedBytes() - olderBytes - newerBytes);
+        return Math.max(0, limits.lowest() - machine.usedBytes() - olderBytes - newerBytes);
     }
 
     /**

@@ -118,7 +118,7 @@ final class StorageOpener {
         } else if (others.isEmpty()) {
             return "It cannot be repaired, because it knows no other member. ";
         } else if (remains.markedVersion() < Repair.FIRST_VERSION) {
-            return "It is not repaired, because the cluster has not run \"upgrade\". ";
+            return "It is not repaired, because it still has the formats of an old release. ";
         }
         warn("has found damage, and waits up to " + Units.duration(patienceNs) + " for a leader"
                 + " that can repair it: " + damage.getMessage());

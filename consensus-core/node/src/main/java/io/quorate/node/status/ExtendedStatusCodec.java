@@ -5,7 +5,6 @@ import io.quorate.node.Explanation.Detail;
 import io.quorate.node.Explanation.Finding;
 import io.quorate.node.Explanation.Subject;
 import io.quorate.node.Explanation;
-import io.quorate.node.MemberStatus;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.ProcessReport;
 import io.quorate.security.ClearText;
@@ -21,14 +20,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
  * The bodies of the replies that a client can ask for in place of the plain status. Each begins
- * with a 0 where a status begins with the member's id: a member that does not know the request
- * answers with its status. Counters go by their labels, so builds may differ in them.
+ * with a 0 where a status begins with the member's id.
+ * Counters go by their labels, so builds may differ in them.
  */
 public final class ExtendedStatusCodec {
     /** The level of a request for the status that asks for the explanation instead. */
@@ -65,15 +63,15 @@ public final class ExtendedStatusCodec {
     }
 
     /**
-     * Decodes a reply's body with {@code fields}. Returns the result of {@code ifPlain} if the body
-     * is an ordinary status.
+     * Decodes a reply's body with {@code fields}.
      *
      * @throws IllegalArgumentException with the message {@code ifCutShort}
      */
     private static <T> T unframe(final byte[] body, final FieldReader<T> fields,
-            final Supplier<T> ifPlain, final String ifCutShort) {
+            final String ifCutShort) {
         try (DataInputStream in = new DataInputStream(new ByteArrayInputStream(body))) {
-            return in.readInt() == 0 ? fields.read(in) : ifPlain.get();
+            in.skipNBytes(Integer.BYTES);
+            return fields.read(in);
         } catch (final IOException e) {
             throw new IllegalArgumentException(ifCutShort, e);
         }
@@ -100,13 +98,13 @@ public final class ExtendedStatusCodec {
         });
     }
 
-    /** Decodes a reply; returns {@link SecurityStatus#OFF} for the reply of an old build. */
+    /** Decodes the security status. */
     public static SecurityStatus decodeSecurity(final byte[] body) {
         return unframe(body,
                 in -> new SecurityStatus(SecurityMode.valueOf(in.readUTF()),
                         SecurityMode.valueOf(in.readUTF()), in.readUTF(), in.readInt(),
                         readClearText(in), readIds(in), in.readUTF()),
-                () -> SecurityStatus.OFF, "a member's security status is truncated");
+                "a member's security status is truncated");
     }
 
     private static List<ClearText> readClearText(final DataInputStream in) throws IOException {
@@ -135,9 +133,7 @@ public final class ExtendedStatusCodec {
         });
     }
 
-    /**
-     * Decodes the counters by label, in the member's order; empty if the reply is a plain status.
-     */
+    /** Decodes the counters by label, in the member's order. */
     public static Map<String, Long> decodeCounters(final byte[] body) {
         final Map<String, Long> counters = new LinkedHashMap<>();
         return unframe(body, in -> {
@@ -145,7 +141,7 @@ public final class ExtendedStatusCodec {
                 counters.put(in.readUTF(), in.readLong());
             }
             return counters;
-        }, () -> counters, "a member's counters are truncated");
+        }, "a member's counters are truncated");
     }
 
     /** Encodes the report as the body of a reply. */
@@ -157,11 +153,11 @@ public final class ExtendedStatusCodec {
         });
     }
 
-    /** Decodes a report; returns an empty one if the reply is a plain status. */
+    /** Decodes a report. */
     public static ProcessReport decodeReport(final byte[] body) {
         return unframe(body,
                 in -> new ProcessReport(in.readUTF(), in.readUTF(), in.readUTF()),
-                () -> new ProcessReport("", "", ""), "a member's report is truncated");
+                "a member's report is truncated");
     }
 
     /** Encodes the explanation as the body of a reply. */
@@ -182,12 +178,10 @@ public final class ExtendedStatusCodec {
         });
     }
 
-    /** Reads a reply; a status becomes an explanation without findings. */
+    /** Decodes an explanation. */
     public static Explanation decodeExplanation(final byte[] body) {
-        return unframe(body, ExtendedStatusCodec::explanation, () -> {
-            final MemberStatus status = MemberStatus.of(body);
-            return new Explanation(status.toString(), status.cluster(), List.of());
-        }, "a member's explanation is truncated");
+        return unframe(body, ExtendedStatusCodec::explanation,
+                "a member's explanation is truncated");
     }
 
     private static Explanation explanation(final DataInputStream in) throws IOException {

@@ -162,8 +162,8 @@ public final class RaftEventLogger {
             final int inEffect = raft.upgrade().versionAt(raft.commitIndex());
             if (inEffect > version) {
                 version = inEffect;
-                log.info("sees that the cluster is upgraded: it writes the new"
-                        + " formats, and no member can go back to an old build");
+                log.info("sees that the cluster is upgraded to format " + inEffect
+                        + ", so no member can go back to a build that lacks it");
             }
             if (raft.role() == Role.LEADER || raft.leaderId() == 0) {
                 reportRefused(raft.upgrade().shutOut());

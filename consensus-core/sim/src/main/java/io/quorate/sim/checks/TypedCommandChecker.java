@@ -3,7 +3,7 @@ package io.quorate.sim.checks;
 import io.quorate.port.CommandValidator;
 import io.quorate.sim.events.RuleViolation;
 import io.quorate.typed.SimulatedCalls;
-import io.quorate.wire.Message;
+import java.util.function.IntSupplier;
 import org.agrona.DirectBuffer;
 
 /**
@@ -11,19 +11,6 @@ import org.agrona.DirectBuffer;
  * be encoded. All members give the same error otherwise, and the run would pass without a test.
  */
 public final class TypedCommandChecker {
-    /** The simulator's old builds are today's code, so they read the newest typed format too. */
-    private static final CommandValidator.Versions NEWEST = new CommandValidator.Versions() {
-        @Override
-        public int applied() {
-            return Message.NEWEST_VERSION;
-        }
-
-        @Override
-        public int appended() {
-            return Message.NEWEST_VERSION;
-        }
-    };
-
     private boolean hasUntyped;
     private boolean hasHandled;
 
@@ -31,8 +18,8 @@ public final class TypedCommandChecker {
     public static CommandValidator watch(final CommandValidator validator, final int prefix) {
         return new CommandValidator() {
             @Override
-            public void onStart(final Versions versions, final boolean isAsked) {
-                validator.onStart(NEWEST, isAsked);
+            public void onStart(final IntSupplier appliedVersion, final boolean isAsked) {
+                validator.onStart(appliedVersion, isAsked);
             }
 
             @Override

@@ -1,17 +1,21 @@
 package io.quorate.sim.checks;
 
+import io.quorate.sim.cluster.OldBuildSimulator.Build;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.disk.SimulatedEntry;
 import io.quorate.sim.events.RuleViolation;
+import io.quorate.wire.EntryType;
 import io.quorate.wire.Message;
+import io.quorate.wire.UpgradeEntry;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
  * Checks each upgrade: no older build holds its entry, no member stores it before its disk has the
- * mark that those refuse, and all members see it at the same entry, also after a snapshot.
+ * mark that those refuse, and all members see it at the same entry, also after a snapshot. Today's
+ * build proposes nothing below the baseline version.
  */
 final class UpgradeChecker {
     private final SimulationContext sim;
@@ -28,6 +32,13 @@ final class UpgradeChecker {
 
     void onAppend(final SimulatedNode node, final SimulatedEntry entry) {
         requireMark(node, entry.upgradeVersion());
+        final boolean isFirstEntry = entry.upgradeVersion() > 0
+                || entry.type() == EntryType.CONFIGURATION && entry.configuration().isForced();
+        if (!isFirstEntry && node.isLeader() && sim.builds.of(node) == Build.TODAY
+                && !node.raft().upgrade().isInLog(UpgradeEntry.BASELINE_VERSION)) {
+            throw new RuleViolation("upgrade: node {} leads, and has appended an entry of type {}"
+                    + " before the upgrade", node.id(), entry.type());
+        }
     }
 
     /**

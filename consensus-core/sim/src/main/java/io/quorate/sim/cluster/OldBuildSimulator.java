@@ -4,20 +4,31 @@ import io.quorate.node.engine.NodeAgent;
 import io.quorate.port.ForwardingTransport;
 import io.quorate.port.Transport;
 import io.quorate.wire.Message;
-import java.util.BitSet;
+import java.util.HashMap;
+import java.util.Map;
 import org.agrona.DirectBuffer;
 
 /**
- * Decides whether a process is an old build. An old build is today's code behind the wire of an
- * older version: it names that as its newest, drops newer frames, and founds its clusters with it.
- * It refuses a disk with the mark of a newer version, so such a member starts as a new build.
+ * Decides which {@link Build} a process is. Each is today's code. The old build is behind the wire
+ * of an older version: it names that as its newest, drops newer frames, and founds its clusters
+ * with it. It refuses a disk with the mark of a newer version, so such a member starts as the next.
  */
 public final class OldBuildSimulator {
+    /** The builds that a cluster goes through, in their order. */
+    public enum Build {
+        /** Knows only an old wire version. */
+        OLD,
+        /** Knows the newest version, and keeps the old one until an operator upgrades. */
+        NEXT,
+        /** Upgrades a log below the baseline version as soon as it leads. */
+        TODAY
+    }
+
     private static final int VERSION_AT = 4;             // both in the header of a message
     private static final int NEWEST_VERSION_AT = 8;
 
-    private final BitSet installedOld = new BitSet();    // by id: for the next start
-    private final BitSet runningOld = new BitSet();
+    private final Map<Integer, Build> installed = new HashMap<>();       // by id: at the next start
+    private final Map<Integer, Build> running = new HashMap<>();
     private int oldVersion = Message.VERSION;
 
     /** Sets the newest wire version of the old build; no member may have started yet. */
@@ -25,9 +36,13 @@ public final class OldBuildSimulator {
         oldVersion = version;
     }
 
-    /** Whether the old build would open the member's disk. */
-    public boolean opensWithOld(final SimulatedNode node) {
-        return node.stored().hardState.version() <= oldVersion;
+    public int oldVersion() {
+        return oldVersion;
+    }
+
+    /** Whether that build would open the member's disk. */
+    public boolean opens(final Build build, final SimulatedNode node) {
+        return build != Build.OLD || node.stored().hardState.version() <= oldVersion;
     }
 
     /** The newest wire version of the member's present process, or of its last one. */
@@ -35,29 +50,31 @@ public final class OldBuildSimulator {
         return isOld(node) ? oldVersion : Message.NEWEST_VERSION;
     }
 
-    /** Sets whether the member runs an old build from its next start on. */
-    public void install(final SimulatedNode node, final boolean isOld) {
-        installedOld.set(node.id(), isOld);
+    /** Sets the build that the member runs from its next start on. */
+    public void install(final SimulatedNode node, final Build build) {
+        installed.put(node.id(), build);
     }
 
-    /** Whether the member's present process, or its last one, is an old build. */
+    /** The build of the member's present process, or of its last one. */
+    public Build of(final SimulatedNode node) {
+        return running.getOrDefault(node.id(), Build.TODAY);
+    }
+
     public boolean isOld(final SimulatedNode node) {
-        return runningOld.get(node.id());
+        return of(node) == Build.OLD;
     }
 
-    /** Decides whether a starting process is an old build, and returns the transport for it. */
+    /** Decides the build of a starting process, and returns the transport for it. */
     Transport start(final SimulatedNode node, final Transport wire) {
-        runningOld.set(node.id(), installedOld.get(node.id()) && opensWithOld(node));
+        final Build build = installed.getOrDefault(node.id(), Build.TODAY);
+        running.put(node.id(), opens(build, node) ? build : Build.NEXT);
         return isOld(node) ? new OldWire(wire) : wire;
     }
 
-    /**
-     * Makes an old build behave like one: any cluster that it founds has its version. Call it once
-     * the node's agent exists.
-     */
+    /** Makes an earlier build write its versions. Call it once the node's agent exists. */
     void onStarted(final SimulatedNode node, final NodeAgent agent) {
-        if (isOld(node)) {
-            agent.raft().upgrade().foundWithVersion(oldVersion);
+        if (of(node) != Build.TODAY) {
+            agent.raft().upgrade().actAsBuild(oldVersion, versionOf(node));
         }
     }
 

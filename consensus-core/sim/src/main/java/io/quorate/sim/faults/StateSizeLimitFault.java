@@ -15,8 +15,8 @@ import org.agrona.DirectBuffer;
 
 /**
  * Gives the state a size, and all members a {@code max-state} that it often reaches. Most commands
- * add some bytes, and each eighth halves the size. Whatever leaders come and go, no command after
- * the upgrade may take the size beyond the limit.
+ * add some bytes, and each eighth halves the size. Whatever leaders come and go, no command may
+ * take the size beyond the limit.
  */
 public final class StateSizeLimitFault extends OptionalFaultInjector {
     private static final int HALVES_ONE_IN = 8;
@@ -78,8 +78,7 @@ public final class StateSizeLimitFault extends OptionalFaultInjector {
         final long before = sizes.floorEntry(index).getValue();
         final long more = addedBy(number);
         sizes.put(index, more == 0 ? before / 2 : before + more);
-        if (more > 0 && before + more > limitBytes && node.isUp()
-                && node.raft().upgrade().isInEffectAt(index)) {
+        if (more > 0 && before + more > limitBytes) {
             throw new RuleViolation("max-state: the command at {} grows the state to {} bytes,"
                     + " above the limit of {}", index, before + more, limitBytes);
         }

@@ -38,8 +38,7 @@ final class OutageDateChecker {
 
     /** Simulates idle hours and an outage, then checks the dates of new commands. */
     void run() {
-        if (!dates.isOn()
-                || !sim.nodes.stream().allMatch(node -> node.raft().upgrade().isInLog())) {
+        if (!dates.isOn()) {
             return;
         }
         beginSynchronizing();

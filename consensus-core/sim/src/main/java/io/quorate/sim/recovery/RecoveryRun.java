@@ -1,5 +1,7 @@
 package io.quorate.sim.recovery;
 
+import static io.quorate.wire.UpgradeEntry.BASELINE_VERSION;
+
 import io.quorate.node.Answer;
 import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
@@ -12,10 +14,10 @@ import io.quorate.raft.BackupRestoreBootstrap;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.LastResort;
 import io.quorate.raft.MemberRole;
-import io.quorate.raft.Repair;
 import io.quorate.sim.Fault;
 import io.quorate.sim.checks.InvariantChecker;
 import io.quorate.sim.cluster.DamagedStart;
+import io.quorate.sim.cluster.OldBuildSimulator.Build;
 import io.quorate.sim.cluster.SimulatedClientGroup;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
@@ -104,11 +106,20 @@ public final class RecoveryRun {
                 restores * TERMS_PER_CLUSTER + log.termAt(index));
     }
 
+    /** Lets an old build found the cluster. Today's build takes over at the first accident. */
+    public void foundWith(final int oldVersion) {
+        sim.builds.oldVersion(oldVersion);
+        sim.nodes.forEach(node -> sim.builds.install(node, Build.OLD));
+    }
+
     /** Runs accidents until a member stays away, or there were enough. */
     public void run() {
         keepAsking();
         sim.nodes.forEach(SimulatedNode::start);
         requireOneState();
+        if (sim.nodes.stream().anyMatch(sim.builds::isOld)) {
+            recoverOldLogs();
+        }
         for (int i = 0; i < ACCIDENTS && running().size() == sim.nodes.size(); i++) {
             switch (random.below(7)) {
                 case 0 -> recoverBesideMajority();
@@ -124,6 +135,21 @@ public final class RecoveryRun {
         }
     }
 
+    /** Stops all members in an accident, from which they start with today's build. */
+    private void recoverOldLogs() {
+        pass(10);
+        sim.nodes.forEach(node -> sim.builds.install(node, Build.TODAY));
+        if (random.chance(0.3)) {
+            restoreBackup();
+        }
+        if (restores == 0 && random.chance(0.5)) {
+            recoverSurvivors();
+        } else if (restores == 0) {
+            recoverAllAndStartTogether();
+        }
+        requireOneState();
+    }
+
     /** They may elect a leader of their own, while the survivors restart and elect theirs. */
     private void letLeftOutReturn() {
         final State before = clients.newest();
@@ -134,8 +160,7 @@ public final class RecoveryRun {
             survivors.get(random.below(survivors.size())).restart();
         }
         pass(10);
-        if (survivors.size() > 1 && survivors.stream()
-                .allMatch(node -> node.stored().hardState.version() >= Repair.FIRST_VERSION)) {
+        if (survivors.size() > 1) {
             repairBesideLeftOut(survivors);
         }
         requireOneState();
@@ -385,7 +410,7 @@ public final class RecoveryRun {
         snapshot.finish();
         node.disk().replace(disk);
         node.disk().whileStopped((final Storage storage) -> {
-            storage.votes().markUpgraded(start.copiedVersion());
+            storage.votes().markUpgraded(Math.max(start.copiedVersion(), BASELINE_VERSION));
             start.beginLog(storage);
         });
     }

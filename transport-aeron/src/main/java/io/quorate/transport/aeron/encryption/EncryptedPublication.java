@@ -79,7 +79,7 @@ public final class EncryptedPublication implements HandshakeFrameSender {
     /** Returns why this publication sends clear text. */
     public String whyClear() {
         final String known = initiator.whyNoKeys();
-        return known == null ? "it has security = off, or runs an older build" : known;
+        return known == null ? "it has security = off" : known;
     }
 
     /**
