@@ -4,10 +4,10 @@ import java.util.function.BooleanSupplier;
 
 /** Waits until a thread that was told to stop has ended. */
 @Internal
-public class ThreadJoiner {
+public final class ThreadJoiner {
     private static final long LOOK_MS = 100;             // whether it is in System.exit
 
-    protected ThreadJoiner() {
+    private ThreadJoiner() {
     }
 
     /**

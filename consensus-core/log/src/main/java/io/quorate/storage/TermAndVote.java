@@ -6,7 +6,7 @@ import io.quorate.port.VoteStore;
  * Term, vote and lease promise of a member (Raft's hard state). It rejects changes that Raft
  * forbids. Owned by the node's thread.
  */
-public class TermAndVote {
+public final class TermAndVote {
     private long term;
     private int votedFor = VoteStore.NOBODY;
     private long promiseNs;

@@ -268,10 +268,4 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
         }
         return all[ordinal];
     }
-
-    /** @deprecated use {@link #memberRole} */
-    @Deprecated
-    public MemberRole seat() {
-        return memberRole;
-    }
 }

@@ -284,17 +284,6 @@ public final class SessionTable implements SnapshotPart {
     }
 
     /**
-     * The same as {@link #keepReply}, without its result.
-     *
-     * @deprecated use {@link #keepReply}
-     */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")               // that annotation needs a dependency
-    public void executed(final long index, final DirectBuffer reply, final int length) {
-        keepReply(index, reply, length);
-    }
-
-    /**
      * Returns the index at which a repeated command was executed. Call it after
      * {@link SessionAction#REPEAT}.
      */
@@ -401,18 +390,5 @@ public final class SessionTable implements SnapshotPart {
     public int hash() {
         final ExpandableArrayBuffer all = new ExpandableArrayBuffer();
         return Crc32c.of(all, 0, encode(all));
-    }
-
-    /** @deprecated use {@link #onEntry} */
-    @Deprecated
-    public Verdict apply(final long index, final int type, final DirectBuffer payload,
-            final int at) {
-        return Verdict.valueOf(onEntry(index, type, payload, at).name());
-    }
-
-    /** @deprecated use {@link #onNextCommand} */
-    @Deprecated
-    public Verdict applyNext() {
-        return Verdict.valueOf(onNextCommand().name());
     }
 }

@@ -38,16 +38,4 @@ public final class StorageException extends RuntimeException {
     public boolean isDamage() {
         return isDamage;
     }
-
-    /**
-     * Whether the English text of an I/O error says that the disk is full or a quota is used up.
-     *
-     * @deprecated {@code io.quorate.OsErrorClassifier.isDiskFull} tells that in every language
-     */
-    @Deprecated
-    public static boolean isFull(final Throwable error) {
-        final String reason = String.valueOf(error.getMessage());
-        return reason.contains("No space left") || reason.contains("quota exceeded")
-                || reason.contains("not enough space");
-    }
 }

@@ -100,11 +100,4 @@ public final class Compaction {
         }
         return lowest;                           // a leader that steps down cancels its transfers
     }
-
-    /** @deprecated use {@link #lowestIndexInTransfer} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public long lowestShipped() {
-        return lowestIndexInTransfer();
-    }
 }

@@ -89,16 +89,6 @@ public final class Membership {
     }
 
     /**
-     * Whether this member's removal is committed.
-     *
-     * @deprecated a removed member may never learn that; use {@link #excludesSelf}
-     */
-    @Deprecated
-    public boolean hasLeft(final long commitIndex) {
-        return index() <= commitIndex && excludesSelf();
-    }
-
-    /**
      * Returns whether this member may lead. A removed voter still may until its removal is
      * committed (thesis §4.2.2).
      */

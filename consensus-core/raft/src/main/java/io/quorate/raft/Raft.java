@@ -130,12 +130,6 @@ public final class Raft {
         return state.role() == Role.LEADER ? leader.transfer(toId) : NOT_LEADER;
     }
 
-    /** @deprecated {@link #transfer} starts its timeout itself, at the time of this duty cycle */
-    @Deprecated
-    public void startTransferTimer(final long nowNs) {
-        leader.transfer.onTime(nowNs);
-    }
-
     /** The outcome of the newest transfer; {@code ABORTED} before there was any. */
     public TransferOutcome transferOutcome() {
         return leader.transfer.outcome();
@@ -194,12 +188,6 @@ public final class Raft {
     /** Returns the read-only view of this member for counters, metrics and explanations. */
     public RaftStatusView status() {
         return status;
-    }
-
-    /** @deprecated use {@link #status} */
-    @Deprecated
-    public Condition condition() {
-        return new Condition(this);
     }
 
     /**

@@ -5,8 +5,8 @@ import java.util.List;
 
 /** Reads a member's state for counters, metrics and explanations. It changes nothing. */
 @Internal
-public class RaftStatusView {
-    final Raft raft;
+public final class RaftStatusView {
+    private final Raft raft;
     private final RaftState state;
 
     RaftStatusView(final Raft raft) {

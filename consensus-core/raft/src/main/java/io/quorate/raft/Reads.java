@@ -41,16 +41,6 @@ public final class Reads {
     }
 
     /**
-     * The same as {@link #epoch}.
-     *
-     * @deprecated use {@link #epoch}
-     */
-    @Deprecated
-    public long reign() {
-        return epoch;
-    }
-
-    /**
      * Registers a read and returns its number. The read is confirmed once {@link #confirmed}
      * reaches that number.
      *

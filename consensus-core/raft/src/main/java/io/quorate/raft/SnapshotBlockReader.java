@@ -11,7 +11,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Reads a snapshot block by block, and checks each block's checksum again. Not thread safe. */
 @Internal
-public class SnapshotBlockReader {
+public final class SnapshotBlockReader {
     private static final int CONFIGURATION_INDEX = 4 * Long.BYTES;
 
     private final Snapshot snapshot;

@@ -53,17 +53,6 @@ public record Standing(int id, Role role, long term, int leaderId, Positions log
      */
     public record Member(boolean isVoter, boolean isDisplaced, boolean isVoteDurable,
             long promisedNs, Fitness fitness, long electionInNs) {
-        /** @deprecated use {@link #isVoteDurable} */
-        @Deprecated
-        public boolean isWordDurable() {
-            return isVoteDurable;
-        }
-
-        /** @deprecated use {@link #electionInNs} */
-        @Deprecated
-        public long patienceNs() {
-            return electionInNs;
-        }
     }
 
     /**

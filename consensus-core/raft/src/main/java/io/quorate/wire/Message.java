@@ -304,17 +304,4 @@ public abstract class Message {
     protected final void putLong(final int at, final long value) {
         buffer.putLong(at, value, LITTLE_ENDIAN);
     }
-
-    /** @deprecated use {@link Validity} */
-    @Deprecated
-    public enum Verdict {
-        SOUND, MALFORMED, UNKNOWN_VERSION, CORRUPT, WRONG_CLUSTER
-    }
-
-    /** @deprecated use {@link #validate} */
-    @Deprecated
-    public static Verdict check(final DirectBuffer frame, final int offset, final int length,
-            final long clusterId) {
-        return Verdict.valueOf(validate(frame, offset, length, clusterId).name());
-    }
 }

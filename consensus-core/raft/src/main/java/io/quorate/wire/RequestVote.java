@@ -171,18 +171,4 @@ public final class RequestVote extends Message {
         putLong(IDENTITY, identity);
         return this;
     }
-
-    /** @deprecated use {@link #electionNumber()} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public long campaign() {
-        return electionNumber();
-    }
-
-    /** @deprecated use {@link #electionNumber(long)} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public RequestVote campaign(final long number) {
-        return electionNumber(number);
-    }
 }

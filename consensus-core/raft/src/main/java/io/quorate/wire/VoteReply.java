@@ -169,18 +169,4 @@ public final class VoteReply extends Message {
         putLong(IDENTITY, identity);
         return this;
     }
-
-    /** @deprecated use {@link #electionNumber()} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public long campaign() {
-        return electionNumber();
-    }
-
-    /** @deprecated use {@link #electionNumber(long)} */
-    @Deprecated
-    @SuppressWarnings("InlineMeSuggester")
-    public VoteReply campaign(final long number) {
-        return electionNumber(number);
-    }
 }

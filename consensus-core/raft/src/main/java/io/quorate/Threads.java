@@ -1,9 +1,0 @@
-package io.quorate;
-
-/** @deprecated use {@link ThreadJoiner} */
-@Deprecated
-@Internal
-public final class Threads extends ThreadJoiner {
-    private Threads() {
-    }
-}
