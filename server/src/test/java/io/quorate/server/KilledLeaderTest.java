@@ -54,8 +54,9 @@ class KilledLeaderTest {
         }
 
         @Override
-        public Liveness open(final Settings settings, final int incarnation) {
-            final Liveness ofMember = tcp.open(settings, incarnation);
+        public Liveness open(final Settings settings, final int incarnation,
+                final boolean isUnshared) {
+            final Liveness ofMember = tcp.open(settings, incarnation, false);
             opened.add(ofMember);
             return ofMember;
         }

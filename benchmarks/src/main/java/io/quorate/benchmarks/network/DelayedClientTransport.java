@@ -173,6 +173,11 @@ final class DelayedClientTransport implements ClientTransport {
     }
 
     @Override
+    public boolean isRefusedBy(final int member) {
+        return transport.isRefusedBy(member);
+    }
+
+    @Override
     public void close() {
         transport.close();
     }

@@ -12,8 +12,6 @@ import java.util.concurrent.TimeUnit;
 /**
  * A client's liveness links that report the end of a member one and a half round trips late. The
  * end of the connection takes one way, and the refusal of the next connection a round trip.
- *
- * <p>It does not pass on {@link #onHeard}, because a delayed reply would seem to disprove the end.
  */
 final class DelayedLiveness implements Liveness {
     private final Liveness links;
@@ -63,6 +61,17 @@ final class DelayedLiveness implements Liveness {
     @Override
     public void peers(final List<Peer> peers) {
         links.peers(peers);
+    }
+
+    /** Is not passed on, because a delayed reply would seem to disprove the end. */
+    @Override
+    public boolean onHeard(final int peer) {
+        return false;
+    }
+
+    @Override
+    public long endedNs() {
+        return links.endedNs();
     }
 
     @Override

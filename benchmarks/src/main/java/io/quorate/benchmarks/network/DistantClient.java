@@ -82,7 +82,7 @@ public final class DistantClient implements TransportFactory, LivenessFactory {
     }
 
     @Override
-    public Liveness open(final Settings settings, final int incarnation) {
+    public Liveness open(final Settings settings, final int incarnation, final boolean isUnshared) {
         throw onlyForClients();
     }
 

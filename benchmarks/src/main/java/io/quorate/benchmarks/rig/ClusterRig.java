@@ -5,8 +5,8 @@ import io.quorate.benchmarks.cluster.ClusterUnderTest;
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.cluster.FaultStrength;
 import io.quorate.benchmarks.load.SafetyViolation;
-import io.quorate.client.Channel;
 import io.quorate.client.ClientBuilder;
+import io.quorate.client.InMemoryChannel;
 import io.quorate.client.LocalLeaderNotices;
 import io.quorate.client.LocalReply;
 import io.quorate.client.QuorateClient;
@@ -342,7 +342,7 @@ public final class ClusterRig extends RigMembersView implements ClusterUnderTest
      * Connects a client to members of this JVM as if it ran elsewhere: a crashed member is silent,
      * and requests to it are never answered.
      */
-    private static final class InProcessChannel implements Channel {
+    private static final class InProcessChannel extends InMemoryChannel {
         private static final int WINDOW = 1 << 11;
 
         private final ClusterRig rig;

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.port.ClientTransport;
+import io.quorate.port.InMemoryClientTransport;
 import io.quorate.port.Liveness;
 import io.quorate.port.Transport.FrameHandler;
 import io.quorate.port.TransportFactory.Peer;
@@ -25,7 +26,7 @@ class DistantClientTest {
     private static final long ONE_WAY_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     /** A connection that carries nothing, and can end. */
-    private static final class Connection implements ClientTransport {
+    private static final class Connection extends InMemoryClientTransport {
         private boolean hasEnded;
 
         @Override

@@ -8,6 +8,7 @@ import io.quorate.port.StorageFactory;
 import io.quorate.port.VoteStore;
 import io.quorate.wire.EntryFrame;
 import io.quorate.wire.EntryType;
+import io.quorate.wire.UpgradeEntry;
 import java.nio.file.Path;
 import java.util.ServiceLoader;
 import java.util.SplittableRandom;
@@ -56,7 +57,7 @@ final class KillTestWriter {
                 .open(settings(Path.of(args[1]), Durability.ofLabel(args[3])));
         record.phase(AcknowledgedState.WRITING);
         if (Long.parseLong(args[4]) >= FIRST_UPGRADED_SEED) {
-            storage.votes().markUpgraded();
+            storage.votes().markUpgraded(UpgradeEntry.FIRST_VERSION);
         }
         new KillTestWriter(storage, record, Long.parseLong(args[4])).run();
     }

@@ -35,13 +35,10 @@ public interface Channel extends Wakeable, AutoCloseable {
      * Returns whether there is a connection to the member in both directions. If not, it begins or
      * continues to open one, without waiting.
      */
-    default boolean connect(final int member) {
-        return true;
-    }
+    boolean connect(int member);
 
     /** Sends accepted requests now, if that costs no more than sending them with the next poll. */
-    default void flush() {
-    }
+    void flush();
 
     /** Passes the replies that have arrived to the handler; returns the amount of work done. */
     int poll(ReplyHandler handler);
@@ -50,93 +47,61 @@ public interface Channel extends Wakeable, AutoCloseable {
      * Returns the longest body, in bytes, of a request with several commands; 0 if each request
      * carries only one.
      */
-    default int runCapacity() {
-        return 0;
-    }
+    int runCapacity();
 
     /** Whether the member's process has certainly ended. */
-    default boolean isGone(final int member) {
-        return false;
-    }
+    boolean isGone(int member);
 
     /**
      * Returns true once when the connection to the member has broken. No reply to an earlier
      * request can come any more.
      */
-    default boolean hasDisconnected(final int member) {
-        return false;
-    }
-
-    /**
-     * Returns true once when a new process of the member has answered. Requests to the former
-     * process are lost.
-     */
-    default boolean hasRestarted(final int member) {
-        return false;
-    }
+    boolean hasDisconnected(int member);
 
     /**
      * Tells the channel that the client has handled the member's restart, so {@link #isGone} and
-     * {@link #hasRestarted} need not report it.
+     * {@link #hasDisconnected} need not report it.
      */
-    default void forgetRestart(final int member) {
-        // nothing to forget
-    }
+    void forgetRestart(int member);
 
     /**
      * Returns the id of a member that answers for a different cluster, and whose replies are
      * dropped; 0 if there is none.
      */
-    default int foreignMember() {
-        return 0;
-    }
+    int foreignMember();
 
     /**
      * Returns the members that can be asked now, with their addresses; an empty map means the
      * configured members. The same object is returned until they change. Any thread may call it.
      */
-    default Map<Integer, String> members() {
-        return Map.of();
-    }
+    Map<Integer, String> members();
 
     /**
      * Returns whether {@link #members} has what the cluster can add to it. If not, it asks that
      * member, without waiting.
      */
-    default boolean learnMembers(final int from) {
-        return true;
-    }
+    boolean learnMembers(int from);
 
     /** Returns how many voters the cluster has; 0 if that is not known. Any thread may call it. */
     @Internal
-    default int voterCount() {
-        return 0;
-    }
+    int voterCount();
 
     /**
      * Returns the members in the file of a member that has no log yet; null unless one has told
      * them to a client behind a tunnel or a balancer. Any thread may call it.
      */
     @Internal
-    default Configuration listOfEmptyMember() {
-        return null;
-    }
+    Configuration listOfEmptyMember();
 
     /** See {@link io.quorate.port.ClientTransport#routeTo}. */
     @Internal
-    default String routeTo(final String address) {
-        return "";
-    }
+    String routeTo(String address);
 
     /** See {@link io.quorate.port.ClientTransport#arrivingNs}. */
-    default long arrivingNs(final int member) {
-        return 0;
-    }
+    long arrivingNs(int member);
 
     /** Returns how many messages have come from that member; 0 if they are not counted. */
-    default long messagesFrom(final int member) {
-        return 0;
-    }
+    long messagesFrom(int member);
 
     @Override
     void close();

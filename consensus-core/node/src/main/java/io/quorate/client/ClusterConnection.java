@@ -384,8 +384,7 @@ final class ClusterConnection {
 
     /** Resends what the target has lost, and leaves it if it is gone or makes no progress. */
     private void checkTarget() {
-        final boolean hasRestarted = channel.hasRestarted(target);
-        if (channel.hasDisconnected(target) || hasRestarted) {
+        if (channel.hasDisconnected(target)) {
             resume(nowNs);
             sessionless.resendAll();
         }

@@ -23,7 +23,7 @@ import org.agrona.collections.LongArrayList;
  * Connects a client to members of its own process, by a {@link Submitter} for each. Queries may
  * wait for long, so beyond half its window they get a second one, and leave room for commands.
  */
-final class LocalChannel implements Channel {
+final class LocalChannel extends InMemoryChannel {
     private static final int LIMIT = 256;
     private static final int QUERY_WINDOW = 1024;
 

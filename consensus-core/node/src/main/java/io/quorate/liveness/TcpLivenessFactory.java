@@ -16,11 +16,6 @@ public final class TcpLivenessFactory implements LivenessFactory, Lendable {
     }
 
     @Override
-    public Liveness open(final Settings settings, final int incarnation) {
-        return open(settings, incarnation, true);
-    }
-
-    @Override
     public Liveness open(final Settings settings, final int incarnation,
             final boolean isUnshared) {
         if (ListenAddress.listed(settings).isEmpty()) {

@@ -422,7 +422,7 @@ class AdminClientTest {
     @Test
     void anOrderEndsInDoubtWhenItsMemberTurnsOutToHaveRestarted() {
         answers.add(NONE);
-        onOrder = () -> channel.answeringAnew.add(3);
+        onOrder = () -> channel.disconnected.add(3);
         assertThrows(InDoubtException.class, () -> admin.transfer(0));
         assertEquals(0, Duration.ofNanos(nowNs).toSeconds());
     }

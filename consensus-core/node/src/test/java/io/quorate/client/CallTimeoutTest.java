@@ -48,7 +48,7 @@ class CallTimeoutTest {
     void callsTimeOutEvenIfTheChannelThrows() {
         final List<Throwable> thrown = new ArrayList<>();
         Thread.currentThread().setUncaughtExceptionHandler((thread, e) -> thrown.add(e));
-        final QuorateClient client = client(new Channel() {
+        final QuorateClient client = client(new InMemoryChannel() {
             @Override
             public boolean send(final int member, final ClientRequest request,
                     final DirectBuffer body, final int offset, final int length) {

@@ -1,6 +1,7 @@
 package io.quorate.client;
 
 import io.quorate.port.ClientTransport;
+import io.quorate.port.InMemoryClientTransport;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory;
 import io.quorate.wire.ClientRequest;
@@ -26,7 +27,7 @@ public record ChangedRequests(TransportFactory source, Consumer<ClientRequest> c
     @Override
     public ClientTransport openClient(final Settings settings) {
         final ClientTransport transport = source.openClient(settings);
-        return new ClientTransport() {
+        return new InMemoryClientTransport() {
             @Override
             public boolean send(final int member, final Message message, final DirectBuffer body,
                     final int offset, final int length) {

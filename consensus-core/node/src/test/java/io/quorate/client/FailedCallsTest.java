@@ -93,7 +93,7 @@ class FailedCallsTest {
 
     @Test
     void aCallThatNobodyAnswersNamesWhoWasAskedWhere() {
-        final Channel silence = new Channel() {
+        final Channel silence = new InMemoryChannel() {
             @Override
             public boolean send(final int member, final ClientRequest request,
                     final DirectBuffer body, final int offset, final int length) {

@@ -159,7 +159,7 @@ class FindingTheLeaderTest extends ScriptedClient {
     void whatWasSentToAMembersFormerProcessIsSentAgainOnceTheNewOneAnswers() {
         open(2);
         said();
-        script.answeringAnew.add(2);
+        script.disconnected.add(2);
         run();
 
         assertEquals(List.of("2: 1/1 of 17"), said());

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.client.MemberListPoller.Learning;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
-import io.quorate.port.ClientTransport;
+import io.quorate.port.InMemoryClientTransport;
 import io.quorate.port.Liveness;
 import io.quorate.port.Transport;
 import io.quorate.raft.Configuration;
@@ -42,7 +42,7 @@ class ForeignClusterTest {
     private int recovered;
 
     /** Records the cluster identity of requests, and delivers the frames of the test. */
-    private final class Wire implements ClientTransport {
+    private final class Wire extends InMemoryClientTransport {
         @Override
         public boolean send(final int member, final Message message, final DirectBuffer body,
                 final int offset, final int length) {

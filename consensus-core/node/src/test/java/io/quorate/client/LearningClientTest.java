@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.client.MemberListPoller.Learning;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
-import io.quorate.port.ClientTransport;
+import io.quorate.port.InMemoryClientTransport;
 import io.quorate.port.Liveness;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
@@ -48,7 +48,7 @@ class LearningClientTest {
     private QuorateClient client;
 
     /** Members that answer requests for the members and for a transfer. */
-    private final class Members implements ClientTransport {
+    private final class Members extends InMemoryClientTransport {
         @Override
         public boolean send(final int member, final Message message, final DirectBuffer body,
                 final int offset, final int length) {

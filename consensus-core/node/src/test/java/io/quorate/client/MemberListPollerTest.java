@@ -3,7 +3,7 @@ package io.quorate.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.client.MemberListPoller.Learning;
-import io.quorate.port.ClientTransport;
+import io.quorate.port.InMemoryClientTransport;
 import io.quorate.port.Transport;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.Message;
@@ -27,7 +27,7 @@ class MemberListPollerTest {
             new MemberListPoller(new Members(), settings, known, Learning.FROM_LOG);
 
     /** Records which members get requests. */
-    private final class Members implements ClientTransport {
+    private final class Members extends InMemoryClientTransport {
         @Override
         public boolean send(final int member, final Message message, final DirectBuffer body,
                 final int offset, final int length) {

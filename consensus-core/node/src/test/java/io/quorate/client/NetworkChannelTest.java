@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.client.MemberListPoller.Learning;
 import io.quorate.node.Outcome;
-import io.quorate.port.ClientTransport;
+import io.quorate.port.InMemoryClientTransport;
 import io.quorate.port.Liveness;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
@@ -138,7 +138,7 @@ class NetworkChannelTest {
     }
 
     /** A transport that delivers the frames of the test. */
-    private final class Replies implements ClientTransport {
+    private final class Replies extends InMemoryClientTransport {
         @Override
         public boolean send(final int member, final Message request,
                 final DirectBuffer body, final int offset, final int length) {

@@ -32,7 +32,7 @@ class ResendingTest {
     }
 
     /** Executes commands in the order of their session and refuses all others. */
-    private final class Member implements Channel {
+    private final class Member extends InMemoryChannel {
         private final SplittableRandom random;
         private final double refused;
         private final double lost;

@@ -15,7 +15,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Records a client's requests and delivers the replies of the test. */
-final class ScriptedChannel implements Channel {
+final class ScriptedChannel extends InMemoryChannel {
     /** The outcome that stands for an answer that does not arrive. */
     static final Outcome SILENCE = Outcome.ACCEPTED;
 
@@ -25,7 +25,6 @@ final class ScriptedChannel implements Channel {
     final Set<Integer> gone = new HashSet<>();
     final Set<Integer> restarted = new HashSet<>();
     final Set<Integer> unconnected = new HashSet<>();
-    final Set<Integer> answeringAnew = new HashSet<>();
     final Set<Integer> disconnected = new HashSet<>();
     final Set<Integer> full = new HashSet<>();       // connected, but without room
     long refusedFrom = Long.MAX_VALUE;       // no room for commands of this number and above
@@ -108,11 +107,6 @@ final class ScriptedChannel implements Channel {
     @Override
     public boolean hasDisconnected(final int member) {
         return disconnected.remove(member);
-    }
-
-    @Override
-    public boolean hasRestarted(final int member) {
-        return answeringAnew.remove(member);
     }
 
     @Override

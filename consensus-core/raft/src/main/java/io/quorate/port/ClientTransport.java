@@ -21,48 +21,36 @@ public interface ClientTransport extends Wakeable, AutoCloseable {
      * Returns whether there is a connection to the member in both directions. If not, it begins or
      * continues to open one, without waiting.
      */
-    default boolean connect(final int member) {
-        return true;
-    }
+    boolean connect(int member);
 
     /**
      * Counts the connections to a member that have ended after they were open. What was sent on
      * them may be lost, so the client repeats it. That is no sign that the member has failed.
      */
-    default int breaksOf(final int member) {
-        return 0;
-    }
+    int breaksOf(int member);
 
     /** Whether the last attempt to connect to a member has failed at once: no process listens. */
     @Internal
-    default boolean isRefusedBy(final int member) {
-        return false;
-    }
+    boolean isRefusedBy(int member);
 
     /**
      * Returns how long the bytes of an incomplete message of that member have been arriving, from
      * the first to the newest; 0 if there is none. A client keeps waiting while this grows.
      */
-    default long arrivingNs(final int member) {
-        return 0;
-    }
+    long arrivingNs(int member);
 
     /**
      * Returns, once, a member that has answered in place of another and is not among the
      * {@link #members}; else 0.
      */
-    default int unlistedMember() {
-        return 0;
-    }
+    int unlistedMember();
 
     /**
      * Describes where the requests for a member of that address really go, for error messages;
      * empty if they go to the address itself. Any thread may call it.
      */
     @Internal
-    default String routeTo(final String address) {
-        return "";
-    }
+    String routeTo(String address);
 
     /** The longest message with its body that travels as one frame, in bytes. */
     int frameCapacity();
@@ -80,29 +68,22 @@ public interface ClientTransport extends Wakeable, AutoCloseable {
      * transports send them only with the next poll. A transport may do nothing here if waiting is
      * cheaper.
      */
-    default void flush() {
-    }
+    void flush();
 
     /** Whether {@link #members} works. If not, a client stays with the members it was given. */
-    default boolean canChangeMembers() {
-        return false;
-    }
+    boolean canChangeMembers();
 
     /**
      * Sets the members to connect to, in place of the earlier ones. Connections to members whose
      * address stays are left alone.
      */
-    default void members(final List<TransportFactory.Peer> members) {
-        // see canChangeMembers
-    }
+    void members(List<TransportFactory.Peer> members);
 
     /**
      * Whether this transport authenticates and encrypts as the keyring of its settings demands. If
      * it does not, a client with keys refuses to connect.
      */
-    default boolean isSealing() {
-        return false;
-    }
+    boolean isSealing();
 
     /** Closes all connections. Idempotent. */
     @Override

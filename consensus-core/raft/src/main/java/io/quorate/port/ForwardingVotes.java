@@ -53,11 +53,6 @@ public abstract class ForwardingVotes implements VoteStore {
     }
 
     @Override
-    public boolean markUpgraded() {
-        return votes.markUpgraded();
-    }
-
-    @Override
     public boolean markUpgraded(final int version) {
         return votes.markUpgraded(version);
     }

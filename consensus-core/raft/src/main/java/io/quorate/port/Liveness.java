@@ -16,6 +16,26 @@ public interface Liveness extends AutoCloseable {
         }
 
         @Override
+        public boolean onHeard(final int peer) {
+            return false;
+        }
+
+        @Override
+        public void wakeBy(final Runnable waker) {
+            // nothing is reported
+        }
+
+        @Override
+        public long endedNs() {
+            return 0;
+        }
+
+        @Override
+        public boolean isWatching(final int peer) {
+            return false;
+        }
+
+        @Override
         public void peers(final List<TransportFactory.Peer> peers) {
             // no peers are watched
         }
@@ -50,29 +70,22 @@ public interface Liveness extends AutoCloseable {
      *
      * @return whether the reports of this peer's loss have turned out to be false
      */
-    default boolean onHeard(final int peer) {
-        return false;
-    }
+    boolean onHeard(int peer);
 
     /**
      * Sets an action that wakes the polling thread. It runs on any thread as soon as the end of a
      * process is known.
      */
-    default void wakeBy(final Runnable waker) {
-    }
+    void wakeBy(Runnable waker);
 
     /**
      * Returns when a connection to a peer last ended, by {@code System.nanoTime}; 0 if none has. A
      * connection can end while the process lives.
      */
-    default long endedNs() {
-        return 0;
-    }
+    long endedNs();
 
     /** Whether the peer's process is connected, so that its end would be reported. */
-    default boolean isWatching(final int peer) {
-        return false;
-    }
+    boolean isWatching(int peer);
 
     /** Sets the peers to watch, in place of the earlier ones. */
     void peers(List<TransportFactory.Peer> peers);

@@ -11,20 +11,11 @@ public interface LivenessFactory {
      * Opens the links of a member.
      *
      * @param incarnation how often the member's storage has been opened
+     * @param isUnshared  whether peers should learn of the end of this process before its memory is
+     *                    freed, if this kind of link, the JVM and the host allow it
      * @throws TransportException if an address cannot be used
      */
-    Liveness open(TransportFactory.Settings settings, int incarnation);
-
-    /**
-     * Opens the links of a member.
-     *
-     * @param isUnshared whether peers should learn of the end of this process before its memory is
-     *                   freed, if this kind of link, the JVM and the host allow it
-     */
-    default Liveness open(final TransportFactory.Settings settings, final int incarnation,
-            final boolean isUnshared) {
-        return open(settings, incarnation);
-    }
+    Liveness open(TransportFactory.Settings settings, int incarnation, boolean isUnshared);
 
     /** Opens the links of a client. It watches members and is not watched itself. */
     Liveness watch(TransportFactory.Settings settings);

@@ -39,9 +39,7 @@ public interface LogStorage extends AutoCloseable {
      * @return false if this log does not always run it; its owner must then poll while entries
      *         are not durable
      */
-    default boolean wakeBy(final Runnable waker) {
-        return false;
-    }
+    boolean wakeBy(Runnable waker);
 
     /** The longest payload that {@link #append} takes, in bytes. */
     int maxPayloadLength();
@@ -87,9 +85,7 @@ public interface LogStorage extends AutoCloseable {
      * members and upgrades. Call it before the {@link #endBatch} that publishes that entry; it does
      * nothing for an entry that is already durable.
      */
-    default void requireSync(final long index) {
-        // right for a log that syncs all entries, or has no disk
-    }
+    void requireSync(long index);
 
     /**
      * Points {@code view} at consecutive frames in the log, without copying. It starts with the
@@ -126,18 +122,14 @@ public interface LogStorage extends AutoCloseable {
     void resetTo(long index, long term);
 
     /** Whether {@link #resetTo} would return without waiting. If not, ask again a moment later. */
-    default boolean isReadyToReset() {
-        return true;
-    }
+    boolean isReadyToReset();
 
     /**
      * Tells the log that entries up to {@code index} are committed. The log may record that, to
      * notice at the next start if its end was lost. It is nearly free and may be called in each
      * duty cycle.
      */
-    default void noteCommitted(final long index) {
-        // optional
-    }
+    void noteCommitted(long index);
 
     /** Publishes what was appended, makes it durable and closes the files. Idempotent. */
     @Override

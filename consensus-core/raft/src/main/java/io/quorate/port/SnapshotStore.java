@@ -16,14 +16,10 @@ public interface SnapshotStore extends AutoCloseable {
      * Whether a snapshot can be written now. False for some time after the disk had no room for
      * one.
      */
-    default boolean isReady() {
-        return true;
-    }
+    boolean isReady();
 
     /** Whether a new snapshot may have the last entry of {@link #newest}, to replace that one. */
-    default boolean canReplaceNewest() {
-        return false;
-    }
+    boolean canReplaceNewest();
 
     /**
      * Starts to write a snapshot that covers entries up to {@code lastIndex}. An older one that is

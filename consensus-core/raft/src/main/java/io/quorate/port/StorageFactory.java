@@ -50,9 +50,7 @@ public interface StorageFactory {
      * @throws StorageException if the directory belongs to another node or cluster, is in use or
      *         empty, or if nothing in it can be used
      */
-    default Storage openDespiteLoss(final Settings settings) {
-        return open(settings);
-    }
+    Storage openDespiteLoss(Settings settings);
 
     /**
      * Reports what {@link #openDespiteLoss} would keep and drop, without changing a byte. The
@@ -86,9 +84,7 @@ public interface StorageFactory {
      * @param history how often the cluster was recovered, which the cut may take from the log
      */
     @Internal
-    default Storage openForRepair(final Settings settings, final int history) {
-        return open(settings);
-    }
+    Storage openForRepair(Settings settings, int history);
 
     /**
      * What storage to open, and how.

@@ -34,11 +34,10 @@ public interface Transport extends Outbound, Wakeable, AutoCloseable {
     /**
      * Returns a count that changes whenever a piece of a long message arrives from a member on the
      * bulk stream, other than its last piece. It tells a slow link from one that drops long
-     * messages. Without it, a leader gives way if a single message takes eight election timeouts.
+     * messages. If it never changes, a leader gives way when one message takes eight election
+     * timeouts.
      */
-    default long piecesFrom(final int memberId) {
-        return 0;
-    }
+    long piecesFrom(int memberId);
 
     /**
      * Passes on frames from clients. A transport without clients has none.
@@ -46,9 +45,7 @@ public interface Transport extends Outbound, Wakeable, AutoCloseable {
      * @param limit the maximum number of frames
      * @return the amount of work done
      */
-    default int pollClients(final ClientHandler handler, final int limit) {
-        return 0;
-    }
+    int pollClients(ClientHandler handler, int limit);
 
     /**
      * Replies to a client. The bytes are copied before this returns. A reply that cannot arrive is
@@ -57,10 +54,7 @@ public interface Transport extends Outbound, Wakeable, AutoCloseable {
      * @param client the number from {@link ClientHandler#onFrame}
      * @return false if there is no room now
      */
-    default boolean reply(final long client, final Message message, final DirectBuffer body,
-            final int offset, final int length) {
-        return true;
-    }
+    boolean reply(long client, Message message, DirectBuffer body, int offset, int length);
 
     /**
      * Stops or resumes reading a client's requests, because its replies are piling up. Each pause
@@ -69,26 +63,21 @@ public interface Transport extends Outbound, Wakeable, AutoCloseable {
      * @return false if this transport cannot do that; the member then refuses the requests
      */
     @Internal
-    default boolean pauseClient(final long client, final boolean isPaused) {
-        return false;
-    }
+    boolean pauseClient(long client, boolean isPaused);
 
     /**
      * Ends a client's connection behind the replies that were accepted, because one of its requests
-     * will get none. Without this, the client asks again only after its timeout.
+     * will get none. If it cannot, the client asks again only after its timeout.
      */
     @Internal
-    default void disconnectClient(final long client) {
-        // the client's timeout must do
-    }
+    void disconnectClient(long client);
 
     /**
      * Sends the messages accepted since the last {@link #poll} now. Without this call, some
      * transports send them only with the next poll. A transport may do nothing here if waiting is
      * cheaper.
      */
-    default void flush() {
-    }
+    void flush();
 
     /**
      * Sets the members to connect to. Opens connections to new and moved members, closes those to
@@ -103,9 +92,7 @@ public interface Transport extends Outbound, Wakeable, AutoCloseable {
      * Whether this transport authenticates and encrypts as the keyring of its settings demands. If
      * it does not, a member with keys refuses to start.
      */
-    default boolean isSealing() {
-        return false;
-    }
+    boolean isSealing();
 
     /**
      * The key that a client has proved to hold; null if it sends clear text or is gone. Called for
@@ -113,29 +100,19 @@ public interface Transport extends Outbound, Wakeable, AutoCloseable {
      *
      * @param client the number from {@link ClientHandler#onFrame}, which no later client gets
      */
-    default TrustedKey clientKey(final long client) {
-        return null;
-    }
+    TrustedKey clientKey(long client);
 
     /** The address of a client, for the log; empty if it is not known. */
-    default String clientAddress(final long client) {
-        return "";
-    }
+    String clientAddress(long client);
 
     /** The key that a member has last proved to hold; null if it has proved none. */
-    default TrustedKey memberKey(final int memberId) {
-        return null;
-    }
+    TrustedKey memberKey(int memberId);
 
     /** Whether messages pass to and from a member now; true if this transport cannot tell. */
-    default boolean isReachable(final int memberId) {
-        return true;
-    }
+    boolean isReachable(int memberId);
 
     /** The members and clients that are connected in clear text although security is on. */
-    default List<ClearText> clearText() {
-        return List.of();
-    }
+    List<ClearText> clearText();
 
     /** Counts of lost and refused frames. Any thread may read them. */
     TransportCounters counters();

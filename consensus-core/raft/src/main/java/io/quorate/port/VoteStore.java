@@ -37,45 +37,27 @@ public interface VoteStore extends AutoCloseable {
     void store(long term, int votedFor, long promiseNs);
 
     /** The member that {@link #storeLogHolder} has stored, or {@link #NOBODY}. */
-    default int logHolder() {
-        return NOBODY;
-    }
+    int logHolder();
 
     /**
      * Stores the id of another member that is known to have a log, or {@link #NOBODY}. This keeps a
      * member with an empty log from founding a second cluster. A member stores its own id when it
-     * helps to found one. By default nothing is stored. Never waits for the disk.
+     * helps to found one. Never waits for the disk.
      */
-    default void storeLogHolder(final int memberId) {
-        // remembered by the running node alone
-    }
+    void storeLogHolder(int memberId);
 
     /**
-     * Marks the storage as upgraded, so that old builds refuse to open it. The node writes no new
-     * format until this has returned true. Never waits for the disk; {@link #isDurable} is false
-     * meanwhile. Idempotent. By default there is no mark.
-     *
-     * @return whether the mark is durable
-     */
-    default boolean markUpgraded() {
-        return true;
-    }
-
-    /**
-     * Marks the storage as {@link #markUpgraded()} does, so that every build refuses it that does
-     * not read wire version {@code version}. The mark never falls.
+     * Marks the storage, so that every build refuses it that does not read wire version {@code
+     * version}. The node writes no new format until this has returned true. Never waits for the
+     * disk; {@link #isDurable} is false meanwhile. The mark never falls.
      *
      * @param version 5 or more
      * @return whether the mark is durable
      */
-    default boolean markUpgraded(final int version) {
-        return markUpgraded();
-    }
+    boolean markUpgraded(int version);
 
     /** The highest version that {@link #markUpgraded(int)} has stored; 0 if there is no mark. */
-    default int markedVersion() {
-        return 0;
-    }
+    int markedVersion();
 
     /**
      * The term that {@link StorageFactory#openDespiteLoss} stored last; 0 if it was never called.
@@ -84,39 +66,29 @@ public interface VoteStore extends AutoCloseable {
      * terms and the later one has the higher. Until its log has an entry of this term or a later
      * one, the member may lack entries that it has acknowledged.
      */
-    default long lossTerm() {
-        return 0;
-    }
+    long lossTerm();
 
     /**
      * Whether {@link StorageFactory#openForRepair} has cut off data, and {@link #endRepair} was not
      * called since. The member may then lack entries that it has acknowledged.
      */
     @Internal
-    default boolean isRepairing() {
-        return false;
-    }
+    boolean isRepairing();
 
     /** The count of recoveries that {@link StorageFactory#openForRepair} was given. */
     @Internal
-    default int repairedHistory() {
-        return 0;
-    }
+    int repairedHistory();
 
     /**
      * Whether this storage cannot prove that its log still has its last entries, as after a power
      * failure, and {@link #endRepair} was not called since. Nothing shows that one is missing.
      */
     @Internal
-    default boolean isEndInDoubt() {
-        return false;
-    }
+    boolean isEndInDoubt();
 
     /** Ends a repair or a doubt, because the log has what it may have lacked. */
     @Internal
-    default void endRepair() {
-        // no repair was begun
-    }
+    void endRepair();
 
     /**
      * A committed configuration.
@@ -130,18 +102,14 @@ public interface VoteStore extends AutoCloseable {
 
     /**
      * Keeps a copy of the newest committed configuration, so that damage to the log cannot hide who
-     * the members are. Never waits for the disk. By default nothing is stored.
+     * the members are. Never waits for the disk.
      */
     @Internal
-    default void storeMembers(final Members members) {
-        // only a storage that can be repaired needs it
-    }
+    void storeMembers(Members members);
 
     /** What {@link #storeMembers} has stored last; null if there is nothing. */
     @Internal
-    default Members members() {
-        return null;
-    }
+    Members members();
 
     /** Whether everything stored so far is durable at the configured durability level. */
     boolean isDurable();

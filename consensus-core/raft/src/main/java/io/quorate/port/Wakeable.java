@@ -8,11 +8,8 @@ public interface Wakeable {
      *
      * @return false if the transport cannot block now; the caller must then idle by other means
      */
-    default boolean await(final long timeoutNs) {
-        return false;
-    }
+    boolean await(long timeoutNs);
 
     /** Ends {@link #await}, or the next one if no thread waits. Any thread may call it. */
-    default void wake() {
-    }
+    void wake();
 }

@@ -171,4 +171,14 @@ final class TestLog implements LogStorage {
     public void close() {
         // no resources
     }
+
+    @Override
+    public boolean wakeBy(final Runnable waker) {
+        return false;
+    }
+
+    @Override
+    public void noteCommitted(final long index) {
+        // optional
+    }
 }

@@ -115,4 +115,9 @@ final class TestSnapshots implements SnapshotStore {
             // needs no count
         }
     }
+
+    @Override
+    public boolean isReady() {
+        return true;
+    }
 }

@@ -155,6 +155,16 @@ final class TestVotes implements VoteStore {
     }
 
     @Override
+    public int repairedHistory() {
+        return 0;
+    }
+
+    @Override
+    public Members members() {
+        return members;
+    }
+
+    @Override
     public void close() {
         // no resources
     }

@@ -173,6 +173,21 @@ final class SharedClientTransport implements TransportFactory, Wakeable {
         }
 
         @Override
+        public long arrivingNs(final int member) {
+            return transport.arrivingNs(member);
+        }
+
+        @Override
+        public void flush() {
+            // the loop flushes once for all groups
+        }
+
+        @Override
+        public boolean await(final long timeoutNs) {
+            return false;
+        }
+
+        @Override
         public void wake() {
             isWoken = true;
             transport.wake();

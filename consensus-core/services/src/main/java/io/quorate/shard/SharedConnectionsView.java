@@ -73,6 +73,21 @@ abstract class SharedConnectionsView implements Transport {
         return isFirst ? locked(shared::clearText) : List.of();
     }
 
+    @Override
+    public void flush() {
+        // the loop flushes once for all groups
+    }
+
+    @Override
+    public boolean await(final long timeoutNs) {
+        return false;
+    }
+
+    @Override
+    public void wake() {
+        // the loop waits on the shared transport
+    }
+
     /** Returns the transport counters of the whole node, not just of this group. */
     @Override
     public TransportCounters counters() {

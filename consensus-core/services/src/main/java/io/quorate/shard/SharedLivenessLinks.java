@@ -45,11 +45,6 @@ final class SharedLivenessLinks implements LivenessFactory, Lendable {
     }
 
     @Override
-    public Liveness open(final Settings settings, final int incarnation) {
-        return open(settings, incarnation, true);
-    }
-
-    @Override
     public synchronized Liveness open(final Settings settings, final int incarnation,
             final boolean isUnshared) {
         if (links == null) {

@@ -1,7 +1,7 @@
 package io.quorate.warmup;
 
 import io.quorate.port.ClientHandler;
-import io.quorate.port.Transport;
+import io.quorate.port.InMemoryTransport;
 import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.wire.ClientReplies;
@@ -14,7 +14,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Connects the members of a warm-up by queues of copied frames. One thread runs all of them. */
-final class QueueTransport implements Transport {
+final class QueueTransport extends InMemoryTransport {
     private static final int FRAME_CAPACITY = 4096;
     private static final long CLIENT = 1;
 

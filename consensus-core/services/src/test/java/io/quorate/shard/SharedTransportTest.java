@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.port.ClientHandler;
+import io.quorate.port.InMemoryTransport;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportException;
@@ -215,7 +216,7 @@ class SharedTransportTest {
     }
 
     /** A transport that delivers what the test lets arrive. */
-    private static final class Network implements TransportFactory, Transport {
+    private static final class Network extends InMemoryTransport implements TransportFactory {
         private final Queue<DirectBuffer> frames = new ArrayDeque<>();
         private List<Peer> peers = List.of();
         private RuntimeException failure;

@@ -31,7 +31,7 @@ class ExactlyOnceTest {
     private static final int SEEDS = 30;
     private static final int MEMBERS = 3;
 
-    private static final class Trial implements Channel {
+    private static final class Trial extends InMemoryChannel {
         private final SplittableRandom random;
         private final Map<Integer, Long> executed = new TreeMap<>();     // index, by command
         private final Map<Integer, Outcome> answered = new HashMap<>();

@@ -1,6 +1,6 @@
 package io.quorate.locks;
 
-import io.quorate.client.Channel;
+import io.quorate.client.InMemoryChannel;
 import io.quorate.client.QuorateClient;
 import io.quorate.locks.protocol.CoordinatorRequest;
 import io.quorate.locks.protocol.CoordinatorResponse;
@@ -20,7 +20,7 @@ final class DirectConnection extends CoordinatorConnection {
     Runnable beforeQuery = () -> {};
     private final Member member;
 
-    private static final class NoChannel implements Channel {
+    private static final class NoChannel extends InMemoryChannel {
         @Override
         public boolean send(final int to, final ClientRequest request, final DirectBuffer body,
                 final int offset, final int length) {

@@ -3,6 +3,7 @@ package io.quorate.locks;
 import static io.quorate.locks.SimulatedWorld.MS;
 
 import io.quorate.client.Channel;
+import io.quorate.client.InMemoryChannel;
 import io.quorate.client.LocalReply;
 import io.quorate.node.Clocks;
 import io.quorate.node.NodeConfig;
@@ -28,7 +29,7 @@ import org.agrona.DirectBuffer;
  * an hour fast, so that the log's date stays ahead. After some restores the clocks are an hour
  * slow, and the operator names a token floor.
  */
-final class HistoryLosingMembers implements SimulatedMembers, Channel {
+final class HistoryLosingMembers extends InMemoryChannel implements SimulatedMembers {
     private static final List<Integer> IDS = List.of(1, 2, 3);
     private static final long EPOCH_MS = 1_800_000_000_000L;
     private static final long HOUR_MS = 3_600_000;

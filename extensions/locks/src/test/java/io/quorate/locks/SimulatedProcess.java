@@ -2,8 +2,8 @@ package io.quorate.locks;
 
 import static io.quorate.locks.SimulatedWorld.MS;
 
-import io.quorate.client.Channel;
 import io.quorate.client.ClientBuilder;
+import io.quorate.client.InMemoryChannel;
 import io.quorate.client.QuorateClient;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
@@ -16,7 +16,7 @@ import org.agrona.DirectBuffer;
  * A process with the production client. Its clocks are up to 4 % off. It can be paused, suspended
  * with its machine, cut off and killed.
  */
-final class SimulatedProcess implements Scheduler, Channel {
+final class SimulatedProcess extends InMemoryChannel implements Scheduler {
     final SimulatedWorld world;
     final QuorateClient client;
     private final double rate;

@@ -123,6 +123,26 @@ final class AeronClientTransport implements ClientTransport {
     }
 
     @Override
+    public boolean isRefusedBy(final int member) {
+        return false;
+    }
+
+    @Override
+    public long arrivingNs(final int member) {
+        return 0;
+    }
+
+    @Override
+    public int unlistedMember() {
+        return 0;
+    }
+
+    @Override
+    public String routeTo(final String address) {
+        return "";
+    }
+
+    @Override
     public void close() {
         if (!isClosed) {
             isClosed = true;

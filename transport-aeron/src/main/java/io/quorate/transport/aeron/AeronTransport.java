@@ -208,6 +208,16 @@ public final class AeronTransport implements Transport, WaitsInSelector {
     }
 
     @Override
+    public boolean pauseClient(final long client, final boolean isPaused) {
+        return false;
+    }
+
+    @Override
+    public void disconnectClient(final long client) {
+        // the client's timeout must do
+    }
+
+    @Override
     public void close() {
         if (!isClosed) {
             isClosed = true;

@@ -154,6 +154,11 @@ final class FallbackClientTransport implements ClientTransport {
     }
 
     @Override
+    public int unlistedMember() {
+        return 0;
+    }
+
+    @Override
     public void close() {
         final ClientTransport opened = other;
         try (opened) {

@@ -205,6 +205,26 @@ public final class MemoryLog implements GatheringLog {
         return null;
     }
 
+    @Override
+    public boolean wakeBy(final Runnable waker) {
+        return false;
+    }
+
+    @Override
+    public void requireSync(final long index) {
+        // there is no disk
+    }
+
+    @Override
+    public boolean isReadyToReset() {
+        return true;
+    }
+
+    @Override
+    public void noteCommitted(final long index) {
+        // memory is never lost in part
+    }
+
     /** Publishes what was appended. The entries stay. */
     @Override
     public void close() {

@@ -39,6 +39,11 @@ public final class MemorySnapshotStore implements SnapshotStore {
         begun = null;
     }
 
+    @Override
+    public boolean isReady() {
+        return true;
+    }
+
     /**
      * Abandons the snapshot that is being written. The newest one stays, so a node can be started
      * again on this store.

@@ -11,6 +11,7 @@ public final class MemoryVoteStore implements VoteStore {
     private final TermAndVote termAndVote = new TermAndVote();
     private int incarnation;
     private int logHolder;
+    private int markedVersion;
 
     /**
      * Creates new storage.
@@ -71,6 +72,52 @@ public final class MemoryVoteStore implements VoteStore {
     @Override
     public void storeLogHolder(final int memberId) {
         logHolder = memberId;
+    }
+
+    @Override
+    public boolean markUpgraded(final int version) {
+        markedVersion = Math.max(markedVersion, version);
+        return true;
+    }
+
+    @Override
+    public int markedVersion() {
+        return markedVersion;
+    }
+
+    @Override
+    public long lossTerm() {
+        return 0;
+    }
+
+    @Override
+    public boolean isRepairing() {
+        return false;
+    }
+
+    @Override
+    public int repairedHistory() {
+        return 0;
+    }
+
+    @Override
+    public boolean isEndInDoubt() {
+        return false;
+    }
+
+    @Override
+    public void endRepair() {
+        // no repair was begun
+    }
+
+    @Override
+    public void storeMembers(final Members members) {
+        // memory is never damaged in part
+    }
+
+    @Override
+    public Members members() {
+        return null;
     }
 
     @Override

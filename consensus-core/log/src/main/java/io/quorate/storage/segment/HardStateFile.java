@@ -310,11 +310,6 @@ final class HardStateFile implements VoteStore, LogEndRecorder {
     }
 
     @Override
-    public boolean markUpgraded() {
-        return markUpgraded(FIRST_UPGRADE);
-    }
-
-    @Override
     public boolean markUpgraded(final int wireVersion) {
         failure.check();
         final int version = HardState.versionFor(wireVersion);

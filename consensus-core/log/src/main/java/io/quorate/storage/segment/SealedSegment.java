@@ -33,17 +33,13 @@ public interface SealedSegment extends Segment {
      * Through the mapping such a block would end the process. Does nothing if the memory is not a
      * mapping.
      */
-    default void requireReadable(final int from, final int to) throws IOException {
-        // plain memory can always be read
-    }
+    void requireReadable(int from, int to) throws IOException;
 
     /**
      * Writes a range again as it is, so that the next {@link #force} sends it to the disk. After a
      * failed sync the page cache may have marked it as clean.
      */
-    default void rewrite(final int from, final int to) throws IOException {
-        // there is no page cache
-    }
+    void rewrite(int from, int to) throws IOException;
 
     /**
      * Durably moves all bytes from {@code from} on to a file beside the segment, for later
@@ -68,9 +64,7 @@ public interface SealedSegment extends Segment {
      *
      * @param from the end of the last batch
      */
-    default void trim(final int from) throws IOException {
-        // optional
-    }
+    void trim(int from) throws IOException;
 
     /**
      * Writes what {@link #published} expects in front of a batch, into new content for {@link
@@ -86,10 +80,7 @@ public interface SealedSegment extends Segment {
 
     /**
      * Replaces the segment's file, atomically and durably, to get rid of damage that a snapshot
-     * covers. This object must not be read afterwards. By default the damage stays, and each start
-     * skips it.
+     * covers. This object must not be read afterwards.
      */
-    default void replace(final ByteBuffer content) throws IOException {
-        // optional
-    }
+    void replace(ByteBuffer content) throws IOException;
 }

@@ -75,7 +75,5 @@ public interface Segments extends AutoCloseable {
      * have ended.
      */
     @Override
-    default void close() throws IOException {
-        // nothing is kept
-    }
+    void close() throws IOException;
 }

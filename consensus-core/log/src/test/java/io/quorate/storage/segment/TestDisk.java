@@ -279,4 +279,9 @@ final class TestDisk implements Segments {
     synchronized TestDisk afterPowerLoss(final Random chance) {
         return new TestDisk(this, chance);
     }
+
+    @Override
+    public void close() throws IOException {
+        // nothing is kept
+    }
 }

@@ -182,6 +182,26 @@ final class TestSegment implements OpenSegment, SealedSegment {
     }
 
     @Override
+    public void requireReadable(final int from, final int to) throws IOException {
+        // plain memory can always be read
+    }
+
+    @Override
+    public void rewrite(final int from, final int to) throws IOException {
+        // there is no page cache
+    }
+
+    @Override
+    public void trim(final int from) throws IOException {
+        // optional
+    }
+
+    @Override
+    public void replace(final ByteBuffer content) throws IOException {
+        // optional
+    }
+
+    @Override
     public void close() {
         // the bytes stay, as those of a file do
     }

@@ -1,6 +1,6 @@
 package io.quorate.transport.loopback;
 
-import io.quorate.port.ClientTransport;
+import io.quorate.port.InMemoryClientTransport;
 import io.quorate.port.Transport.FrameHandler;
 import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportFactory.Peer;
@@ -12,7 +12,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 
 /** A client's transport on a {@link LoopbackNetwork}. For one thread; members may run on others. */
-final class LoopbackClient implements ClientTransport {
+final class LoopbackClient extends InMemoryClientTransport {
     private final TransportCounters counters = new TransportCounters();
     private final Int2ObjectHashMap<LoopbackSender> senders = new Int2ObjectHashMap<>();
     private final AtomicReference<LoopbackInbox> registration;

@@ -5,7 +5,7 @@ import static io.quorate.transport.loopback.LoopbackSender.SMALL;
 
 import io.quorate.Internal;
 import io.quorate.port.ClientHandler;
-import io.quorate.port.Transport;
+import io.quorate.port.InMemoryTransport;
 import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.wire.Message;
@@ -20,7 +20,7 @@ import org.agrona.collections.Int2ObjectHashMap;
  * A frame may be up to 2 MiB long; a longer one throws an {@link IllegalArgumentException}.
  */
 @Internal
-public final class LoopbackTransport implements Transport {
+public final class LoopbackTransport extends InMemoryTransport {
     /** A longer reply takes the control link, which is large and which a client has free. */
     private static final int LONG_REPLY = SMALL / 4;
 

@@ -7,8 +7,8 @@ import io.quorate.node.NodeCounters;
 import io.quorate.node.engine.NodeAgent;
 import io.quorate.node.engine.NodeDescription;
 import io.quorate.node.status.NodeLog;
+import io.quorate.port.InMemoryTransport;
 import io.quorate.port.Storage;
-import io.quorate.port.Transport;
 import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
@@ -48,7 +48,7 @@ final class AddressedCluster {
     private long identities = 1000;
 
     /** A process, and its end of the network. */
-    final class Host implements Transport {
+    final class Host extends InMemoryTransport {
         final int id;
         final String address;
         final Storage disk;

@@ -1,6 +1,6 @@
 package io.quorate.sim.clients;
 
-import io.quorate.client.Channel;
+import io.quorate.client.InMemoryChannel;
 import io.quorate.client.LocalReply;
 import io.quorate.node.Answer;
 import io.quorate.node.Outcome;
@@ -24,7 +24,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * member that is down or paused is silent. Checks that each command is executed once, at the index
  * of its answer (I12).
  */
-public final class ScriptedClientChannel implements Channel, SimulatedClientGroup {
+public final class ScriptedClientChannel extends InMemoryChannel implements SimulatedClientGroup {
     private static final int SEQ_BITS = 24;
 
     private final SimulationContext sim;

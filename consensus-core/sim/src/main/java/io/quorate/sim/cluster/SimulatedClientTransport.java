@@ -2,6 +2,7 @@ package io.quorate.sim.cluster;
 
 import io.quorate.Internal;
 import io.quorate.port.ClientTransport;
+import io.quorate.port.InMemoryClientTransport;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory;
 import io.quorate.sim.settings.RunParameters;
@@ -18,7 +19,8 @@ import org.agrona.DirectBuffer;
  * do, and can lose single frames as those of Aeron do. It finds members by id, not by address.
  */
 @Internal
-public final class SimulatedClientTransport implements ClientTransport, TransportFactory {
+public final class SimulatedClientTransport extends InMemoryClientTransport
+        implements TransportFactory {
     /** The silence after which a real transport gives a connection up. */
     private static final long SILENCE_NS = 3 * RunParameters.SECONDS;
     private static final int CAPACITY_MAX = 256;

@@ -90,6 +90,26 @@ public final class SimulatedLiveness {
         }
 
         @Override
+        public boolean onHeard(final int peer) {
+            return false;
+        }
+
+        @Override
+        public void wakeBy(final Runnable waker) {
+            // the simulator polls
+        }
+
+        @Override
+        public long endedNs() {
+            return 0;
+        }
+
+        @Override
+        public boolean isWatching(final int peer) {
+            return false;
+        }
+
+        @Override
         public void close() {
             // the next life has a link of its own
         }

@@ -1,7 +1,7 @@
 package io.quorate.sim.cluster;
 
 import io.quorate.port.ClientHandler;
-import io.quorate.port.Transport;
+import io.quorate.port.InMemoryTransport;
 import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.sim.Event;
@@ -32,7 +32,7 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** One process's end of the simulated network. */
-class SimulatedTransport implements Transport {
+class SimulatedTransport extends InMemoryTransport {
     /** Frames that may wait to be polled; more are lost, as by any socket. */
     private static final int INBOX_LIMIT = 1 << 12;
     /** Frames do not begin where their buffer does: the host that they are sent to is in front. */

@@ -222,6 +222,21 @@ public final class SimulatedLog implements LogStorage {
     }
 
     @Override
+    public boolean wakeBy(final Runnable waker) {
+        return false;
+    }
+
+    @Override
+    public void requireSync(final long index) {
+        // the simulated disk syncs every entry
+    }
+
+    @Override
+    public void noteCommitted(final long index) {
+        // the simulated disk knows what it has lost
+    }
+
+    @Override
     public void close() {
         cache.close();
     }

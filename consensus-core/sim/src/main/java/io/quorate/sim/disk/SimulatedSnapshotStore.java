@@ -56,6 +56,16 @@ final class SimulatedSnapshotStore implements SnapshotStore {
     }
 
     @Override
+    public boolean isReady() {
+        return true;
+    }
+
+    @Override
+    public boolean canReplaceNewest() {
+        return false;
+    }
+
+    @Override
     public void close() {
         isClosed = true;
     }

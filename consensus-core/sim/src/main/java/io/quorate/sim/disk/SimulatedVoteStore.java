@@ -2,7 +2,6 @@ package io.quorate.sim.disk;
 
 import io.quorate.port.VoteStore;
 import io.quorate.sim.Event;
-import io.quorate.wire.UpgradeEntry;
 
 /** The vote file (term and vote) as one process sees it, on a disk that lags behind. */
 public final class SimulatedVoteStore implements VoteStore {
@@ -81,11 +80,6 @@ public final class SimulatedVoteStore implements VoteStore {
     }
 
     @Override
-    public boolean markUpgraded() {
-        return markUpgraded(UpgradeEntry.FIRST_VERSION);
-    }
-
-    @Override
     public boolean markUpgraded(final int version) {
         disk.touch();
         if (live.version() < version) {
@@ -119,6 +113,21 @@ public final class SimulatedVoteStore implements VoteStore {
     public void endRepair() {
         disk.touch();
         content.beforeRepair = null;
+    }
+
+    @Override
+    public boolean isEndInDoubt() {
+        return false;
+    }
+
+    @Override
+    public void storeMembers(final Members members) {
+        // a simulated repair asks the members of the settings
+    }
+
+    @Override
+    public Members members() {
+        return null;
     }
 
     @Override
