@@ -76,6 +76,26 @@ class DistantClientTest {
         }
 
         @Override
+        public boolean onHeard(final int peer) {
+            return false;
+        }
+
+        @Override
+        public void wakeBy(final Runnable waker) {
+            // the test polls
+        }
+
+        @Override
+        public long endedNs() {
+            return 0;
+        }
+
+        @Override
+        public boolean isWatching(final int peer) {
+            return false;
+        }
+
+        @Override
         public void peers(final List<Peer> peers) {
             // it watches only that member
         }

@@ -117,6 +117,16 @@ class NetworkChannelTest {
         }
 
         @Override
+        public void wakeBy(final Runnable waker) {
+            // the test polls
+        }
+
+        @Override
+        public long endedNs() {
+            return 0;
+        }
+
+        @Override
         public boolean onHeard(final int peer) {
             return isLossDisproved;
         }

@@ -48,9 +48,12 @@ public interface StorageFactory {
      * durably to a new {@link VoteStore#lossTerm}, without a vote.
      *
      * @throws StorageException if the directory belongs to another node or cluster, is in use or
-     *         empty, or if nothing in it can be used
+     *         empty, if nothing in it can be used, or if this kind of storage cannot be recovered
      */
-    Storage openDespiteLoss(Settings settings);
+    default Storage openDespiteLoss(final Settings settings) {
+        throw new StorageException("storage = " + name() + " cannot recover "
+                + settings.directory() + "; replace this member's disk, or restore a backup");
+    }
 
     /**
      * Reports what {@link #openDespiteLoss} would keep and drop, without changing a byte. The
@@ -84,7 +87,10 @@ public interface StorageFactory {
      * @param history how often the cluster was recovered, which the cut may take from the log
      */
     @Internal
-    Storage openForRepair(Settings settings, int history);
+    default Storage openForRepair(final Settings settings, final int history) {
+        throw new StorageException("storage = " + name() + " cannot repair " + settings.directory()
+                + "; replace this member's disk");
+    }
 
     /**
      * What storage to open, and how.

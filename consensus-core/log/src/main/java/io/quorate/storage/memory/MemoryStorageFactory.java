@@ -40,14 +40,4 @@ public final class MemoryStorageFactory implements StorageFactory, Lendable {
         final int longest = EntryFrame.frameLength(settings.maxPayloadLength());
         return Math.max(SMALLEST_CHUNK, BitUtil.findNextPositivePowerOfTwo(longest));
     }
-
-    @Override
-    public Storage openDespiteLoss(final Settings settings) {
-        return open(settings);
-    }
-
-    @Override
-    public Storage openForRepair(final Settings settings, final int history) {
-        return open(settings);
-    }
 }
