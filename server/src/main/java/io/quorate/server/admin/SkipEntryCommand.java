@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 
         The skip is refused if a member has ever executed the entry successfully, or if none has
         failed or hung at it. It waits until every member pauses before the entry, and exits with
-        code 6 if one does not in time. Run "members remove" for a member that is gone for good.
+        code 6 if one does not in time. Run "members remove" for a member that will not return.
 
         If the members' message says that a timer failed, write hold-entries = ENTRY+timers, and
         add --timers to this command. At most 256 timers expire at one entry, so the members may

@@ -22,7 +22,7 @@ record SkipEvidence(long index, SortedMap<Integer, HeldEntryState> states) {
                 : "entry " + index + " is not skipped, because " + named(HeldEntryState.NOT_PAUSED)
                         + " may have executed it; start every member with it in hold-entries and"
                         + " wait until \"status\" shows " + (index - 1) + " as applied, or remove"
-                        + " a member that is gone for good";
+                        + " a member that will not return";
     }
 
     /** Returns why the entry must not be skipped; null if it may be. */
