@@ -69,6 +69,7 @@ final class StorageScan implements AutoCloseable {
         if (!opening.isLossAccepted()) {
             requireSyncedEnd();
             requireExpectedEnd();
+            requireMarks();
         }
     }
 
@@ -138,12 +139,23 @@ final class StorageScan implements AutoCloseable {
      * One disk cannot tell a batch that it has lost from one that a power failure has interrupted.
      */
     boolean isEndInDoubt() {
-        return !opening.isLossAccepted() && state.stop != Stop.CLEAN && state.incarnation > 0
-                && (isPageCacheGone() || hasLostMarks());
+        return !opening.isLossAccepted() && state.incarnation > 0 && isPageCacheGone();
     }
 
+    /** Only the marks tell where a killed member's log has ended. */
     private boolean hasLostMarks() {
-        return state.hasEndFile && marks == null;
+        return state.hasEndFile && marks == null && state.stop != Stop.CLEAN && !isPageCacheGone();
+    }
+
+    private void requireMarks() {
+        if (hasLostMarks()) {
+            throw StorageException.ofDamage(lostMarks() + "; nothing was changed");
+        }
+    }
+
+    private String lostMarks() {
+        return directory.logEnd() + " is missing or damaged, so nothing shows whether the log had"
+                + " entries after " + log.lastIndex();
     }
 
     /** The marks with which the next run begins. */
@@ -205,9 +217,8 @@ final class StorageScan implements AutoCloseable {
         final List<Loss> losses = new ArrayList<>(snapshots.losses());
         losses.addAll(log.losses());
         if (hasLostMarks()) {
-            losses.add(new Loss(directory.logEnd(), log.lastIndex() + 1, 0, directory.logEnd()
-                    + " is missing or damaged, so nothing shows whether the log had entries after "
-                    + log.lastIndex() + "; check the disk"));
+            losses.add(new Loss(directory.logEnd(), log.lastIndex() + 1, 0,
+                    lostMarks() + "; check the disk"));
         }
         return losses;
     }

@@ -144,6 +144,7 @@ public abstract class LossContract {
                 assertEquals(promisedVotes, contentOf(storage.votes()));
                 if (accident == Accident.KILL) {
                     assertTrue(has(storage, promises.acknowledged), "the loss is not noticed");
+                    assertFalse(storage.votes().isEndInDoubt(), "damage is taken for a doubt");
                 } else {
                     assertTrue(storage.votes().isEndInDoubt());
                     assertTrue(!areMarksOnDisk || lastIndex(storage) >= promises.committedIndex,
@@ -164,7 +165,7 @@ public abstract class LossContract {
             assertTrue(refusal.getMessage().contains("votes are unknown"), refusal::getMessage);
             return;
         }
-        assertTrue(refusal.isDamage() && (loss.file().startsWith("log")
+        assertTrue(refusal.isDamage() && (loss.file().toString().startsWith("log")
                 || loss.file().startsWith("snapshots")), refusal::getMessage);
         try (Storage repaired = copy.openForRepair(durability, 7)) {
             assertTrue(repaired.votes().isRepairing());
