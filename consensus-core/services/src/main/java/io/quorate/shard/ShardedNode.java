@@ -102,8 +102,8 @@ public final class ShardedNode implements AutoCloseable {
                     + " RaftNode, or set shards to 2 or more");
         }
         MemberDirectory.requireShards(config.disk().directory(), config.shards());
-        if (config.disk().holdsMember() && config.disk().durability() != Durability.MEMORY) {
-            MemberDirectory.requireAllShards(config.disk().directory());
+        if (config.disk().directory() != null && config.disk().durability() != Durability.MEMORY) {
+            MemberDirectory.requireAllShards(config.disk().directory(), config.shards());
         }
     }
 

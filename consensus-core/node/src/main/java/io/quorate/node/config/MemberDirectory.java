@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** What a member's directory says about the member, before its storage is opened. */
@@ -29,6 +30,8 @@ public final class MemberDirectory {
      * member without shards has no such file.
      */
     private static final String SHARDS = "shards";
+    /** Stands in for that file until then, so that a shard may be missing only meanwhile. */
+    private static final String UNFINISHED_SHARDS = "shards.new";
     /** Marks a directory until a backup is restored into it completely. */
     private static final String UNFINISHED_RESTORE = "unfinished-restore";
     /**
@@ -101,20 +104,31 @@ public final class MemberDirectory {
     }
 
     /**
-     * Throws if the directory has lost a shard, which would otherwise count as new.
+     * Throws if a member's directory has lost a shard, which would otherwise count as new. In a new
+     * directory, records that the shards are being created.
      *
      * @throws StorageException naming that shard's directory
      */
-    public static void requireAllShards(final Path directory) {
-        for (int shard = shardsOf(directory) - 1; shard >= 0; shard--) {
-            final Path path = ofShard(directory, shard);
-            final String[] names = path.toFile().list();
-            if (names == null ? Files.notExists(path) : names.length == 0) {
-                throw new StorageException(path + " is missing or empty, so this member's votes in"
-                        + " that shard are unknown; keep " + directory + "; if the other members"
-                        + " have a leader, replace this member's disk, and otherwise follow"
-                        + " docs/operate/repair.md#damaged-data");
-            }
+    public static void requireAllShards(final Path directory, final int shards) {
+        if (!holdsMember(directory) && !hasAnyShard(directory, shards)) {
+            Uninterrupted.run(() -> store(directory, UNFINISHED_SHARDS, shards));
+        } else if (shardsOf(directory) > 0
+                || Files.notExists(directory.resolve(UNFINISHED_SHARDS))) {
+            IntStream.range(0, shards).forEach(shard -> requireShard(directory, shard));
+        }
+    }
+
+    private static boolean hasAnyShard(final Path directory, final int shards) {
+        return IntStream.range(0, shards).anyMatch(shard -> holdsMember(ofShard(directory, shard)));
+    }
+
+    private static void requireShard(final Path directory, final int shard) {
+        final Path file = ofShard(directory, shard).resolve(HARD_STATE);
+        if (Files.notExists(file)) {
+            throw new StorageException(file + " is missing, so this member's votes in that shard"
+                    + " are unknown; keep " + directory + "; if the other members have a leader,"
+                    + " replace this member's disk, and otherwise follow"
+                    + " docs/operate/repair.md#damaged-data");
         }
     }
 
@@ -146,14 +160,19 @@ public final class MemberDirectory {
 
     /** Durably stores the shard count, without checking an existing one. */
     public static void storeShards(final Path directory, final int shards) {
+        store(directory, SHARDS, shards);
+    }
+
+    /** Both files are written under the name of the first, so the second replaces it. */
+    private static void store(final Path directory, final String name, final int shards) {
         try {
             DurableFiles.createDirectories(directory);
             DurableFiles.publish(
-                    Files.writeString(directory.resolve(SHARDS + ".new"), shards + "\n"),
-                    directory.resolve(SHARDS));
+                    Files.writeString(directory.resolve(UNFINISHED_SHARDS), shards + "\n"),
+                    directory.resolve(name));
         } catch (final IOException e) {
             throw new ConfigException("cannot store the number of shards in "
-                    + directory.resolve(SHARDS) + " (" + FileErrorMessages.describe(e)
+                    + directory.resolve(name) + " (" + FileErrorMessages.describe(e)
                     + "); make the directory writable", e);
         }
     }
