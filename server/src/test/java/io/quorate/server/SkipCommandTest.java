@@ -86,7 +86,7 @@ class SkipCommandTest {
             final CompletableFuture<Run> put = CompletableFuture
                     .supplyAsync(() -> client("put slow x"), task -> new Thread(task).start());
             Eventually.until("the record",
-                    () -> node.counters().get(NodeCounter.FAILED_INDEX) == entered.join());
+                    () -> node.counters().get(NodeCounter.BEGUN_INDEX) == entered.join());
             released.complete(null);
             assertEquals(0, put.join().code());
         }

@@ -190,16 +190,14 @@ public enum NodeCounter {
     REPAIRS("damage: repairs"),
     /** 1 while it is getting back what a repair has cut off. */
     REPAIRING("damage: repairing"),
-    /** The newest entry that it has ever applied. A restart keeps this and the next four. */
-    FURTHEST_INDEX("any run: applied entry"),
+    /** The newest entry that it has ever begun to apply. A restart keeps it, and the next three. */
+    BEGUN_INDEX("any run: begun entry"),
     /** The term of that entry. */
-    FURTHEST_TERM("any run: applied entry's term"),
-    /** The entry at which its state machine has last failed or hung; 0 if there is none. */
-    FAILED_INDEX("any run: failed entry"),
-    /** The term of that entry. */
-    FAILED_TERM("any run: failed entry's term"),
-    /** 1 if it was a timer that failed there. */
-    FAILED_IN_TIMER("any run: failed in a timer");
+    FURTHEST_TERM("any run: begun entry's term"),
+    /** The newest entry that it has ever applied completely. */
+    FINISHED_INDEX("any run: finished entry"),
+    /** The entry whose timers have not returned; 0 if there is none. */
+    IN_TIMERS_OF("any run: entry in timers");
 
     private final String label;
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.engine.NodeAgent;
 import io.quorate.port.TimerStateMachine;
 import io.quorate.port.Timers;
 import io.quorate.session.SessionLimits;

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.config.Settings;
 import io.quorate.node.engine.NodeAgent;
-import io.quorate.port.TimerStateMachine;
-import io.quorate.port.Timers;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
 import io.quorate.wire.ClientRequest;

@@ -1,6 +1,5 @@
 package io.quorate.node.engine;
 
-import io.quorate.node.ApplyException;
 import io.quorate.port.BatchListener;
 import io.quorate.port.HistoryListener;
 import io.quorate.port.LogStorage;
@@ -72,8 +71,8 @@ final class Applier {
         batches = stateMachine.ability(BatchListener.class);
         clock = node.clocks.monotonic();
         budgetNs = node.config.heartbeatNs() / BUDGETS_PER_HEARTBEAT;
-        executor = new EntryExecutor(log, stateMachine, parts, node.limits, raft.upgrade());
         record = new ExecutionRecord(node.counters.values(), raft.term());
+        executor = new EntryExecutor(log, stateMachine, parts, node.limits, raft.upgrade(), record);
         appliedIndex = log.firstIndex() - 1;
         executor.limitReplies(appliedIndex);
     }
@@ -116,13 +115,7 @@ final class Applier {
         long tookNs = 0;
         while (goesOn && appliedIndex < last && tookNs < budgetNs) {
             log.read(appliedIndex + 1, last, RUN_BYTES, run);
-            try {
-                goesOn = applyRun();
-            } catch (final ApplyException e) {
-                record.onFailure(e.index(), appliedTerm, e.isOfTimer());
-                recordProgress(false);
-                throw e;
-            }
+            goesOn = applyRun();
             tookNs = clock.nanoTime() - beganNs;
         }
         pace.onBatch(appliedIndex - before, tookNs);
@@ -181,7 +174,9 @@ final class Applier {
                     Configuration.decode(run, payload, length));
             members.onConfiguration(run, payload, length);
         }
+        record.onBegun(appliedIndex, appliedTerm);
         executor.execute(appliedIndex, type, run, payload, length);
+        record.onFinished(appliedIndex);
         pending.applied(appliedIndex, appliedTerm, executor.reply);
         return frameLength;
     }
@@ -199,6 +194,7 @@ final class Applier {
             final int command = CommandRun.commandOffset(place);
             final int length = CommandRun.commandLength(run, place);
             final long index = ++appliedIndex;
+            record.onBegun(index, appliedTerm);
             if (isOfSession) {
                 executor.executeInSession(nth > 0 ? table.onNextCommand()
                         : table.onEntry(index, EntryType.SESSION_COMMAND, run, payload),
@@ -206,6 +202,7 @@ final class Applier {
             } else {
                 executor.executeWithoutSession(index, run, command, length);
             }
+            record.onFinished(index);
             pending.applied(index, appliedTerm, executor.reply);
             place += CommandRun.lengthOf(length);
         } while (++nth < count && appliedIndex < limit && !isOverdue());
@@ -238,18 +235,6 @@ final class Applier {
         }
         log.read(index, index, 1, run);
         return record.stateOf(index, EntryFrame.term(run, 0));
-    }
-
-    /**
-     * Notes in the counters how far the state machine is.
-     *
-     * @param isStalled whether it hangs in a call, which counts as a failure unless it returns
-     */
-    void recordProgress(final boolean isStalled) {
-        record.onApplied(finishedIndex(), appliedTerm);
-        if (isStalled && appliedIndex > finishedIndex()) {
-            record.onFailure(appliedIndex, appliedTerm, loan.isIn(Loan.Call.TIMER));
-        }
     }
 
     /** Returns the held entries, with the decisions about them up to {@code commitIndex}. */

@@ -52,11 +52,13 @@ final class EntryExecutor {
     private final boolean isTimed;
     private final IngressConfig limits;
     private final FormatUpgrade upgrade;
+    private final ExecutionRecord record;
     private final ReplyBuffer buffer;
     private final int maxReplyLength;
 
     EntryExecutor(final LogStorage log, final StateMachine stateMachine,
-            final RequestPipeline parts, final IngressConfig limits, final FormatUpgrade upgrade) {
+            final RequestPipeline parts, final IngressConfig limits, final FormatUpgrade upgrade,
+            final ExecutionRecord record) {
         this.log = log;
         this.stateMachine = stateMachine;
         table = parts.sessions;
@@ -64,6 +66,7 @@ final class EntryExecutor {
         loan = parts.loan;
         this.limits = limits;
         this.upgrade = upgrade;
+        this.record = record;
         senders = stateMachine.ability(SenderListener.class);
         isTimed = time.isNeeded();
         held = new EntriesAwaitingSkip(log, table, upgrade, limits.held());
@@ -205,7 +208,7 @@ final class EntryExecutor {
     /** Tells the state machine the time of an entry, and lets timers expire. */
     private void advanceTime(final long index, final int length) {
         try {
-            time.advance(index);
+            time.advance(index, record);
         } catch (final InternalError | ApplyException e) {   // an unreadable page; or a timer
             throw e;
         } catch (final Throwable reason) {

@@ -81,7 +81,6 @@ final class MemberReporter {
         counters.set(NodeCounter.COMMIT_INDEX, raft.commitIndex());
         counters.set(NodeCounter.APPLIED_INDEX, applier.finishedIndex());
         counters.set(NodeCounter.EXECUTED, applier.executed());
-        applier.recordProgress(health.isStalled());
         counters.set(NodeCounter.FIRST_INDEX, storage.log().firstIndex());
         counters.set(NodeCounter.SNAPSHOT_INDEX, snapshots.newestIndex());
         snapshots.progress().publish(counters);

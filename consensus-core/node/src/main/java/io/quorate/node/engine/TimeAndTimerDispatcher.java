@@ -134,13 +134,15 @@ final class TimeAndTimerDispatcher {
      * Tells the state machine an entry's date and fires due timers, before the entry's command is
      * applied.
      */
-    void advance(final long index) {
+    void advance(final long index, final ExecutionRecord record) {
         tellIfChanged();
         if (machine != null && index != expiredWith && isTimerDue()) {
             expiredWith = index;
+            record.onTimersOf(index);
             for (int i = 0; i < TIMERS_PER_ENTRY && isTimerDue(); i++) {
                 expire(index, timers.removeNext(sessions.nowMs()));
             }
+            record.onTimersOf(0);
         }
     }
 

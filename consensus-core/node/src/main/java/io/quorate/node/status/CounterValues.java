@@ -28,9 +28,8 @@ import org.agrona.concurrent.status.CountersReader;
  */
 public final class CounterValues {
     /** The counters that outlast a restart. */
-    public static final List<NodeCounter> LASTING = List.of(NodeCounter.FURTHEST_INDEX,
-            NodeCounter.FURTHEST_TERM, NodeCounter.FAILED_INDEX, NodeCounter.FAILED_TERM,
-            NodeCounter.FAILED_IN_TIMER);
+    public static final List<NodeCounter> LASTING = List.of(NodeCounter.BEGUN_INDEX,
+            NodeCounter.FURTHEST_TERM, NodeCounter.FINISHED_INDEX, NodeCounter.IN_TIMERS_OF);
 
     private static final NodeCounter[] ALL = NodeCounter.values();
     private static final Role[] ROLES = Role.values();
@@ -122,6 +121,14 @@ public final class CounterValues {
                 counters[i].setRelease(value);
             }
         }
+    }
+
+    /** Sets a counter and publishes it at once, so that the end of the process cannot lose it. */
+    public void publish(final NodeCounter counter, final long value) {
+        final int i = indexOf(counter);
+        values[i] = value;
+        published[i] = value;
+        counters[i].setRelease(value);
     }
 
     /** The published value. Any thread. */

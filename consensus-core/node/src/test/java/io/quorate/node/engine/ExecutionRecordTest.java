@@ -25,9 +25,10 @@ class ExecutionRecordTest {
     void failAtEntryTen() {
         try (NodeCounters counters = NodeCounters.of(directory)) {
             final ExecutionRecord record = new ExecutionRecord(counters.values(), 3);
-            record.onApplied(9, 3);
-            record.onFailure(10, 3, true);
-            counters.publish();
+            record.onBegun(9, 3);
+            record.onFinished(9);
+            record.onBegun(10, 3);
+            record.onTimersOf(10);           // the JVM ends here, within the cycle
         }
     }
 
@@ -35,7 +36,9 @@ class ExecutionRecordTest {
     private List<HeldEntryState> statesAfterRestart(final long currentTerm, final long term) {
         try (NodeCounters counters = NodeCounters.of(directory)) {
             final ExecutionRecord record = new ExecutionRecord(counters.values(), currentTerm);
-            record.onApplied(2, 1);
+            record.onBegun(2, 1);
+            record.onTimersOf(0);
+            record.onFinished(2);
             counters.publish();
             return List.of(record.stateOf(9, term), record.stateOf(10, term),
                     record.stateOf(11, term));
