@@ -221,7 +221,7 @@ final class BootstrapGuard {
     }
 
     /**
-     * Forgets who had a log, as an operator has given it up. The member's first entry ends the
+     * Forgets who had a log, as that member is empty by now. The member's first entry ends the
      * order, and the veto would then hold for ever.
      */
     void onVotedByOrder() {
@@ -264,10 +264,12 @@ final class BootstrapGuard {
         return state.membership.index() == 0 && !isFounder() ? state.logHolder() : VoteStore.NOBODY;
     }
 
-    /** An order overrules the memory of a listed member, which must answer or be named in it. */
+    /** An order overrules this memory only while that member answers, as it may be empty by now. */
     private boolean remembersLog(final boolean isFoundingOrdered) {
-        return logHolder() != VoteStore.NOBODY
-                && !(isFoundingOrdered && state.configuration().member(logHolder()) != null);
+        final int holder = logHolder();
+        return holder != VoteStore.NOBODY && !(isFoundingOrdered
+                && state.configuration().member(holder) != null
+                && answerOf(holder) != Answer.SILENT);
     }
 
     /** Whether this member must not start elections, as it lacks a log that another has. */
@@ -288,7 +290,7 @@ final class BootstrapGuard {
 
     /**
      * Returns whether another member is known to have a log, so that a candidate with an empty log
-     * must be refused. If {@code isFoundingOrdered}, a listed member counts only while it answers.
+     * must be refused.
      */
     boolean knowsLog(final boolean isFoundingOrdered) {
         for (final Configuration.Member member : state.configuration().members()) {

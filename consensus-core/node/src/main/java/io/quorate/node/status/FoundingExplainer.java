@@ -79,7 +79,8 @@ final class FoundingExplainer {
             return "check that this member has the right directory; if it has lost its disk, run"
                     + " \"members replace " + self + "\", and if it is new, \"members add " + self
                     + " " + (address.isEmpty() ? "HOST:PORT" : address) + "\". Both need a leader,"
-                    + " so start all other members";
+                    + " so start all other members; if a majority has lost its disks, follow"
+                    + " docs/operate/repair.md#lost-majority";
         } else if (!silent.isEmpty()) {
             return "start " + members(silent) + ", or check why there is no answer";
         } else if (answers.containsValue(Answer.LISTS_OTHERS)
@@ -103,10 +104,10 @@ final class FoundingExplainer {
                 .collect(Collectors.joining("; "));
         final List<Integer> silent =
                 those(Answer.SILENT).stream().filter(id -> !without.contains(id)).toList();
-        if (hasUnlistedHolder()) {
-            return "member " + self + " has heard from member " + logHolder + ", which has a log"
-                    + " but is not listed; if that cluster is gone for good, start member " + self
-                    + " with an empty directory";
+        if (logHolder != 0 && answers.getOrDefault(logHolder, Answer.SILENT) == Answer.SILENT) {
+            return "member " + self + " has learned that member " + logHolder + " has a log, so the"
+                    + " cluster exists; start that member. If its data is lost, empty the"
+                    + " directories of the others, and found the cluster then";
         } else if (!objections.isEmpty()) {
             return objections;
         }
