@@ -39,4 +39,12 @@
       <fileMode>0644</fileMode>
     </fileSet>
   </fileSets>
+  <files>
+    <!-- As plain text, because some of its links lead out of the archive. -->
+    <file>
+      <source>${project.basedir}/../CHANGELOG.md</source>
+      <destName>CHANGELOG</destName>
+      <fileMode>0644</fileMode>
+    </file>
+  </files>
 </assembly>

@@ -90,7 +90,7 @@ record Greeting(int version, Lane lane, int flags, int answer, long clusterId, i
             case UNREACHABLE -> "member " + from + " answers there, but cannot forward the"
                     + " connection to member " + called;
             case UNKNOWN_CALLER -> "it does not know this member, or its transport is not tcp";
-            case NEEDS_KEYS -> "it requires keys; set security, security.key and security.keys";
+            case NEEDS_KEYS -> "it requires keys; set security.key and security.keys";
             case FULL -> "it cannot accept more clients; raise its transport.tcp.max-clients or its"
                     + " open file limit";
             default -> "it refused the connection with code " + answer + ", which this version does"
