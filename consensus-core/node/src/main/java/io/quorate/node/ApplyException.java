@@ -11,7 +11,6 @@ public final class ApplyException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
     private final long index;
-    private final boolean isOfTimer;
 
     /** Describes the entry at which the state machine failed. */
     public ApplyException(final long index, final long term, final boolean isOfSession,
@@ -22,7 +21,6 @@ public final class ApplyException extends IllegalStateException {
                 + "; if no member can execute it, see"
                 + " docs/operate/repair.md#skip-a-command for how to skip it", reason);
         this.index = index;
-        isOfTimer = false;
     }
 
     /** Describes the timer at which the state machine failed, and the entry that let it expire. */
@@ -32,18 +30,11 @@ public final class ApplyException extends IllegalStateException {
                 + " docs/operate/repair.md#skip-a-command for how to hold it as"
                 + " " + index + "+timers and skip it with --timers", reason);
         this.index = index;
-        isOfTimer = true;
     }
 
     /** The entry that was not applied. */
     public long index() {
         return index;
-    }
-
-    /** Whether a timer has failed, and not the entry's command. */
-    @Internal
-    public boolean isOfTimer() {
-        return isOfTimer;
     }
 
     /** The exception and its message; its class alone if the message cannot be read. */

@@ -37,6 +37,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ShardedNodeTest {
     private static final int SHARDS = 12;
@@ -194,16 +196,34 @@ class ShardedNodeTest {
         assertTrue(none.getMessage().contains("founded with shards = 12"), none.getMessage());
     }
 
-    @Test
-    void aLostShardIsNotTakenForANewOne() {
-        ShardedNode.launch(config(1, SHARDS), shard -> new KeyValueMachine()).close();
-        final Path last = config(1, SHARDS).disk().directory().resolve("shard-" + (SHARDS - 1));
-        IoUtil.delete(last.toFile(), false);
+    @ParameterizedTest
+    @CsvSource({"0, shard-0", "0, shard-0 shards", "1, shard-1 shards",
+        "1, shard-1/hard-state shard-1/log"})
+    void aLostShardIsNotTakenForANewOne(final int lost, final String files) {
+        ShardedNode.launch(config(1, 2), shard -> new KeyValueMachine()).close();
+        final Path member = config(1, 2).disk().directory();
+        List.of(files.split(" "))
+                .forEach(file -> IoUtil.delete(member.resolve(file).toFile(), false));
 
         final StorageException refusal = assertThrows(StorageException.class,
-                () -> ShardedNode.launch(config(1, SHARDS), shard -> new KeyValueMachine()));
+                () -> ShardedNode.launch(config(1, 2), shard -> new KeyValueMachine()));
 
-        assertTrue(refusal.getMessage().startsWith(last + " is missing"), refusal.getMessage());
+        assertTrue(refusal.getMessage().startsWith(member.resolve("shard-" + lost, "hard-state")
+                + " is missing"), refusal.getMessage());
+    }
+
+    @Test
+    void aFirstStartThatFailsMidwayCanBeRepeated() {
+        assertThrows(IllegalStateException.class, () -> ShardedNode.launch(config(1, 2), shard -> {
+            if (shard == 1) {
+                throw new IllegalStateException("no state machine");
+            }
+            return new KeyValueMachine();
+        }));
+
+        try (ShardedNode node = ShardedNode.launch(config(1, 2), shard -> new KeyValueMachine())) {
+            assertNotNull(node.shard(1));
+        }
     }
 
     /** A node with many shards starts with a small heap, which limits direct memory, too. */

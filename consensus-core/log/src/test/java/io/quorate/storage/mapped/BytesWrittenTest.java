@@ -37,7 +37,7 @@ class BytesWrittenTest {
         assumeTrue(Files.isReadable(COUNTS), "the kernel does not count a process's writes");
         try (Storage storage = new MappedStorageFactory().open(new Settings(directory, 1, 1,
                 Durability.FSYNC, true, SEGMENT_BYTES, PAYLOAD))) {
-            Await.until("the upgrade", storage.votes()::markUpgraded);
+            Await.until("the upgrade", () -> storage.votes().markUpgraded(5));
             goRound(storage.log(), 2);
 
             final long before = writtenBytes();

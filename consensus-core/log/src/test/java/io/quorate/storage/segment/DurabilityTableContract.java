@@ -88,7 +88,7 @@ public abstract class DurabilityTableContract {
 
     private void run(final Durability durability) {
         storage = host.open(durability);
-        Await.until("the upgrade", storage.votes()::markUpgraded);
+        Await.until("the upgrade", () -> storage.votes().markUpgraded(5));
         storage.votes().store(1, VoteStore.NOBODY, 0);
         appendBatches(LAST);
         entry(SNAPSHOT).snapshotIn(storage);

@@ -119,7 +119,7 @@ class HardStateFileTest {
         assertEquals(List.of(4, 4), versions(store(durability, 9)));
         try (HardStateFile votes = open(durability)) {
             votes.startRun(BOOT, 0);
-            Await.until("the mark is durable", votes::markUpgraded);
+            Await.until("the mark is durable", () -> votes.markUpgraded(5));
             assertEquals(List.of(6, 6), versions(Files.readAllBytes(file)));
         }
         assertTerm(9);

@@ -1,6 +1,7 @@
 package io.quorate.storage.segment;
 
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -182,27 +183,12 @@ final class TestSegment implements OpenSegment, SealedSegment {
     }
 
     @Override
-    public void requireReadable(final int from, final int to) throws IOException {
-        // plain memory can always be read
-    }
-
-    @Override
-    public void rewrite(final int from, final int to) throws IOException {
-        // there is no page cache
-    }
-
-    @Override
-    public void trim(final int from) throws IOException {
-        // optional
-    }
-
-    @Override
-    public void replace(final ByteBuffer content) throws IOException {
-        // optional
-    }
-
-    @Override
     public void close() {
         // the bytes stay, as those of a file do
+    }
+
+    @Override
+    public void replace(final ByteBuffer content) {
+        // the damage stays, and each start skips it
     }
 }

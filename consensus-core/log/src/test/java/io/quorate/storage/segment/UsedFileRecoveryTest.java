@@ -59,7 +59,7 @@ class UsedFileRecoveryTest {
     void writeIntoAUsedFile() {
         directory = temp.resolve("running");
         storage = open();
-        Await.until("the upgrade", storage.votes()::markUpgraded);
+        Await.until("the upgrade", () -> storage.votes().markUpgraded(5));
         append(2 * BATCHES + 1);
         storage.log().purgeTo(2 * BATCHES);
         Await.until("spare files", () -> !Files.exists(file(2)));
