@@ -52,18 +52,13 @@ public final class OwnHostAddressResolver {
         return found;
     }
 
-    /** The host of an address of the form {@code host:port}. */
-    public static String hostOf(final String address) {
-        return address.substring(0, Math.max(0, address.lastIndexOf(':')));
-    }
-
     /**
      * Returns this host's address on the route to {@code member}, without sending anything. Returns
      * null if the member is on loopback, unknown or unreachable.
      */
     private static InetAddress localAddressTo(final Peer member, final Lookup names) {
         try (DatagramSocket socket = new DatagramSocket()) {
-            final InetAddress remote = names.find(hostOf(member.address()));
+            final InetAddress remote = names.find(Address.hostOf(member.address()));
             if (remote.isLoopbackAddress()) {
                 return null;
             }

@@ -1,11 +1,11 @@
 package io.quorate.server;
 
+import io.quorate.Address;
 import io.quorate.node.NodeConfig;
 import io.quorate.port.TransportException;
 import io.quorate.sockets.ListenAddress;
 import java.io.IOException;
 import java.net.BindException;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.DatagramChannel;
 
@@ -37,10 +37,11 @@ final class AddressUnavailableException extends RuntimeException {
     }
 
     private static boolean isRefused(final String address) {
-        final int colon = address.lastIndexOf(':');
+        final InetSocketAddress found = Address.parse(address).resolve();
         try (DatagramChannel probe = DatagramChannel.open()) {
-            probe.bind(new InetSocketAddress(InetAddress.getByName(address.substring(0, colon)),
-                    Integer.parseInt(address.substring(colon + 1))));
+            if (!found.isUnresolved()) {
+                probe.bind(found);
+            }
             return false;
         } catch (final IOException e) {
             return e instanceof BindException;

@@ -2,6 +2,7 @@ package io.quorate.benchmarks.deployed;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.quorate.Address;
 import io.quorate.benchmarks.load.StoreProtocol;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.kv.KeyValue;
@@ -9,7 +10,6 @@ import io.quorate.node.ClientConfig;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
-import io.quorate.sockets.AddressResolver;
 import io.quorate.sockets.TcpSettings;
 import io.quorate.wire.ClientReplies;
 import io.quorate.wire.ClientReply;
@@ -64,7 +64,7 @@ public final class MemberProtocol implements StoreProtocol {
         final ClientConfig config = NodeConfig.loadCluster(cluster.remote().file());
         final TcpSettings tcp = TcpSettings.of(config.options());
         final List<InetSocketAddress> ports = cluster.remote().members().stream()
-                .map(member -> AddressResolver.resolve(tcp.addressOf(member.address()))).toList();
+                .map(member -> Address.parse(tcp.addressOf(member.address())).resolve()).toList();
         final int leader = cluster.members().indexOf(cluster.awaitLeader());
         return IntStream.range(0, count).mapToObj(i -> new MemberProtocol(
                 ports.get(areSpread ? i % ports.size() : leader), config.clusterId())).toList();

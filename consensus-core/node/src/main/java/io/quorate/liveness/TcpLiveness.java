@@ -1,5 +1,6 @@
 package io.quorate.liveness;
 
+import io.quorate.Address;
 import io.quorate.Internal;
 import io.quorate.ThreadJoiner;
 import io.quorate.port.Liveness;
@@ -99,7 +100,7 @@ public final class TcpLiveness implements Liveness {
             final Selector selector = Selector.open();
             final ServerSocketChannel listener = ServerSocketChannel.open();
             try {
-                listener.bind(AddressResolver.resolve(address));
+                listener.bind(Address.parse(address).resolve());
                 listener.configureBlocking(false);
             } catch (final IOException | RuntimeException e) {
                 listener.close();

@@ -1,14 +1,11 @@
 package io.quorate.sockets;
 
-import java.net.InetAddress;
+import io.quorate.Address;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The socket address of a peer. A name is looked up on a thread of its own, as a name server may be
@@ -16,8 +13,6 @@ import java.util.stream.Stream;
  * A name may have several addresses, and each is used until a connection to it fails.
  */
 public final class AddressResolver {
-    private static final Pattern NUMERIC =
-            Pattern.compile("(\\d{1,3}(\\.\\d{1,3}){3}|.*:.*):\\d+");
     private static final long REFRESH_NS = TimeUnit.SECONDS.toNanos(1);
 
     private final String text;
@@ -38,7 +33,7 @@ public final class AddressResolver {
             final Function<String, List<InetSocketAddress>> resolver) {
         this.text = text;
         this.resolver = resolver;
-        isName = !NUMERIC.matcher(text).matches();
+        isName = !(Address.orNull(text) instanceof Address address && address.isNumeric());
         if (!isName) {
             lookUp();
         }
@@ -48,29 +43,9 @@ public final class AddressResolver {
         this(text, AddressResolver::resolveAll);
     }
 
-    /** Whether the text is {@code host:port}, with an IPv6 address in brackets. */
-    static boolean isValid(final String text) {
-        return text.matches("([\\w.-]+|\\[[\\w:.%]+]):[1-9]\\d{0,4}")
-                && Integer.parseInt(text.substring(text.lastIndexOf(':') + 1)) <= 65_535;
-    }
-
-    /** Looks the host up, which may take seconds. */
-    public static InetSocketAddress resolve(final String address) {
-        final int colon = address.lastIndexOf(':');
-        return new InetSocketAddress(address.substring(0, colon).replaceAll("[\\[\\]]", ""),
-                Integer.parseInt(address.substring(colon + 1)));
-    }
-
-    /** Like {@link #resolve}, but returns all addresses of the host, which may be none. */
+    /** Returns all addresses of the host, which may be none. That may take seconds. */
     public static List<InetSocketAddress> resolveAll(final String address) {
-        final int colon = address.lastIndexOf(':');
-        final int port = Integer.parseInt(address.substring(colon + 1));
-        try {
-            return Stream.of(InetAddress.getAllByName(address.substring(0, colon)))
-                    .map(host -> new InetSocketAddress(host, port)).toList();
-        } catch (final UnknownHostException none) {
-            return List.of();
-        }
+        return Address.parse(address).resolveAll();
     }
 
     /** The address to connect to; null if none was found yet. */

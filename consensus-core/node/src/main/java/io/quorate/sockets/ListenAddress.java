@@ -1,5 +1,6 @@
 package io.quorate.sockets;
 
+import io.quorate.Address;
 import io.quorate.OwnHostAddressResolver;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
@@ -43,8 +44,8 @@ public final class ListenAddress {
 
     /** Gives a host the port of another address, unless it has one. */
     private static String filled(final String text, final String other) {
-        return hasPort(text) ? text
-                : text + other.substring(OwnHostAddressResolver.hostOf(other).length());
+        return !hasPort(text) && Address.orNull(other) instanceof Address address
+                ? new Address(text, address.port()).toString() : text;
     }
 
     /**
@@ -53,7 +54,8 @@ public final class ListenAddress {
      * @throws IllegalArgumentException whose message follows the key and the text
      */
     public static String parse(final String text) {
-        if (!AddressResolver.isValid(hasPort(text) ? text : text + ":1")) {
+        // Without brackets, the end of an IPv6 address would pass for a port.
+        if (!Address.hostOf(hasPort(text) ? text : text + ":1").matches("[^:\\[]+|\\[.+]")) {
             throw new IllegalArgumentException("must be host or host:port, such as 172.16.0.2,"
                     + " 0.0.0.0:9001 or [fd00::7]");
         }
@@ -72,12 +74,12 @@ public final class ListenAddress {
     public static String of(final Settings settings) {
         return given(settings).orElseGet(() -> {
             final String address = listed(settings);
-            final String host = OwnHostAddressResolver.hostOf(address);
+            final String host = Address.hostOf(address);
             try {
                 final InetAddress found = InetAddress.getByName(host);
                 return found.equals(OwnHostAddressResolver.forMembers(host, found,
                         settings.members(), InetAddress::getByName)) ? address
-                                : "0.0.0.0" + address.substring(host.length());
+                                : filled("0.0.0.0", address);
             } catch (final UnknownHostException unknown) {
                 return address;                  // listening fails, and says why
             }
@@ -86,7 +88,7 @@ public final class ListenAddress {
 
     /** Looks the host up; throws {@link TransportException} if it is unknown. */
     public static InetSocketAddress resolve(final String address) {
-        final InetSocketAddress found = AddressResolver.resolve(address);
+        final InetSocketAddress found = Address.parse(address).resolve();
         if (found.isUnresolved()) {
             throw new TransportException("this member cannot listen at " + address + ", because"
                     + " that host cannot be resolved; correct this member's member.N line or"

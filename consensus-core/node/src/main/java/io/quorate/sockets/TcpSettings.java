@@ -1,6 +1,6 @@
 package io.quorate.sockets;
 
-import io.quorate.OwnHostAddressResolver;
+import io.quorate.Address;
 import io.quorate.port.TransportException;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +30,6 @@ public record TcpSettings(int offset, int maxClients, List<String> entrances) {
     public static final int USUAL_MAX_CLIENTS = 16_384;
 
     private static final List<String> KEYS = List.of(OFFSET, LISTEN, MAX_CLIENTS, CONNECT, CLIENT);
-    private static final int PORT_MAX = 65_535;
 
     /** Reads the options; throws {@link TransportException} if one of TCP is unknown or wrong. */
     public static TcpSettings of(final Map<String, String> options) {
@@ -78,7 +77,7 @@ public record TcpSettings(int offset, int maxClients, List<String> entrances) {
 
     /** Like the next two, it throws an error whose message follows the key and the text. */
     public static int offset(final String text) {
-        return number(text, -PORT_MAX, PORT_MAX);
+        return number(text, -Address.PORT_MAX, Address.PORT_MAX);
     }
 
     public static int maxClients(final String text) {
@@ -87,7 +86,7 @@ public record TcpSettings(int offset, int maxClients, List<String> entrances) {
 
     public static List<String> entrances(final String text) {
         final List<String> addresses = Stream.of(text.split(",", -1)).map(String::strip).toList();
-        if (!addresses.stream().allMatch(AddressResolver::isValid)) {
+        if (addresses.stream().anyMatch(each -> Address.orNull(each) == null)) {
             throw new IllegalArgumentException("must be host:port, or a comma-separated list of"
                     + " them, such as localhost:10001");
         }
@@ -108,16 +107,16 @@ public record TcpSettings(int offset, int maxClients, List<String> entrances) {
      * @throws TransportException if there can be none
      */
     public String addressOf(final String member) {
-        final String host = OwnHostAddressResolver.hostOf(member);
-        if (host.isEmpty() || !member.substring(host.length()).matches(":\\d{1,5}")) {
+        final Address address = Address.orNull(member);
+        if (address == null) {
             throw new TransportException("'" + member + "' is not a valid TCP address; give each"
                     + " member.N as host:port");
         }
-        final int port = Integer.parseInt(member.substring(host.length() + 1)) + offset;
-        if (port < 1 || port > PORT_MAX) {
+        final int port = address.port() + offset;
+        if (port < 1 || port > Address.PORT_MAX) {
             throw new TransportException(member + " plus transport." + OFFSET + " = " + offset
                     + " is not a valid port; change one of them");
         }
-        return host + ":" + port;
+        return new Address(address.host(), port).toString();
     }
 }

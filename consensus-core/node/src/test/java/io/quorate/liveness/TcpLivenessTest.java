@@ -3,13 +3,13 @@ package io.quorate.liveness;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.Address;
 import io.quorate.Await;
 import io.quorate.node.FreePorts;
 import io.quorate.port.Liveness;
 import io.quorate.port.LivenessContract;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.sockets.AddressResolver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,7 +62,7 @@ class TcpLivenessTest extends LivenessContract {
         open(7, 2, 1);
         Await.until("a link", () -> first.isWatching(2));
         final String port = String.format(Locale.ROOT, ":%04X",
-                AddressResolver.resolve(members.get(1).address()).getPort());
+                Address.parse(members.get(1).address()).resolve().getPort());
 
         Await.until("two keepalive timers", () -> keepAliveSeconds(port).size() == 2);
 

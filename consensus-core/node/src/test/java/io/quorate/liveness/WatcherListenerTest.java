@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.Address;
 import io.quorate.Await;
 import io.quorate.JvmFlags;
 import io.quorate.node.FreePorts;
-import io.quorate.sockets.AddressResolver;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -50,7 +50,7 @@ class WatcherListenerTest {
         }
 
         public static void main(final String[] args) throws IOException {
-            final InetSocketAddress address = AddressResolver.resolve(args[0]);
+            final InetSocketAddress address = Address.parse(args[0]).resolve();
             try (TcpLiveness member = TcpLiveness.open(7, 1, 1, args[0], false);
                     SocketChannel first = SocketChannel.open(address);
                     SocketChannel second = SocketChannel.open()) {

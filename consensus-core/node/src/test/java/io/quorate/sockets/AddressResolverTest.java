@@ -2,6 +2,7 @@ package io.quorate.sockets;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.quorate.Address;
 import io.quorate.Await;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.Test;
 /** A name with several addresses. */
 class AddressResolverTest {
     private static InetSocketAddress host(final int number) {
-        return AddressResolver.resolve("127.0.0." + number + ":1");
+        return Address.parse("127.0.0." + number + ":1").resolve();
     }
 
     @Test
@@ -33,7 +34,7 @@ class AddressResolverTest {
 
     @Test
     void anIpv6AddressIsWrittenInBrackets() {
-        assertEquals(List.of(AddressResolver.resolve("[::1]:7")),
+        assertEquals(List.of(Address.parse("[::1]:7").resolve()),
                 AddressResolver.resolveAll("[::1]:7"));
     }
 }

@@ -1,6 +1,6 @@
 package io.quorate.locks;
 
-import io.quorate.OwnHostAddressResolver;
+import io.quorate.Address;
 import io.quorate.liveness.TcpLiveness;
 import io.quorate.locks.state.SessionOwnerMonitor;
 import io.quorate.port.TransportException;
@@ -77,7 +77,7 @@ final class OwnerLivenessPort implements AutoCloseable {
      * network address.
      */
     static InetAddress localAddressTo(final String member) throws IOException {
-        final String host = OwnHostAddressResolver.hostOf(member);
+        final String host = Address.hostOf(member);
         if (host.isEmpty()) {
             return InetAddress.getLoopbackAddress();
         }

@@ -1,6 +1,6 @@
 package io.quorate.server.client;
 
-import io.quorate.OwnHostAddressResolver;
+import io.quorate.Address;
 import io.quorate.node.ClusterHealth;
 import io.quorate.node.Explanation;
 import io.quorate.node.MemberStatus;
@@ -170,7 +170,7 @@ public record MemberShardStatuses(Peer member, List<MemberStatus> shards, String
      */
     private static boolean isResolved(final Peer member, final Duration timeout,
             final NameService names) {
-        final String host = OwnHostAddressResolver.hostOf(member.address());
+        final String host = Address.hostOf(member.address());
         return NO_NAME.matcher(host).matches() || CompletableFuture.supplyAsync(() -> {
             try {
                 names.lookUp(host);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.quorate.Address;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.RaftNode;
 import java.io.IOException;
@@ -45,9 +46,7 @@ public final class MonitoringServer implements AutoCloseable {
         System.getProperties().putIfAbsent("sun.net.httpserver.nodelay", "true");
         System.getProperties().putIfAbsent("sun.net.httpserver.maxReqTime", "5");
         System.getProperties().putIfAbsent("sun.net.httpserver.maxRspTime", "30");
-        final int colon = address.lastIndexOf(':');
-        final InetSocketAddress socket = new InetSocketAddress(address.substring(0, colon),
-                Integer.parseInt(address.substring(colon + 1)));
+        final InetSocketAddress socket = Address.parse(address).resolve();
         if (socket.isUnresolved()) {
             throw new UnknownHostException("the host is unknown");
         }

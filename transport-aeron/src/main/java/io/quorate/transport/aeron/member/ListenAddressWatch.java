@@ -1,11 +1,11 @@
 package io.quorate.transport.aeron.member;
 
+import io.quorate.Address;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.transport.aeron.streams.MemberAddresses;
 import java.io.IOException;
 import java.net.DatagramSocket;
-import java.net.InetSocketAddress;
 import java.util.function.Consumer;
 import org.agrona.collections.Int2IntHashMap;
 
@@ -82,9 +82,7 @@ final class ListenAddressWatch {
     }
 
     private static boolean canListenAt(final String address) {
-        final int colon = address.lastIndexOf(':');
-        try (DatagramSocket probe = new DatagramSocket(new InetSocketAddress(
-                address.substring(0, colon), Integer.parseInt(address.substring(colon + 1))))) {
+        try (DatagramSocket probe = new DatagramSocket(Address.parse(address).resolve())) {
             return probe.isBound();
         } catch (final IOException ofAnotherHost) {
             return false;

@@ -2,6 +2,7 @@ package io.quorate.transport.aeron.streams;
 
 import io.aeron.ChannelUriStringBuilder;
 import io.aeron.CommonContext;
+import io.quorate.Address;
 import io.quorate.OwnHostAddressResolver;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
@@ -27,7 +28,6 @@ public final class MemberAddresses {
     /** The name of the transport that uses the addresses. */
     public static final String UDP = "aeron-udp";
 
-    private static final int PORT_MAX = 65_535;
     private static final Pattern LINK_LOCAL = Pattern.compile("(?i)\\[?fe[89ab][0-9a-f]:.*:.*");
 
     private final String transport;
@@ -136,7 +136,8 @@ public final class MemberAddresses {
 
     /** Whether a member's address is an IP address, which needs no look-up. */
     public boolean isNumber(final Peer member) {
-        return !isUdp || member.address().matches("[0-9.]{7,15}:.*|\\[.*\\]:.*|[^:]*");
+        return !isUdp || !(Address.orNull(member.address()) instanceof Address address)
+                || address.isNumeric();
     }
 
     /** Returns the channel with a member's address, for sending to it. */
@@ -172,10 +173,8 @@ public final class MemberAddresses {
             return "";
         }
         final String to = byMember.get(member.id());
-        final int colon = to.lastIndexOf(':');
         try (DatagramSocket socket = new DatagramSocket()) {
-            socket.connect(new InetSocketAddress(to.substring(0, colon),
-                    Integer.parseInt(to.substring(colon + 1))));
+            socket.connect(Address.parse(to).resolve());
             return format(socket.getLocalAddress(), 0);
         } catch (final IOException noWay) {
             throw new TransportException("member." + member.id() + " = " + to
@@ -192,14 +191,12 @@ public final class MemberAddresses {
 
     private String endpoint(final Peer member, final InetAddress found) {
         return format(OwnHostAddressResolver.forMembers(
-                OwnHostAddressResolver.hostOf(member.address()), found,
+                Address.hostOf(member.address()), found,
                 neighbours, names::find), portOf(member));
     }
 
     private static String format(final InetAddress host, final int port) {
-        return (host instanceof Inet6Address
-                ? "[" + host.getHostAddress() + "]"
-                : host.getHostAddress()) + ":" + port;
+        return Address.of(host, port).toString();
     }
 
     private void requireValid(final Peer member) {
@@ -222,29 +219,18 @@ public final class MemberAddresses {
     }
 
     private static int portOf(final Peer member) {
-        final String address = member.address();
-        final int colon = address.lastIndexOf(':');
-        final int port = colon > 0 ? port(address.substring(colon + 1)) : -1;
-        if (port < 0) {
-            throw new TransportException("member." + member.id() + " = " + address
-                    + " is not a valid address; use host:port with a port from 1 to " + PORT_MAX
-                    + ", as in 10.0.0.7:9100");
+        try {
+            return Address.parse(member.address()).port();
+        } catch (final IllegalArgumentException e) {
+            throw new TransportException("member." + member.id() + " = " + member.address() + " "
+                    + e.getMessage(), e);
         }
-        return port;
-    }
-
-    private static int port(final String text) {
-        if (!text.matches("\\d{1,5}")) {
-            return -1;
-        }
-        final int port = Integer.parseInt(text);
-        return port >= 1 && port <= PORT_MAX ? port : -1;
     }
 
     private InetAddress resolve(final Peer member) {
         requireValid(member);
         try {
-            final InetAddress found = names.find(OwnHostAddressResolver.hostOf(member.address()));
+            final InetAddress found = names.find(Address.hostOf(member.address()));
             if (found instanceof Inet6Address && found.isLinkLocalAddress()) {
                 throw linkLocal(member);
             }
