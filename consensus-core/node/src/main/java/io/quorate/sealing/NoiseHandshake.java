@@ -10,8 +10,9 @@ import java.security.InvalidKeyException;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import javax.crypto.Cipher;
-import javax.crypto.Mac;
+import javax.crypto.KDF;
 import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.HKDFParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
@@ -34,7 +35,6 @@ final class NoiseHandshake {
 
     private static final byte[] NAME =
             Arrays.copyOf("Noise_IK_25519_AESGCM_SHA256".getBytes(US_ASCII), KEY_LENGTH);
-    private static final String HMAC = "HmacSHA256";
 
     private final OwnKey own;
     private OwnKey ephemeral;
@@ -166,12 +166,10 @@ final class NoiseHandshake {
 
     /** Two outputs of HKDF with the chaining key as salt (§4.3). */
     private byte[][] hkdf(final byte[] input) throws GeneralSecurityException {
-        final Mac mac = Mac.getInstance(HMAC);
-        mac.init(new SecretKeySpec(chainingKey, HMAC));
-        mac.init(new SecretKeySpec(mac.doFinal(input), HMAC));
-        final byte[] first = mac.doFinal(new byte[] {1});
-        mac.update(first);
-        return new byte[][] {first, mac.doFinal(new byte[] {2})};
+        final byte[] both = KDF.getInstance("HKDF-SHA256").deriveData(HKDFParameterSpec.ofExtract()
+                .addSalt(chainingKey).addIKM(input).thenExpand(null, 2 * KEY_LENGTH));
+        return new byte[][] {Arrays.copyOf(both, KEY_LENGTH),
+            Arrays.copyOfRange(both, KEY_LENGTH, both.length)};
     }
 
     private byte[] encryptAndHash(final byte[] plain) throws GeneralSecurityException {
