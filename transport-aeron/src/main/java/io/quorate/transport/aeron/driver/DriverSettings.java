@@ -80,12 +80,9 @@ public final class DriverSettings {
      */
     private static MediaDriver.Context forOneThread(final MediaDriver.Context context,
             final OneToOneConcurrentArrayQueue<Runnable> fileTasks) {
-        final Class<?> queue = OneToOneConcurrentArrayQueue.class;
-        setIfPresent(context, "receiverCommandQueue", queue, commandQueue());
-        setIfPresent(context, "senderCommandQueue", queue, commandQueue());
-        setIfPresent(context, "nativeResourceAgentCommandQueue", queue, fileTasks);
-        // Up to Aeron 1.51, names are looked up on a second thread. We pass only addresses.
-        setIfPresent(context, "asyncExecutorEnabled", boolean.class, false);
+        setQueue(context, "receiverCommandQueue", commandQueue());
+        setQueue(context, "senderCommandQueue", commandQueue());
+        setQueue(context, "nativeResourceAgentCommandQueue", fileTasks);
         return context;
     }
 
@@ -93,18 +90,16 @@ public final class DriverSettings {
         return new OneToOneConcurrentArrayQueue<>(COMMANDS_MAX);
     }
 
-    /** A service may bring another version of Aeron, which has other settings. */
-    private static void setIfPresent(final MediaDriver.Context context, final String name,
-            final Class<?> type, final Object value) {
+    private static void setQueue(final MediaDriver.Context context, final String name,
+            final OneToOneConcurrentArrayQueue<Runnable> queue) {
         try {
-            final Method setter = MediaDriver.Context.class.getDeclaredMethod(name, type);
+            final Method setter = MediaDriver.Context.class.getDeclaredMethod(name,
+                    OneToOneConcurrentArrayQueue.class);
             setter.setAccessible(true);
-            setter.invoke(context, value);
-        } catch (final NoSuchMethodException otherVersion) {
-            return;
+            setter.invoke(context, queue);
         } catch (final ReflectiveOperationException | InaccessibleObjectException failure) {
             throw new TransportException("cannot configure the Aeron media driver: " + failure
-                    + "; use a version of Aeron listed in docs/operate/plan.md#platforms", failure);
+                    + "; use the version of Aeron in docs/operate/plan.md#platforms", failure);
         }
     }
 

@@ -3,7 +3,7 @@ package io.quorate.transport.aeron.sockets;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.NetworkPublication;
 import io.aeron.driver.status.SystemCounterDescriptor;
-import io.quorate.transport.aeron.streams.AeronErrors;
+import io.quorate.port.TransportException;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -103,15 +103,14 @@ public final class OutgoingStreams {
                     .findVirtual(NetworkPublication.class, "send",
                             MethodType.methodType(int.class, long.class));
         } catch (final ReflectiveOperationException otherAeron) {
-            AeronErrors.warn("this version of Aeron sends one datagram at a time, which makes long"
-                    + " commands slow; use a version listed in docs/operate/plan.md#platforms");
-            return null;
+            throw new TransportException("cannot use this version of Aeron: " + otherAeron
+                    + "; use the one in docs/operate/plan.md#platforms", otherAeron);
         }
     }
 
     private static int sendNext(final NetworkPublication publication, final long nowNs) {
         try {
-            return SEND == null ? 0 : (int) SEND.invokeExact(publication, nowNs);
+            return (int) SEND.invokeExact(publication, nowNs);
         } catch (final Throwable failure) {
             LangUtil.rethrowUnchecked(failure);
             return 0;
