@@ -1,10 +1,7 @@
 package io.quorate.server;
 
-import io.quorate.server.cli.BinaryArgument;
 import io.quorate.server.cli.Printable;
-import io.quorate.server.cli.RawArguments;
 import java.io.PrintWriter;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
@@ -21,6 +18,9 @@ import picocli.CommandLine;
 public final class CommandRunner {
     /** Columns of a help text. */
     public static final int HELP_WIDTH = 100;
+
+    /** What the JVM puts in place of bytes that it cannot decode. */
+    private static final char UNDECODABLE = 0xFFFD;
 
     private final PrintWriter out;
     private final PrintWriter err;
@@ -42,11 +42,12 @@ public final class CommandRunner {
 
     /** Runs the command that the arguments name, and returns its exit code. */
     public int run(final CommandLine commands, final String... arguments) {
-        final String[] recovered;
-        try {
-            recovered = RawArguments.recover(arguments);
-        } catch (final BadInputException e) {
-            return report(e);
+        for (final String argument : arguments) {
+            if (argument.indexOf(UNDECODABLE) >= 0) {
+                return report(new BadInputException("\"" + argument + "\" has bytes that are not"
+                        + " valid in this locale's character set; type it in UTF-8, with"
+                        + " LC_ALL=C.UTF-8, or give keys and values with --base64"));
+            }
         }
         final Map<String, IHelpSectionRenderer> sections =
                 new HashMap<>(commands.getHelpSectionMap());
@@ -56,6 +57,7 @@ public final class CommandRunner {
                 .setHelpSectionMap(sections)
                 .setExecutionStrategy(parsed -> {
                     refuseEmptyLists(parsed);
+                    refuseHelpAmongData(parsed);
                     return new CommandLine.RunLast().execute(parsed);
                 })
                 .setExecutionExceptionHandler((failure, command, parsed) -> report(failure))
@@ -65,7 +67,7 @@ public final class CommandRunner {
                             + " --help\"");
                     return ExitCode.BAD_INPUT;
                 })
-                .execute(recovered);
+                .execute(arguments);
     }
 
     /** Adds the client's FILE to the synopsis of its actions, because picocli leaves it out. */
@@ -88,22 +90,32 @@ public final class CommandRunner {
         parsed.subcommands().forEach(CommandRunner::refuseEmptyLists);
     }
 
-    /** If an element of a list is not text, picocli itself only calls it unmatched. */
-    private static String reason(final ParameterException wrong) {
-        if (wrong instanceof UnmatchedArgumentException surplus) {
-            return surplus.getUnmatched().stream().limit(1)
-                    .filter(first -> !RawArguments.isText(first)).map(RawArguments::refusal)
-                    .findFirst().orElse(wrong.getMessage());
+    /** Or "put KEY $value" would succeed without a write, if the value is -h. */
+    private static void refuseHelpAmongData(final ParseResult parsed) {
+        final ParseResult verb = parsed.asCommandLineList().getLast().getParseResult();
+        if ((verb.isUsageHelpRequested() || verb.isVersionHelpRequested())
+                && verb.commandSpec().qualifiedName().startsWith("quorate client ")
+                && !verb.matchedPositionals().isEmpty()) {
+            throw new ParameterException(verb.commandSpec().commandLine(), "--help and --version"
+                    + " take no other arguments; if one is data, put -- before it");
         }
-        return wrong.getMessage();
     }
 
-    /** Turns off picocli's rewriting of arguments, and has it keep or refuse binary ones. */
+    private static String reason(final ParameterException wrong) {
+        return wrong instanceof UnmatchedArgumentException surplus && surplus.isUnknownOption()
+                && wrong.getCommandLine().getCommandSpec().qualifiedName()
+                        .startsWith("quorate client ")
+                ? wrong.getMessage() + "; if it is data, put -- before it" : wrong.getMessage();
+    }
+
+    /** Turns off picocli's rewriting of arguments, and lets an option's value be any text. */
     public static CommandLine takingArgumentsAsTyped(final CommandLine commands) {
-        return commands.setExpandAtFiles(false).setTrimQuotes(false)
-                .registerConverter(BinaryArgument.class, BinaryArgument::new)
-                .registerConverter(String.class, RawArguments::requireText)
-                .registerConverter(Path.class, name -> Path.of(RawArguments.requireText(name)));
+        commands.setExpandAtFiles(false).setTrimQuotes(false);
+        if (commands.getSubcommands().get("client") instanceof CommandLine client) {
+            client.setPosixClusteredShortOptionsAllowed(false)           // -hx is not -h
+                    .setAllowOptionsAsOptionParameters(true);
+        }
+        return commands;
     }
 
     /** Prints one sentence for bad input; for any other failure, its cause as well. */

@@ -2,9 +2,9 @@ package io.quorate.server;
 
 import io.quorate.JvmFlags;
 import io.quorate.server.cli.Printable;
-import io.quorate.server.cli.RawArguments;
 import io.quorate.server.cli.StandardOutput;
 import io.quorate.server.cli.Version;
+import io.quorate.server.cli.WindowsArguments;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -51,7 +51,8 @@ public final class Main {
         System.getProperties().putIfAbsent("java.util.logging.SimpleFormatter.format",
                 "%4$s: %5$s%6$s%n");
         ClassArchiveCheck.run(err);
-        System.exit(run(new StandardOutput(System.out), err, RawArguments.asTyped(arguments)));
+        System.exit(run(new StandardOutput(System.out), err,
+                WindowsArguments.asTyped(arguments)));
     }
 
     /** Runs the verb that the arguments begin with, and returns its exit code. */

@@ -141,8 +141,8 @@ class ArgumentsAreDataTest {
     void aGuardedCommandGetsItsArgumentsAndTheLocksName(final String verb) throws IOException {
         final AwkwardData random = new AwkwardData(verb.hashCode());
         final List<String> data = IntStream.range(0, 100)
-                .mapToObj(i -> random.next(text -> text.matches("\\p{ASCII}*")
-                        || !Json.isText(bytes(text)))).toList();         // in any locale
+                .mapToObj(i -> random.next(text -> text.matches("\\p{ASCII}*")))    // in any locale
+                .toList();
         final Path seen = directory.resolve(verb);
         final String name = "-h\n@pom.xml";
 
@@ -157,43 +157,31 @@ class ArgumentsAreDataTest {
     @Test
     @Tag("ci")
     @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
-    void bytesPassTheJvm() throws IOException, InterruptedException {
-        assertBytesPassTheJvm("C.UTF-8");
-    }
-
-    @Test
-    @Tag("long")
-    @EnabledOnOs(value = OS.LINUX, disabledReason = "needs Linux")
-    void bytesPassAJvmWithoutALocale() throws IOException, InterruptedException {
-        assertBytesPassTheJvm("C");
-    }
-
-    private static void assertBytesPassTheJvm(final String locale)
-            throws IOException, InterruptedException {
-        final String key = "@\357\277\275\303\251";             // valid, with a true U+FFFD
-        library.submit(KeyValue.put(bytes(key), bytes("@pom.xml"))).join();
-        final List<String> command = new ArrayList<>(List.of("sh", "-c", "exec \"$@\""
-                + " \"$(printf '@\\357\\277\\275\\303\\251')\" @pom.xml"
-                + " \"-h$(printf '\\377\\n\\355\\262\\200\\303')\"", "sh"));
+    void bytesThatTheJvmHasLostAreRefused() throws IOException, InterruptedException {
+        final List<String> command = new ArrayList<>(
+                List.of("sh", "-c", "exec \"$@\" lost \"$(printf 'a\\377')\"", "sh"));
         command.addAll(Run.command(List.of("-XX:TieredStopAtLevel=1"), "client", file.toString(),
-                "cas", "--timeout", "1m"));
+                "put"));
         final ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-        builder.environment().put("LC_ALL", locale);
+        builder.environment().put("LC_ALL", "C.UTF-8");
 
         final Process process = builder.start();
         final String said = new String(process.getInputStream().readAllBytes(), UTF_8);
 
-        assertEquals(0, process.waitFor(), said);
-        assertEquals("-h\377\n\355\262\200\303", stored(key));
-        library.submit(KeyValue.delete(bytes(key))).join();
+        assertEquals(ExitCode.BAD_INPUT, process.waitFor(), said);
+        assertTrue(said.contains("--base64"), said);
+        assertEquals(null, stored("lost"));
     }
 
     private static Run run(final String verbAndOptions, final String... data) {
         final ByteArrayOutputStream out = new ByteArrayOutputStream();
         final StringWriter err = new StringWriter();
         final List<String> arguments = new ArrayList<>(List.of("client", file.toString()));
-        arguments.addAll(List.of((verbAndOptions + " --timeout 1m --").split(" ")));
-        Stream.of(data).map(AwkwardData::asArgument).forEach(arguments::add);
+        final boolean isText = Stream.of(data).allMatch(next -> Json.isText(bytes(next)));
+        arguments.addAll(List.of((verbAndOptions + (isText ? "" : " --base64") + " --timeout 1m --")
+                .split(" ")));
+        Stream.of(data).map(next -> isText ? AwkwardData.asArgument(next)
+                : Base64.getEncoder().encodeToString(bytes(next))).forEach(arguments::add);
         final int code = Main.run(new StandardOutput(new PrintStream(out, true, UTF_8),
                 () -> false), new PrintWriter(err, true), arguments.toArray(String[]::new));
         assertFalse(!verbAndOptions.equals("get") && out.toString(UTF_8).lines()

@@ -3,7 +3,6 @@ package io.quorate.server;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.quorate.server.cli.RawArguments;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Predicate;
@@ -43,7 +42,7 @@ public final class AwkwardData {
 
     /** Returns what the parser gets if a process is started with these bytes. */
     static String asArgument(final String data) {
-        return RawArguments.decode(data.getBytes(ISO_8859_1), UTF_8);
+        return new String(data.getBytes(ISO_8859_1), UTF_8);
     }
 
     public static boolean hasControlCode(final String text) {

@@ -1,10 +1,8 @@
 package io.quorate.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.server.cli.BinaryArgument;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -13,7 +11,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine;
 
@@ -34,8 +31,7 @@ class DataArgumentsTest {
     private static Stream<String> values(final ArgSpec argument) {
         final Object value = argument.getValue();
         final List<?> all = value instanceof List<?> list ? list : List.of(value);
-        return all.stream().map(next ->
-                next instanceof BinaryArgument binary ? binary.escaped() : (String) next);
+        return all.stream().map(String.class::cast);
     }
 
     @Test
@@ -69,18 +65,15 @@ class DataArgumentsTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            put token -hT3x --json                | token -hT3x               | --json
-            put -Vq --timeout=1s --Zk_9           | -Vq --Zk_9                | --timeout
-            cas --json k -1 -h=x                  | k -1 -h=x                 | --json
+            put token -1 --json                   | token -1                  | --json
+            cas --timeout=1s k -1.5 v             | k -1.5 v                  | --timeout
             put k -- --json                       | k --json                  | ''
             delete @pom.xml                       | @pom.xml                  | ''
             put -h                                | ''                        | --help
-            put k v --help                        | k v                       | --help
-            lock job --help                       | job                       | --help
-            lock -job --wait 1s -- ls --help      | -job ls --help            | --wait
+            lock job --wait 1s -- ls --help       | job ls --help             | --wait
             lead job git log --json -h -- f       | job git log --json -h -- f | ''
             """)
-    void onlyTheExactNameOfAnOptionIsOne(final String typed, final String data,
+    void optionsEndAtTwoDashesAndWhereACommandBegins(final String typed, final String data,
             final String options) {
         final ParseResult verb = parse(typed.split(" "));
 
@@ -90,11 +83,14 @@ class DataArgumentsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"put k --help", "put -V v", "put k --json", "put k --", "cas k v --",
+    @ValueSource(strings = {"put k --help", "put -V v", "put k --json", "put k --", "put k -hT3x",
         "cas k v -h", "cas k v --jsno", "list --after", "put k v w", "lock -h -- ls",
         "lock -n job -- ls", "lock job --wiat 1s -- ls", "report -hx.zip", "backup save -Vx"})
     void whatCouldMeanTwoThingsIsRefused(final String typed) {
-        assertThrows(ParameterException.class, () -> parse(typed.split(" ")));
+        final Run run = Run.of(("client FILE " + typed).split(" "));
+
+        assertEquals(ExitCode.BAD_INPUT, run.code(), run.toString());
+        assertTrue(run.err().endsWith(" --help\"\n"), run.err());
     }
 
     @ParameterizedTest
@@ -103,6 +99,6 @@ class DataArgumentsTest {
         final Run run = Run.of(AwkwardData.asArgument("client FILE " + typed).split(" "));
 
         assertEquals(ExitCode.BAD_INPUT, run.code());
-        assertTrue(run.err().contains("\"a\\xff\" has bytes that are not valid"), run.err());
+        assertTrue(run.err().contains("has bytes that are not valid"), run.err());
     }
 }

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 public final class Printable {
     private static final String QUOTE = "$'";
     private static final Pattern ESCAPE = Pattern.compile("\\\\(?:[nrt'\\\\]|x(\\p{XDigit}{2}))");
+    private static final int BYTE = 0xDC00;
     private static final HexFormat HEX = HexFormat.of().withPrefix("\\x");
 
     private Printable() {
@@ -29,7 +30,7 @@ public final class Printable {
 
     /** Returns bytes as text that is safe within one line. */
     public static String line(final byte[] bytes) {
-        return line(RawArguments.decode(bytes, UTF_8));
+        return line(decode(bytes));
     }
 
     /** Returns the bytes that {@link #line} prints as {@code printed}; else those very bytes. */
@@ -48,7 +49,7 @@ public final class Printable {
 
     /** As {@link #line}, without spaces, for a line whose fields are separated by them. */
     public static String field(final byte[] bytes) {
-        return quoteIfNeeded(RawArguments.decode(bytes, UTF_8),
+        return quoteIfNeeded(decode(bytes),
                 next -> isUnsafe(next) || Character.isSpaceChar(next));
     }
 
@@ -59,13 +60,13 @@ public final class Printable {
 
     /** Whether the bytes are text that has no control codes other than line breaks and tabs. */
     static boolean isPlainText(final byte[] bytes) {
-        return RawArguments.decode(bytes, UTF_8).codePoints()
+        return decode(bytes).codePoints()
                 .noneMatch(Printable::isUnsafeInMessage);
     }
 
     /** Whether a code point is a control code, ends a line, reorders text, or is not text. */
     public static boolean isUnsafe(final int codePoint) {
-        return Character.isISOControl(codePoint) || RawArguments.isEscapedByte(codePoint)
+        return Character.isISOControl(codePoint) || isEscapedByte(codePoint)
                 || (codePoint >= 0x2028 && codePoint <= 0x202E)
                 || (codePoint >= 0x2066 && codePoint <= 0x2069);
     }
@@ -94,7 +95,26 @@ public final class Printable {
             case '\r' -> "\\r";
             case '\t' -> "\\t";
             case '\\', '\'' -> "\\" + (char) codePoint;
-            default -> HEX.formatHex(RawArguments.bytes(Character.toString(codePoint)));
+            default -> HEX.formatHex(isEscapedByte(codePoint) ? new byte[] {(byte) codePoint}
+                    : Character.toString(codePoint).getBytes(UTF_8));
         };
+    }
+
+    /** If the bytes are not text, each beyond ASCII becomes a lone surrogate. */
+    private static String decode(final byte[] bytes) {
+        final String text = new String(bytes, UTF_8);
+        if (Arrays.equals(text.getBytes(UTF_8), bytes)) {
+            return text;
+        }
+        final StringBuilder escaped = new StringBuilder();
+        for (final byte next : bytes) {
+            escaped.append((char) (next < 0 ? BYTE | (next & 0xFF) : next));
+        }
+        return escaped.toString();
+    }
+
+    /** Whether this code point stands for the byte in its lowest eight bits. */
+    private static boolean isEscapedByte(final int codePoint) {
+        return (codePoint & ~0xFF) == BYTE;
     }
 }

@@ -7,7 +7,6 @@ import io.quorate.server.ExitCode;
 import io.quorate.server.cli.CommandFailedException;
 import io.quorate.server.cli.CommandFailureCode;
 import io.quorate.server.cli.CommandOutput;
-import io.quorate.server.cli.DataArguments;
 import io.quorate.server.cli.StandardOutput;
 import io.quorate.server.cli.Version;
 import java.time.Duration;
@@ -24,7 +23,7 @@ import picocli.CommandLine;
  * the exit codes from here.
  */
 @Command(mixinStandardHelpOptions = true, versionProvider = Version.class,
-        synopsisHeading = "%nUsage: ", preprocessor = DataArguments.Preprocessor.class)
+        synopsisHeading = "%nUsage: ")
 public abstract class ClientVerb implements Callable<Integer> {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
     private static final String PARTLY_DONE = "that error is about the last step; earlier steps of"

@@ -1,10 +1,8 @@
 package io.quorate.server.locks;
 
 import io.quorate.server.BadInputException;
-import io.quorate.server.cli.BinaryArgument;
 import io.quorate.server.cli.CommandFailedException;
 import io.quorate.server.cli.CommandFailureCode;
-import io.quorate.server.cli.RawArguments;
 import java.io.File;
 import java.io.IOException;
 import java.util.List;
@@ -22,26 +20,27 @@ final class GuardedCommandStarter {
                 command -p sleep 0.005
             done 2> /dev/null
             shift 2
+            exec "$@"
             """;
 
     private final List<String> words;
     private final String lock;
 
-    GuardedCommandStarter(final List<BinaryArgument> words, final String lock) {
-        this.words = words.stream().map(BinaryArgument::escaped).toList();
+    GuardedCommandStarter(final List<String> words, final String lock) {
+        this.words = words;
         this.lock = lock;
     }
 
     Process start(final long token, final JobGuard guard) {
-        if (RawArguments.isText(words.get(0)) && DetachedShell.find(words.get(0)).isEmpty()) {
+        if (DetachedShell.find(words.get(0)).isEmpty()) {
             throw new BadInputException("cannot run '" + words.get(0) + "': there is no such"
                     + " program, or it is not executable; check the command after --");
         }
         final File gate = newGate();
-        final ProcessBuilder command = DetachedShell.of(GATE + execScript()).inheritIO();
+        final ProcessBuilder command = DetachedShell.of(GATE).inheritIO();
         command.command().addAll(List.of("quorate", gate.getPath(),
                 Long.toString(ProcessHandle.current().pid())));
-        words.forEach(word -> command.command().add(RawArguments.isText(word) ? word : ""));
+        command.command().addAll(words);
         restoreLocale(command.environment());
         command.environment().put("QUORATE_LOCK", lock);
         command.environment().put("QUORATE_TOKEN", Long.toString(token));
@@ -54,28 +53,6 @@ final class GuardedCommandStarter {
         } finally {
             gate.delete();
         }
-    }
-
-    /** Java can pass only text, so the script spells out the other words. */
-    private String execScript() {
-        if (words.stream().allMatch(RawArguments::isText)) {
-            return "exec \"$@\"";
-        }
-        final StringBuilder spelled = new StringBuilder();
-        final StringBuilder exec = new StringBuilder("exec");
-        for (int i = 1; i <= words.size(); i++) {
-            if (RawArguments.isText(words.get(i - 1))) {
-                exec.append(" \"${" + i + "}\"");
-                continue;
-            }
-            spelled.append("quorate_" + i + "=$(printf '");
-            for (final byte next : RawArguments.bytes(words.get(i - 1))) {
-                spelled.append('\\').append(Integer.toOctalString(next & 0xFF));
-            }
-            spelled.append("x')\n");                     // the x protects line breaks at the end
-            exec.append(" \"${quorate_" + i + "%x}\"");
-        }
-        return spelled.append(exec).toString();
     }
 
     /** Undoes what the launcher has set for the JVM. */

@@ -9,7 +9,6 @@ import io.quorate.locks.SessionLostException;
 import io.quorate.server.BadInputException;
 import io.quorate.server.Durations;
 import io.quorate.server.Main;
-import io.quorate.server.cli.BinaryArgument;
 import io.quorate.server.cli.CommandFailedException;
 import io.quorate.server.cli.CommandFailureCode;
 import io.quorate.server.cli.CommandOutput;
@@ -23,6 +22,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Stack;
+import picocli.CommandLine.IParameterConsumer;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -35,9 +38,10 @@ abstract class LockHoldingVerb extends ClientVerb {
     String name;
 
     @Parameters(index = "1..*", arity = "1..*", paramLabel = "COMMAND",
+            parameterConsumer = Rest.class,
             description = "The command to run, after --. It gets its fencing token in"
             + " QUORATE_TOKEN.")
-    private List<BinaryArgument> command;
+    private List<String> command;
 
     @Option(names = "--session", paramLabel = "TIME", defaultValue = "10s",
             description = "The session timeout: the cluster frees the lock if it does not hear from"
@@ -126,5 +130,15 @@ abstract class LockHoldingVerb extends ClientVerb {
     @Override
     protected final int exitCodeOf(final CommandFailureCode failure) {
         return failure == CommandFailureCode.FAILED ? OWN_FAILURE : failure.exitCode();
+    }
+
+    /** Takes all words from the command's first on, so that its options stay its own. */
+    static final class Rest implements IParameterConsumer {
+        @Override
+        public void consumeParameters(final Stack<String> unread, final ArgSpec command,
+                final CommandSpec verb) {
+            command.setValue(List.copyOf(unread.reversed()));
+            unread.clear();
+        }
     }
 }

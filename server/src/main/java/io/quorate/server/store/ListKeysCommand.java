@@ -7,7 +7,6 @@ import io.quorate.kv.KeyPage;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.ReadLevel;
 import io.quorate.server.BadInputException;
-import io.quorate.server.cli.BinaryArgument;
 import io.quorate.server.cli.CommandOutput;
 import io.quorate.server.cli.Json;
 import io.quorate.server.cli.Printable;
@@ -37,12 +36,12 @@ import picocli.CommandLine.Parameters;
 public final class ListKeysCommand extends StoreVerb {
     @Parameters(paramLabel = "PREFIX", arity = "0..1",
             description = "Only keys that start with PREFIX. Default: all keys.")
-    private BinaryArgument prefix = BinaryArgument.EMPTY;
+    private String prefix = "";
 
     @Option(names = "--after", paramLabel = "KEY",
             description = "Starts after this key, which may be quoted as list prints it."
             + " With --json or --base64, quotes have no special meaning.")
-    private BinaryArgument after = BinaryArgument.EMPTY;
+    private String after = "";
 
     @Option(names = "--limit", paramLabel = "N", description = "Prints at most N keys.")
     private long limit = Long.MAX_VALUE;

@@ -8,7 +8,6 @@ import io.quorate.kv.KeyValueStore;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
 import io.quorate.server.BadInputException;
-import io.quorate.server.cli.BinaryArgument;
 import io.quorate.server.cli.CommandFailedException;
 import io.quorate.server.cli.CommandFailureCode;
 import io.quorate.server.cli.CommandOutput;
@@ -23,8 +22,8 @@ import picocli.CommandLine.Parameters;
 
 /** The actions of {@code quorate client} on one key. A value is printed alone, for scripts. */
 public abstract class SingleKeyCommand extends StoreVerb {
-    @Parameters(index = "0", paramLabel = "KEY", description = "Any text or bytes.")
-    private BinaryArgument keyArgument;
+    @Parameters(index = "0", paramLabel = "KEY", description = "Any text.")
+    private String keyArgument;
 
     /** Sends the request to the shard of the key. */
     abstract CompletableFuture<Reply> send(QuorateClient client, byte[] key);
@@ -83,8 +82,8 @@ public abstract class SingleKeyCommand extends StoreVerb {
     /** {@code put}. */
     @Command(name = "put", header = "Sets the value of a key.")
     public static final class Put extends SingleKeyCommand {
-        @Parameters(index = "1", paramLabel = "VALUE", description = "Any text or bytes.")
-        private BinaryArgument value;
+        @Parameters(index = "1", paramLabel = "VALUE", description = "Any text.")
+        private String value;
 
         @Override
         CompletableFuture<Reply> send(final QuorateClient client, final byte[] key) {
@@ -98,7 +97,7 @@ public abstract class SingleKeyCommand extends StoreVerb {
         @Parameters(index = "1..2", paramLabel = "[EXPECTED] VALUE", arity = "1..2",
                 hideParamSyntax = true,
                 description = "Without EXPECTED, the key must not exist yet.")
-        private List<BinaryArgument> values;
+        private List<String> values;
 
         @Override
         CompletableFuture<Reply> send(final QuorateClient client, final byte[] key) {

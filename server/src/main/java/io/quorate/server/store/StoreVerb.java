@@ -1,7 +1,8 @@
 package io.quorate.server.store;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.quorate.server.BadInputException;
-import io.quorate.server.cli.BinaryArgument;
 import io.quorate.server.cli.Printable;
 import io.quorate.server.client.ClientVerb;
 import java.util.Base64;
@@ -15,17 +16,17 @@ abstract class StoreVerb extends ClientVerb {
     private boolean isBase64;
 
     /** As {@link #bytesOf}, for a key that may have been copied from a list. */
-    final byte[] bytesOfListed(final BinaryArgument argument) {
+    final byte[] bytesOfListed(final String argument) {
         return isBase64 || client().isJson() ? bytesOf(argument)
-                : Printable.unquote(argument.bytes());
+                : Printable.unquote(argument.getBytes(UTF_8));
     }
 
     /** Returns the key or value that an argument stands for. */
-    final byte[] bytesOf(final BinaryArgument argument) {
+    final byte[] bytesOf(final String argument) {
         try {
-            return isBase64 ? Base64.getDecoder().decode(argument.bytes()) : argument.bytes();
+            return isBase64 ? Base64.getDecoder().decode(argument) : argument.getBytes(UTF_8);
         } catch (final IllegalArgumentException e) {
-            throw new BadInputException(Printable.line(argument.bytes()) + " is not Base64; with"
+            throw new BadInputException(Printable.line(argument) + " is not Base64; with"
                     + " --base64, encode every key and value", e);
         }
     }

@@ -9,7 +9,6 @@ import io.quorate.locks.State;
 import io.quorate.locks.Store;
 import io.quorate.locks.Watcher;
 import io.quorate.server.BadInputException;
-import io.quorate.server.cli.BinaryArgument;
 import io.quorate.server.cli.CommandFailedException;
 import io.quorate.server.cli.CommandFailureCode;
 import io.quorate.server.cli.CommandOutput;
@@ -42,7 +41,7 @@ import picocli.CommandLine.Parameters;
 public final class WatchCommand extends StoreVerb {
     @Parameters(paramLabel = "PREFIX", arity = "0..1",
             description = "Only keys that start with PREFIX. Default: all keys.")
-    private BinaryArgument prefixArgument = BinaryArgument.EMPTY;
+    private String prefixArgument = "";
 
     @Option(names = "--from", paramLabel = "VERSION",
             description = "Resumes an earlier watch of the same prefix after this version.")

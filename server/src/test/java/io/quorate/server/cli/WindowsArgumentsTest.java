@@ -10,12 +10,12 @@ class WindowsArgumentsTest {
     @Test
     void wildcardsAndAllCharactersStayAsTheyAre() {
         assertEquals(List.of("put", "日本", "*.p", "C:\\data\\"),
-                RawArguments.split(" put  日本\t*.p C:\\data\\"));
+                WindowsArguments.split(" put  日本\t*.p C:\\data\\"));
     }
 
     @Test
     void quotesJoinWordsAndCanBeEscaped() {
         assertEquals(List.of("a b", "", "say \"x\"", "dir\\", "it\"s"),
-                RawArguments.split("\"a b\" \"\" \"say \\\"x\\\"\" \"dir\\\\\" \"it\"\"s\""));
+                WindowsArguments.split("\"a b\" \"\" \"say \\\"x\\\"\" \"dir\\\\\" \"it\"\"s\""));
     }
 }
