@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Empty members found a cluster when all listed ones agree, or on an operator's order. */
 class ClusterFoundingTest {
@@ -139,6 +141,16 @@ class ClusterFoundingTest {
         assertEquals(Answer.KNOWS_LOG, answersAt(cluster, 3).get(2));
         assertEquals(List.of(3), cluster.found(3).leaders());
         assertEquals(0, cluster.member(2).raft().founding().logHolder());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void anOrderDoesNotLeaveOutAMemberThatAnyVoterKnowsToHaveALog(final int founder) {
+        final TestCluster cluster = standaloneBesideTwoEmpty().run(LONG);
+        cluster.isolate(1);
+        cluster.members.set(2, TestMember.withIdentity(3, 3, 2003));     // only member 2 remembers
+
+        assertEquals(List.of(1), cluster.run(LONG).found(founder).run(LONG).leaders());
     }
 
     @Test
