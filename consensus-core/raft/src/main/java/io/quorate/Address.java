@@ -20,6 +20,8 @@ public record Address(String host, int port) {
 
     private static final Pattern TEXT = Pattern.compile("([^\\s,/]+):(\\d{1,5})");
     private static final Pattern NUMERIC = Pattern.compile("\\d{1,3}(\\.\\d{1,3}){3}|.*:.*");
+    private static final Pattern LOOPBACK = Pattern.compile(
+            "(?i)127(\\.\\d+){3}|\\[?(0*:)+0*1]?|localhost|ip6-(localhost|loopback)");
 
     /** @throws IllegalArgumentException whose message follows the key and the text */
     public static Address parse(final String text) {
@@ -41,6 +43,11 @@ public record Address(String host, int port) {
     /** Returns the host in that text; empty if it is no address. */
     public static String hostOf(final String text) {
         return orNull(text) instanceof Address address ? address.host : "";
+    }
+
+    /** Whether a host means loopback on every machine. It looks up no name. */
+    public static boolean isLoopback(final String host) {
+        return LOOPBACK.matcher(host).matches();
     }
 
     public static Address of(final InetAddress host, final int port) {

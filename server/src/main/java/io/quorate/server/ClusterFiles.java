@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import io.quorate.Address;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeConfigBuilder;
@@ -49,6 +50,10 @@ final class ClusterFiles {
         if (OF_EACH.contains(key.strip()) || key.strip().matches("member\\.\\d+")) {
             throw new ConfigException("--set " + key + " is not possible, because init writes it");
         }
+        if (key.strip().matches("bootstrap|join")) {
+            throw new ConfigException("--set " + key + " is not possible; start the members, and"
+                    + " run \"found\" once");
+        }
         settings.put(key.strip(), value.strip());
     }
 
@@ -57,11 +62,29 @@ final class ClusterFiles {
         settings.forEach(builder::set);
         final NodeConfig config = builder.build();
         final List<String> addresses = config.members().stream().map(Peer::address).toList();
+        requireReachable(addresses);
         for (final String address : addresses) {
             final String ofClients = TcpSettings.of(config.wire().options()).addressOf(address);
             if (!ofClients.equals(address) && addresses.contains(ofClients)) {
                 throw new ConfigException("the member at " + address + " serves its clients at "
                         + ofClients + ", so no member can have that address; choose another port");
+            }
+        }
+    }
+
+    private void requireReachable(final List<String> addresses) {
+        final List<String> hosts = addresses.stream().map(Address::hostOf).toList();
+        final boolean isRemote = !hosts.stream().allMatch(Address::isLoopback);
+        for (int id = 1; id <= members; id++) {
+            final String host = hosts.get(id - 1);
+            if (host.matches("[0.:\\[\\]]*") || isRemote && Address.isLoopback(host)) {
+                throw new ConfigException("the others cannot reach member " + id + " at "
+                        + addresses.get(id - 1) + "; give each member's host:port as they know it,"
+                        + " with spaces between the members");
+            }
+            if (settings.containsKey("metrics.address") && hosts.indexOf(host) != id - 1) {
+                throw new ConfigException("several members run on " + host + ", so they cannot"
+                        + " share a metrics.address; add one to each member's file afterwards");
             }
         }
     }
@@ -93,7 +116,8 @@ final class ClusterFiles {
 
     private String text(final Set<String> omitted) {
         return settings.entrySet().stream().filter(line -> !omitted.contains(line.getKey()))
-                .map(line -> line.getKey() + " = " + line.getValue() + "\n")
+                .map(line -> line.getKey() + " = "
+                        + line.getValue().replace("\\", "\\\\") + "\n")
                 .collect(Collectors.joining());
     }
 

@@ -76,6 +76,13 @@ class InitCommandTest {
         assertEquals(keys, Files.readString(home.resolve("a/client/keys")));
     }
 
+    @Test
+    void aBackslashReachesTheMember() {
+        assertEquals(0, init("a", "alpha:9001 --set directory=/x\\users\\new").code());
+
+        assertEquals(Path.of("/x\\users\\new"), member("a/member-1").disk().directory());
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             alpha beta                       | member.1 = alpha must be host:port
@@ -84,6 +91,11 @@ class InitCommandTest {
             a:65000                          | is not a valid port
             a:9001 --set hartbeat=1s         | did you mean heartbeat?
             a:9001 --set metrics.address=a   | must be host:port
+            a:9001,b:9001                    | host:port
+            0.0.0.0:9001                     | cannot reach member 1
+            a:9001 localhost:9001            | cannot reach member 2
+            a:1 a:2 --set metrics.address=a:3 | cannot share a metrics.address
+            a:9001 --set bootstrap=true      | run "found" once
             a:9001 --set member.id=2         | init writes it
             """)
     void aMistakeIsNamedAndNothingIsWritten(final String words, final String reason) {

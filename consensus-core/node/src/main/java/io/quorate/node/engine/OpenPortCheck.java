@@ -1,5 +1,6 @@
 package io.quorate.node.engine;
 
+import io.quorate.Address;
 import io.quorate.node.ConfigException;
 import io.quorate.port.TransportFactory.Settings;
 import io.quorate.security.Keyring;
@@ -8,15 +9,12 @@ import io.quorate.sockets.TcpSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * Keeps a member whose settings say nothing of security from serving other hosts. It looks up no
  * name, because a host's own name may mean loopback now and another address later.
  */
 final class OpenPortCheck {
-    private static final Pattern LOOPBACK = Pattern.compile(
-            "(?i)(127(\\.\\d+){3}|\\[?(0*:)+0*1]?|localhost|ip6-(localhost|loopback))(:\\d+)?");
     private static final Set<String> WITHOUT_PORT = Set.of("loopback", "aeron-ipc");
 
     private OpenPortCheck() {
@@ -37,7 +35,8 @@ final class OpenPortCheck {
             addresses.add(settings.options().getOrDefault(TcpSettings.LISTEN, own));
         }
         for (final String address : addresses) {
-            if (!address.isEmpty() && !LOOPBACK.matcher(address).matches()) {
+            if (!address.isEmpty() && !Address.isLoopback(address)
+                    && !Address.isLoopback(Address.hostOf(address))) {
                 throw new ConfigException("member " + settings.self() + " has no keys, so anybody"
                         + " who reaches " + address + " could read and write its data; name keys in"
                         + " security.key and security.keys (\"quorate init\" makes them), or set"
