@@ -105,7 +105,7 @@ public final class CommandRunner {
         return wrong instanceof UnmatchedArgumentException surplus && surplus.isUnknownOption()
                 && wrong.getCommandLine().getCommandSpec().qualifiedName()
                         .startsWith("quorate client ")
-                ? wrong.getMessage() + "; if it is data, put -- before it" : wrong.getMessage();
+                                ? wrong.getMessage() + "; if it is data, put -- before it" : wrong.getMessage();
     }
 
     /** Turns off picocli's rewriting of arguments, and lets an option's value be any text. */

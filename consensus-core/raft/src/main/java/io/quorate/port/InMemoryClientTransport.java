@@ -1,6 +1,7 @@
 package io.quorate.port;
 
 import io.quorate.Internal;
+import java.util.List;
 
 /** The base of a client's transport within one process, like {@link InMemoryTransport}. */
 @Internal
@@ -38,6 +39,16 @@ public abstract class InMemoryClientTransport implements ClientTransport {
     @Override
     public void flush() {
         // nothing is held back
+    }
+
+    @Override
+    public boolean canChangeMembers() {
+        return false;
+    }
+
+    @Override
+    public void members(final List<TransportFactory.Peer> members) {
+        // see canChangeMembers
     }
 
     @Override

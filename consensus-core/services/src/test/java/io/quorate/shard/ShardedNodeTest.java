@@ -222,7 +222,7 @@ class ShardedNodeTest {
         }));
 
         try (ShardedNode node = ShardedNode.launch(config(1, 2), shard -> new KeyValueMachine())) {
-            assertNotNull(node.shard(1));
+            assertEquals(2, node.shards().size());
         }
     }
 

@@ -296,6 +296,12 @@ class SharedTransportTest {
         }
 
         @Override
+        public boolean reply(final long client, final Message message, final DirectBuffer body,
+                final int offset, final int length) {
+            return true;
+        }
+
+        @Override
         public void peers(final List<Peer> next) {
             peers = next;
         }

@@ -2,7 +2,6 @@ package io.quorate.server.locks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.quorate.server.cli.BinaryArgument;
 import io.quorate.server.cli.CommandOutput;
 import java.io.PrintWriter;
 import java.io.Writer;
@@ -30,7 +29,7 @@ class LockGuardedProcessTest {
         };
         final CommandOutput out = new CommandOutput(stalled, stalled, false);
         final GuardedCommandStarter starter = new GuardedCommandStarter(Stream.of("sh", "-c",
-                "trap '' TERM; sleep 3000 &").map(BinaryArgument::new).toList(), "job");
+                "trap '' TERM; sleep 3000 &").toList(), "job");
 
         try (JobGuard guard = new JobGuard(List.of("true"), out)) {
             assertEquals(0, new LockGuardedProcess(starter, guard, out)

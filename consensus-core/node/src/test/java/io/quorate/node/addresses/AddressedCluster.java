@@ -7,6 +7,7 @@ import io.quorate.node.NodeCounters;
 import io.quorate.node.engine.NodeAgent;
 import io.quorate.node.engine.NodeDescription;
 import io.quorate.node.status.NodeLog;
+import io.quorate.port.ClientHandler;
 import io.quorate.port.InMemoryTransport;
 import io.quorate.port.Storage;
 import io.quorate.port.TransportCounters;
@@ -121,6 +122,17 @@ final class AddressedCluster {
             received++;
             handler.onFrame(new UnsafeBuffer(frame), 0, frame.length);
             return 1;
+        }
+
+        @Override
+        public int pollClients(final ClientHandler handler, final int limit) {
+            return 0;
+        }
+
+        @Override
+        public boolean reply(final long client, final Message message, final DirectBuffer body,
+                final int offset, final int length) {
+            return true;
         }
 
         @Override

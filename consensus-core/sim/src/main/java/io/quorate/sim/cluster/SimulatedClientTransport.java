@@ -20,7 +20,8 @@ import org.agrona.DirectBuffer;
  */
 @Internal
 public final class SimulatedClientTransport extends InMemoryClientTransport
-        implements TransportFactory {
+        implements
+            TransportFactory {
     /** The silence after which a real transport gives a connection up. */
     private static final long SILENCE_NS = 3 * RunParameters.SECONDS;
     private static final int CAPACITY_MAX = 256;
