@@ -66,8 +66,9 @@ public final class ClusterFounding {
     }
 
     /**
-     * Orders the founding: starts an election that every listed member must answer. Earlier reports
-     * that one of them has a log are ignored. Call it after {@link Raft#onTime}.
+     * Orders the founding: starts an election that every listed member must answer. An earlier report
+     * that one of them has a log is ignored if it answers that it is empty. Call it after
+     * {@link Raft#onTime}.
      *
      * @param without members that may stay silent; they have one election timeout to object
      * @return false if this member has a log, follows a leader or is no voter
@@ -88,8 +89,8 @@ public final class ClusterFounding {
 
     /** Whether an order can still succeed: it is recent, and no member objects. */
     public boolean isOrderOpen() {
-        return guard.isOrdered() && !guard.waitsForLog() && !(guard.hasWaitedForSilent()
-                && answers().values().stream().anyMatch(Answer::isObjection));
+        return guard.isOrdered() && !(guard.hasWaitedForSilent() && (guard.waitsForLog()
+                || answers().values().stream().anyMatch(Answer::isObjection)));
     }
 
     /** Withdraws the order to found the cluster. */

@@ -65,12 +65,13 @@ class ClusterFoundingTest {
     @Test
     void aFounderThatEndsBeforeItHasSentItsFirstEntryDoesNotWaitForTheLostLog() {
         final TestCluster cluster = standaloneBesideTwoEmpty().run(LONG);
-        cluster.isolate(1);
+        cluster.members.set(0, TestMember.withIdentity(1, 3, 2001));
         cluster.run(LONG);
         final TestMember founder = cluster.member(2);
         assertEquals(1, founder.raft().founding().logHolder());
         founder.order();
-        while (founder.raft().role() != Role.LEADER) {
+        for (int ms = 0; founder.raft().role() != Role.LEADER; ms++) {
+            assertTrue(ms < 20_000, "no leader");
             cluster.deliver();
             cluster.members.forEach(member -> member.cycle(MS));
         }
