@@ -1,5 +1,6 @@
 package io.quorate.node.config;
 
+import io.quorate.Address;
 import io.quorate.node.ConfigException;
 
 /**
@@ -19,12 +20,11 @@ public record MemberLine(String address, boolean isObserver) {
 
     /** Throws unless the address of that member is {@code host:port}. */
     public static void requireAddress(final int id, final String address) {
-        final int colon = address.lastIndexOf(':');
-        final String port = address.substring(colon + 1);
-        if (colon < 1 || !port.matches("\\d{1,5}") || Integer.parseInt(port) < 1
-                || Integer.parseInt(port) > 65_535) {
-            throw new ConfigException(Settings.MEMBER + id + " = " + address
-                    + " must be host:port with a port from 1 to 65535, such as localhost:9001");
+        try {
+            Address.parse(address);
+        } catch (final IllegalArgumentException e) {
+            throw new ConfigException(
+                    Settings.MEMBER + id + " = " + address + " " + e.getMessage(), e);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.quorate.node.config;
 
+import io.quorate.Address;
 import io.quorate.Idle;
 import io.quorate.detector.DetectorSettings;
 import io.quorate.detector.ElectionSettings;
@@ -338,11 +339,7 @@ public final class Settings {
     }
 
     private static String address(final String text) {
-        final String port = text.substring(text.lastIndexOf(':') + 1);
-        if (!text.matches("[^\\s/]+:[1-9]\\d{0,4}") || Integer.parseInt(port) > 65_535) {
-            throw new IllegalArgumentException("must be host:port with a port from 1 to 65535, such"
-                    + " as 127.0.0.1:8001");
-        }
+        Address.parse(text);
         return text;
     }
 
