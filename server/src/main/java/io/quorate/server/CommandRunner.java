@@ -108,14 +108,10 @@ public final class CommandRunner {
                                 ? wrong.getMessage() + "; if it is data, put -- before it" : wrong.getMessage();
     }
 
-    /** Turns off picocli's rewriting of arguments, and lets an option's value be any text. */
+    /** Turns off picocli's rewriting of arguments; -hx is not -h either. */
     public static CommandLine takingArgumentsAsTyped(final CommandLine commands) {
-        commands.setExpandAtFiles(false).setTrimQuotes(false);
-        if (commands.getSubcommands().get("client") instanceof CommandLine client) {
-            client.setPosixClusteredShortOptionsAllowed(false)           // -hx is not -h
-                    .setAllowOptionsAsOptionParameters(true);
-        }
-        return commands;
+        return commands.setExpandAtFiles(false).setTrimQuotes(false)
+                .setPosixClusteredShortOptionsAllowed(false);
     }
 
     /** Prints one sentence for bad input; for any other failure, its cause as well. */

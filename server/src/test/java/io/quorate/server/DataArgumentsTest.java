@@ -16,22 +16,28 @@ import picocli.CommandLine;
 
 /** Which arguments of a client verb are options, and which are data. */
 class DataArgumentsTest {
-    private static final CommandLine COMMANDS =
-            CommandRunner.takingArgumentsAsTyped(Main.commands());
+    private static final CommandLine COMMANDS = Main.commands();
 
     private static ParseResult parse(final String... arguments) {
-        return COMMANDS.parseArgs(Stream.concat(Stream.of("client", "FILE"), Stream.of(arguments))
-                .toArray(String[]::new)).subcommand().subcommand();
+        return CommandRunner.takingArgumentsAsTyped(COMMANDS)
+                .parseArgs(Stream.concat(Stream.of("client", "FILE"), Stream.of(arguments))
+                        .toArray(String[]::new)).subcommand().subcommand();
     }
 
     private static List<String> data(final ParseResult verb) {
-        return verb.matchedPositionalsSet().stream().flatMap(DataArgumentsTest::values).toList();
+        return verb.commandSpec().positionalParameters().stream()
+                .filter(data -> data.getValue() != null).flatMap(DataArgumentsTest::values)
+                .toList();
     }
 
     private static Stream<String> values(final ArgSpec argument) {
         final Object value = argument.getValue();
         final List<?> all = value instanceof List<?> list ? list : List.of(value);
         return all.stream().map(String.class::cast);
+    }
+
+    private static List<String> valueOf(final ParseResult verb, final String option) {
+        return values(verb.commandSpec().findOption(option)).toList();
     }
 
     @Test
@@ -48,9 +54,9 @@ class DataArgumentsTest {
         assertEquals(List.of(any, any), data(parse("put", "--", any, any)));
         assertEquals(List.of(any, any, any), data(parse("cas", "--", any, any, any)));
         assertEquals(List.of(any),
-                values(parse("list", "--after", any).matchedOption("after")).toList());
+                valueOf(parse("list", "--after", any), "after"));
         assertEquals(List.of(any),
-                values(parse("list", "--after=" + any).matchedOption("after")).toList());
+                valueOf(parse("list", "--after=" + any), "after"));
     }
 
     @Test
@@ -59,7 +65,7 @@ class DataArgumentsTest {
             final ParseResult lock = parse("lock", "--owner", any, "--", any, any, any);
 
             assertEquals(List.of(any, any, any), data(lock));
-            assertEquals(List.of(any), values(lock.matchedOption("owner")).toList());
+            assertEquals(List.of(any), valueOf(lock, "owner"));
         }
     }
 

@@ -77,10 +77,11 @@ class InitCommandTest {
     }
 
     @Test
-    void aBackslashReachesTheMember() {
-        assertEquals(0, init("a", "alpha:9001 --set directory=/x\\users\\new").code());
+    void aBackslashIsWrittenTwice() throws IOException {
+        assertEquals(0, init("a", "alpha:9001 --set directory=D:\\users\\new").code());
 
-        assertEquals(Path.of("/x\\users\\new"), member("a/member-1").disk().directory());
+        assertTrue(Files.readAllLines(home.resolve("a/member-1/member.properties"))
+                .contains("directory = D:\\\\users\\\\new"));
     }
 
     @ParameterizedTest

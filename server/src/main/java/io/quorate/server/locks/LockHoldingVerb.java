@@ -9,6 +9,7 @@ import io.quorate.locks.SessionLostException;
 import io.quorate.server.BadInputException;
 import io.quorate.server.Durations;
 import io.quorate.server.Main;
+import io.quorate.server.cli.AnyText;
 import io.quorate.server.cli.CommandFailedException;
 import io.quorate.server.cli.CommandFailureCode;
 import io.quorate.server.cli.CommandOutput;
@@ -48,7 +49,7 @@ abstract class LockHoldingVerb extends ClientVerb {
             + " this process for that long. Default: 10s.")
     private String sessionTimeout;
 
-    @Option(names = "--owner", paramLabel = "TEXT",
+    @Option(names = "--owner", paramLabel = "TEXT", parameterConsumer = AnyText.class,
             description = "The owner name that others see. Default: host name and process id.")
     private String owner;
 

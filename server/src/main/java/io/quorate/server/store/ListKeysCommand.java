@@ -7,6 +7,7 @@ import io.quorate.kv.KeyPage;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.ReadLevel;
 import io.quorate.server.BadInputException;
+import io.quorate.server.cli.AnyText;
 import io.quorate.server.cli.CommandOutput;
 import io.quorate.server.cli.Json;
 import io.quorate.server.cli.Printable;
@@ -38,7 +39,7 @@ public final class ListKeysCommand extends StoreVerb {
             description = "Only keys that start with PREFIX. Default: all keys.")
     private String prefix = "";
 
-    @Option(names = "--after", paramLabel = "KEY",
+    @Option(names = "--after", paramLabel = "KEY", parameterConsumer = AnyText.class,
             description = "Starts after this key, which may be quoted as list prints it."
             + " With --json or --base64, quotes have no special meaning.")
     private String after = "";
