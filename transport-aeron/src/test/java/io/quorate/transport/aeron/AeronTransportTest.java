@@ -121,8 +121,8 @@ class AeronTransportTest {
             final TransportException refusal = assertThrows(TransportException.class,
                     () -> new MemberAddresses(new Settings(AeronTransportFactory.UDP, CLUSTER_ID, 1,
                             List.of(new Peer(1, address)), Map.of())));
-            assertTrue(refusal.getMessage().startsWith("member.1 = " + address + " is not a valid"
-                    + " address"),
+            assertTrue(refusal.getMessage().startsWith("member.1 = " + address + " must be"
+                    + " host:port"),
                     refusal.getMessage());
         }
     }
