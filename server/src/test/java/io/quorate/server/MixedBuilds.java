@@ -7,12 +7,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.JvmFlags;
 import io.quorate.node.FreePorts;
-import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -115,12 +113,14 @@ final class MixedBuilds implements AutoCloseable {
         members.put(id, launch(build, directory.resolve(id + ".out"), "node", settings.toString()));
     }
 
-    /** Starts a program of the tests that uses the libraries of that build; the caller ends it. */
+    /**
+     * Starts a program of the tests that uses the libraries of that build; the caller ends it. For
+     * the release it starts from its source, because today's signatures may differ.
+     */
     Process startProgram(final Build build, final Class<?> main, final Path output,
-            final String... arguments) throws IOException, URISyntaxException {
-        final Path tests =
-                Path.of(main.getProtectionDomain().getCodeSource().getLocation().toURI());
-        return launch(build, main, List.of(tests.toString()), output, arguments);
+            final String... arguments) throws IOException {
+        return launch(build, build == Build.TODAY ? main.getName()
+                : "src/test/java/" + main.getName().replace('.', '/') + ".java", output, arguments);
     }
 
     /** Stops a member as a service manager does. */
@@ -147,23 +147,22 @@ final class MixedBuilds implements AutoCloseable {
 
     private Process launch(final Build build, final Path output, final String... arguments)
             throws IOException {
-        return launch(build, Main.class, List.of(), output, arguments);
+        return launch(build, Main.class.getName(), output, arguments);
     }
 
-    private Process launch(final Build build, final Class<?> main, final List<String> moreClasses,
-            final Path output, final String... arguments) throws IOException {
-        final List<String> classPath = new ArrayList<>(moreClasses);
+    private Process launch(final Build build, final String main, final Path output,
+            final String... arguments) throws IOException {
         final List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(jvmOptions);
         if (build == Build.RELEASED) {
             command.add("@" + released.resolve("lib/jvm.flags"));
-            classPath.add(released.resolve("lib/quorate-server.jar").toString());
+            command.addAll(List.of("-cp", released.resolve("lib/quorate-server.jar").toString()));
         } else {
             command.addAll(JvmFlags.list());
-            classPath.add(System.getProperty("java.class.path"));
+            command.addAll(List.of("-cp", System.getProperty("java.class.path")));
         }
-        command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath), main.getName()));
+        command.add(main);
         command.addAll(List.of(arguments));
         return new ProcessBuilder(command).redirectErrorStream(true)
                 .redirectOutput(output.toFile()).start();

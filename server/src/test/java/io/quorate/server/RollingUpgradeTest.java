@@ -14,7 +14,6 @@ import io.quorate.wire.Message;
 import io.quorate.wire.UpgradeEntry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URISyntaxException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -237,7 +236,7 @@ class RollingUpgradeTest {
         return status(1).leaderId();
     }
 
-    private void startLoad(final Build build) throws IOException, URISyntaxException {
+    private void startLoad(final Build build) throws IOException {
         loads.put(build, builds.startProgram(build, MixedLengthLoad.class, output(build),
                 file(1, "admin").toString(), build.name(),
                 Files.createFile(roundsFile(build)).toString()));
