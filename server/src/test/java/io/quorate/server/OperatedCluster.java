@@ -9,6 +9,7 @@ import io.quorate.node.MemberStatus;
 import io.quorate.server.client.MemberShardStatuses;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -244,8 +245,8 @@ final class OperatedCluster implements AutoCloseable {
     private MemberStatus status(final int id) {
         assertTrue(running.get(id).isAlive(), "member " + id + " has ended by itself");
         final Path file = write("one.properties", common() + "member." + id + " = " + address(id));
-        return MemberShardStatuses.ofAll(RemoteCluster.of(file), Duration.ofSeconds(2)).get(0)
-                .of(0);
+        return MemberShardStatuses.ofAll(RemoteCluster.of(file), Duration.ofSeconds(2),
+                InetAddress::getAllByName).get(0).of(0);
     }
 
     void awaitAnswer(final int id) {

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.benchmarks.input.TypoSuggestion;
+import io.quorate.TypoSuggestion;
 import io.quorate.detector.ElectionSettings.Kind;
 import io.quorate.results.election.LeaderChecks;
 import io.quorate.results.network.Network;

@@ -1,5 +1,6 @@
 package io.quorate.benchmarks.input;
 
+import io.quorate.TypoSuggestion;
 import io.quorate.node.Units;
 import io.quorate.server.BadInputException;
 import java.util.LinkedHashSet;

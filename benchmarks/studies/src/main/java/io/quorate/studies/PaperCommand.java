@@ -1,8 +1,8 @@
 package io.quorate.studies;
 
+import io.quorate.TypoSuggestion;
 import io.quorate.benchmarks.cli.IgnoredOptions;
 import io.quorate.benchmarks.cli.ParameterPreset;
-import io.quorate.benchmarks.input.TypoSuggestion;
 import io.quorate.benchmarks.virtual.VirtualClusterSettings;
 import io.quorate.results.TextTable;
 import io.quorate.results.stats.FigureFormat;

@@ -58,11 +58,6 @@ record Handshake(long clusterId, int member, int incarnation) {
         return buffer.getInt(offset + 16);
     }
 
-    /** Decodes a full buffer of version 1; null if it is no such message. */
-    static Handshake decode(final ByteBuffer full) {
-        return decode(full, full.getLong(8), LivenessLinkTokens.NONE);
-    }
-
     /**
      * Decodes a complete handshake. Returns null unless it carries the link token {@code number}
      * or, if no token is expected, the right {@code clusterId}.

@@ -121,11 +121,7 @@ public final class TcpLiveness implements Liveness {
      *
      * @throws TransportException if the process may open nothing more
      */
-    public static TcpLiveness watch(final long clusterId) {
-        return watch(clusterId, Keyring.OFF, AddressResolver::resolveAll);
-    }
-
-    static TcpLiveness watch(final long clusterId, final Keyring keyring,
+    public static TcpLiveness watch(final long clusterId, final Keyring keyring,
             final Function<String, List<InetSocketAddress>> resolver) {
         try {
             return new TcpLiveness(new Handshake(clusterId, Handshake.CLIENT, 0), keyring,

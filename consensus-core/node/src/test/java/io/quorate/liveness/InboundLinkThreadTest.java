@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.quorate.Await;
 import io.quorate.JvmFlags;
 import io.quorate.security.Keyring;
+import io.quorate.security.LivenessLinkTokens;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -140,7 +141,7 @@ class InboundLinkThreadTest {
             while (received.hasRemaining()) {
                 assertTrue(channel.read(received) > 0);
             }
-            return Handshake.decode(received);
+            return Handshake.decode(received, received.getLong(8), LivenessLinkTokens.NONE);
         }
 
         private static FileChannel create(final Path file) throws IOException {

@@ -10,6 +10,8 @@ import io.quorate.port.Liveness;
 import io.quorate.port.LivenessContract;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
+import io.quorate.security.Keyring;
+import io.quorate.sockets.AddressResolver;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -46,7 +48,7 @@ class TcpLivenessTest extends LivenessContract {
 
     @Override
     protected Liveness watch(final long clusterId) {
-        return TcpLiveness.watch(clusterId);
+        return TcpLiveness.watch(clusterId, Keyring.OFF, AddressResolver::resolveAll);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.quorate.Address;
 import io.quorate.Await;
 import io.quorate.JvmFlags;
 import io.quorate.node.FreePorts;
+import io.quorate.security.LivenessLinkTokens;
 import java.io.FileInputStream;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -93,7 +94,7 @@ class WatcherListenerTest {
             while (received.hasRemaining()) {
                 assertTrue(channel.read(received) > 0);
             }
-            return Handshake.decode(received);
+            return Handshake.decode(received, received.getLong(8), LivenessLinkTokens.NONE);
         }
     }
 }

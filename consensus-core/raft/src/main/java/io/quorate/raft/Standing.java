@@ -68,11 +68,6 @@ public record Standing(int id, Role role, long term, int leaderId, Positions log
      */
     public record Ballot(int id, boolean isGranted, VoteRefusal refusal, long agoNs,
             long remainingNs, boolean hasOtherStorage) {
-        /** Creates the answer of a voter that has the storage which the log names. */
-        public Ballot(final int id, final boolean isGranted, final VoteRefusal refusal,
-                final long agoNs, final long remainingNs) {
-            this(id, isGranted, refusal, agoNs, remainingNs, false);
-        }
     }
 
     /** How a leader sends entries to a peer. */

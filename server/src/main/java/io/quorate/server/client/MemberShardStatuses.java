@@ -11,7 +11,6 @@ import io.quorate.security.SecurityStatus;
 import io.quorate.server.BadInputException;
 import io.quorate.server.RemoteCluster;
 import io.quorate.shard.ShardedClient;
-import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
@@ -49,18 +48,10 @@ public record MemberShardStatuses(Peer member, List<MemberStatus> shards, String
         thread.start();
     };
 
-    /** The same of a member that has said nothing of its security. */
+    /** The same of a member that has told neither its security nor the members in its log. */
     public MemberShardStatuses(final Peer member, final List<MemberStatus> shards,
-            final String problem,
-            final Map<Integer, Explanation> why) {
-        this(member, shards, problem, why, null);
-    }
-
-    /** The same of a member that has not told the members in its log. */
-    public MemberShardStatuses(final Peer member, final List<MemberStatus> shards,
-            final String problem, final Map<Integer, Explanation> why,
-            final SecurityStatus security) {
-        this(member, shards, problem, why, security, Map.of());
+            final String problem, final Map<Integer, Explanation> why) {
+        this(member, shards, problem, why, null, Map.of());
     }
 
     /** Finds the addresses of a host. */
@@ -75,13 +66,7 @@ public record MemberShardStatuses(Peer member, List<MemberStatus> shards, String
      * @throws BadInputException if none can be asked; the message says why
      */
     public static List<MemberShardStatuses> ofAll(final RemoteCluster cluster,
-            final Duration timeout) {
-        return ofAll(cluster, timeout, InetAddress::getAllByName);
-    }
-
-    public static List<MemberShardStatuses> ofAll(final RemoteCluster cluster,
-            final Duration timeout,
-            final NameService names) {
+            final Duration timeout, final NameService names) {
         return of(cluster, cluster.members(), timeout, names);
     }
 

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.liveness.TcpLiveness;
 import io.quorate.port.TransportFactory.Peer;
+import io.quorate.security.Keyring;
+import io.quorate.sockets.AddressResolver;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -42,7 +44,8 @@ class MuteNameServerTest {
             try (DatagramSocket server =
                     new DatagramSocket(53, InetAddress.getLoopbackAddress())) {
                 final TcpLiveness member = TcpLiveness.open(7, 1, 1, "127.0.0.1:9001");
-                final TcpLiveness watcher = TcpLiveness.watch(7);
+                final TcpLiveness watcher =
+                        TcpLiveness.watch(7, Keyring.OFF, AddressResolver::resolveAll);
                 watcher.peers(List.of(new Peer(2, "two.test:9002"), new Peer(1, "127.0.0.1:9001")));
                 server.setSoTimeout(60_000);
                 server.receive(new DatagramPacket(new byte[512], 512));

@@ -24,7 +24,7 @@ class SecurityStatusTextTest {
     private static List<String> notes(final SecurityStatus... members) {
         return SecurityStatusText.of(IntStream.range(0, members.length)
                 .mapToObj(i -> new MemberShardStatuses(new Peer(i + 1, ""), List.of(), null,
-                        Map.of(), members[i]))
+                        Map.of(), members[i], Map.of()))
                 .toList());
     }
 

@@ -2,6 +2,7 @@ package io.quorate.node.config;
 
 import io.quorate.Address;
 import io.quorate.Idle;
+import io.quorate.TypoSuggestion;
 import io.quorate.detector.DetectorSettings;
 import io.quorate.detector.ElectionSettings;
 import io.quorate.node.ConfigException;
@@ -404,34 +405,9 @@ public final class Settings {
     }
 
     private static String remedy(final String key) {
-        String nearest = "";
-        int shortest = Integer.MAX_VALUE;
-        for (final Setting<?> setting : ALL) {
-            final int distance = distance(key.toLowerCase(Locale.ROOT), setting.key());
-            if (distance < shortest) {
-                shortest = distance;
-                nearest = setting.key();
-            }
-        }
-        return shortest <= Math.max(2, key.length() / 2) ? "did you mean " + nearest + "?"
+        final String nearest = TypoSuggestion.to(key, ALL.stream().map(Setting::key).toList());
+        return TypoSuggestion.slips(key.toLowerCase(Locale.ROOT), nearest)
+                <= Math.max(2, key.length() / 2) ? "did you mean " + nearest + "?"
                 : "remove it, or see docs/reference/settings.md for the valid keys";
-    }
-
-    /** The edit distance between two words. */
-    private static int distance(final String a, final String b) {
-        int[] above = new int[b.length() + 1];
-        for (int j = 0; j <= b.length(); j++) {
-            above[j] = j;
-        }
-        for (int i = 1; i <= a.length(); i++) {
-            final int[] row = new int[b.length() + 1];
-            row[0] = i;
-            for (int j = 1; j <= b.length(); j++) {
-                final int changed = above[j - 1] + (a.charAt(i - 1) == b.charAt(j - 1) ? 0 : 1);
-                row[j] = Math.min(changed, 1 + Math.min(above[j], row[j - 1]));
-            }
-            above = row;
-        }
-        return above[b.length()];
     }
 }

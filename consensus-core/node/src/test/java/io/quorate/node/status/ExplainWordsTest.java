@@ -84,7 +84,7 @@ class ExplainWordsTest {
     void whatAVoterAnswers(final boolean isGranted, final VoteRefusal refusal, final long agoMs,
             final String expected) {
         final Standing.Ballot ballot =
-                new Standing.Ballot(2, isGranted, refusal, agoMs * MS, 40 * MS);
+                new Standing.Ballot(2, isGranted, refusal, agoMs * MS, 40 * MS, false);
         assertEquals(expected, finding(standing(Role.CANDIDATE, 0, SOUND, List.of(ballot),
                 List.of(), 0), 0).details().get(0).sentence());
     }

@@ -1,10 +1,11 @@
-package io.quorate.benchmarks.input;
+package io.quorate;
 
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
 
 /** Guesses which known word was meant by one that is not known. */
+@Internal
 public final class TypoSuggestion {
     private TypoSuggestion() {
     }
@@ -18,7 +19,7 @@ public final class TypoSuggestion {
     }
 
     /** Returns the Levenshtein distance between two words. */
-    static int slips(final String a, final String b) {
+    public static int slips(final String a, final String b) {
         int[] above = new int[b.length() + 1];
         for (int j = 0; j < above.length; j++) {
             above[j] = j;
