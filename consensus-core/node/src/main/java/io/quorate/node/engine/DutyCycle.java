@@ -41,7 +41,7 @@ public final class DutyCycle {
     private final Consumer<String> warn;
     private final MemberReporter reporter;
     private final RaftEventLogger events;
-    private final IdleCycleSkipper idleShortcut = new IdleCycleSkipper();
+    private final IdleCycleSkipper skipper = new IdleCycleSkipper();
     private final Liveness.LostHandler onLost;
     private final CatchUpWatch catchUp;                  // null unless somebody asks
     private long nowNs;
@@ -85,19 +85,19 @@ public final class DutyCycle {
         final int received = poll();
         // Read after polling, so that a lease promise which has just arrived counts from now on.
         final long readNs = clocks.monotonic().nanoTime();
-        if (received == 0 && idleShortcut.lasts(readNs)) {
+        if (received == 0 && skipper.lasts(readNs)) {
             return 0;
         }
         nowNs = readNs;
         ownCycleNs = readNs;
         warnNs = WARN_NS;
         loan.onCycle();
-        final int work = received + act() + (loan.wasTaken() ? 1 : 0);
+        final int work = received + act(0) + (loan.wasTaken() ? 1 : 0);
         seenIndex = raft.lastIndex();                    // snapshots can move it, too
         if (work == 0 && storage.votes().isDurable()) {
-            idleShortcut.begin(nowNs, nextDeadlineNs());
+            skipper.begin(nowNs, nextDeadlineNs());
         } else {
-            idleShortcut.end();
+            skipper.end();
         }
         return work;
     }
@@ -121,41 +121,48 @@ public final class DutyCycle {
                 || pipeline.barriers.hasNews();
     }
 
-    /** Runs the timers, applies committed entries, and sends the messages that are due. */
-    private int act() {
-        pipeline.reads.watch().checkForSuspend(nowNs);                 // was the machine suspended?
+    /**
+     * Runs the timers, applies committed entries, and sends the messages that are due. A stand-in
+     * leaves out the steps that call the state machine, or read what that changes.
+     *
+     * @param turnNs for a stand-in, how long the loop's turn has lasted
+     */
+    private int act(final long turnNs) {
+        final boolean isLent = loan.isTaken();
+        pipeline.reads.watch().checkForSuspend(nowNs);           // was the machine suspended?
         int work = raft.onTime(nowNs);                           // elections, heartbeats
         work += admin.runTasks(nowNs);                           // what operators ask for
-        work += health.checkHealth(nowNs, applier.appliedIndex());       // is it fit to lead?
+        work += isLent ? checkHealthDuringCall(turnNs)           // is this member fit to lead?
+                : health.checkHealth(nowNs, applier.appliedIndex());
         peerAddresses.refresh(nowNs);                            // where are the members?
         peerAddresses.logNewWarnings(warn);
         work += raft.emit(transport);                            // messages to members
-        if (apply.snapshots.isAsked()) {
-            pipeline.router.flush();         // or the client would ask again during a long copy
-        }
-        transport.flush();                                       // peers need not wait for the rest
-        work += apply.doWork(nowNs);                             // snapshots, state machine
+        work += isLent ? 0 : applyEntries();                     // snapshots, state machine
         work += pipeline.expireRequests(nowNs);                  // requests of unknown outcome
-        work += answerReads();
-        pipeline.announceLeader(nowNs);
-        if (health.monitor().applyNs() > BUSY_NS && apply.isBusy()) {
+        work += isLent ? 0 : answerReads();
+        pipeline.announcer.onCycle(nowNs);                       // tell clients of a new leader
+        if (isLent || health.monitor().applyNs() > BUSY_NS && apply.isBusy()) {
             pipeline.announceBusy(nowNs);
         }
         work += pipeline.router.flush();                         // replies to clients
         transport.flush();
-        pipeline.updateBreakers(nowNs, applier);                 // bytes in use
-        if (pipeline.guard.isOn()) {
+        if (!isLent) {
+            pipeline.updateBreakers(nowNs, applier);             // bytes in use
             pipeline.guard.onCycle(nowNs,
                     apply.snapshots.isRestoring() ? 0 : applier.appliedIndex());
         }
-        report();
+        reporter.publish(nowNs);                                 // counters
+        pipeline.admission.logRefusals(nowNs);
+        events.onCycle(nowNs);
         return work;
     }
 
-    private void report() {
-        reporter.publish(nowNs);
-        pipeline.admission.logRefusals(nowNs);
-        events.onCycle(nowNs);
+    private int applyEntries() {
+        if (apply.snapshots.isAsked()) {
+            pipeline.router.flush();         // or the client would ask again during a long copy
+        }
+        transport.flush();                   // peers need not wait for the state machine
+        return apply.doWork(nowNs);
     }
 
     private int answerReads() {
@@ -172,25 +179,14 @@ public final class DutyCycle {
 
     // ---- during a slow call ---------------------------------------------------------------------
 
-    /** The steps of {@link #run} that neither call the state machine nor replace the log. */
+    /** Runs a cycle that neither calls the state machine nor replaces the log. */
     int runWhileLent(final long turnNs) {
-        idleShortcut.end();
+        skipper.end();
         raft.compaction().keepLog(true);
         int work = ingress.pollTransport() + pollLinksAndDisk();
         raft.compaction().keepLog(false);
         nowNs = clocks.monotonic().nanoTime();
-        pipeline.reads.watch().checkForSuspend(nowNs);
-        work += raft.onTime(nowNs);
-        work += admin.runTasks(nowNs);
-        work += checkHealthDuringCall(turnNs);
-        peerAddresses.refresh(nowNs);
-        work += raft.emit(transport);
-        work += pipeline.expireRequests(nowNs);
-        pipeline.announceLeader(nowNs);
-        pipeline.announceBusy(nowNs);
-        work += pipeline.router.flush();
-        transport.flush();
-        report();
+        work += act(turnNs);
         if (turnNs > warnNs && loan.standIn().isCallOf(loan)) {
             warnNs = 2 * turnNs;
             warn.accept(reporter.slowCall());

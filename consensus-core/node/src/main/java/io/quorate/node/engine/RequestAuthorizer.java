@@ -54,13 +54,12 @@ final class RequestAuthorizer {
         return access != null;
     }
 
-    /**
-     * Records the applied index and runs the periodic security checks. Call it at the end of a
-     * cycle while security is on.
-     */
+    /** Records the applied index and runs the periodic checks. Call it at the end of a cycle. */
     void onCycle(final long nowNs, final long applied) {
         appliedIndex = applied;
-        security.onTime(nowNs);
+        if (isOn()) {
+            security.onTime(nowNs);
+        }
     }
 
     /** Returns this member's security status. */

@@ -94,11 +94,6 @@ final class RequestPipeline {
                 applier.appliedBytes(), applier.restoredIndex());
     }
 
-    /** Tells the clients of a new leader. */
-    void announceLeader(final long nowNs) {
-        announcer.onCycle(nowNs);
-    }
-
     /** Tells the clients that their requests wait for the state machine. */
     void announceBusy(final long nowNs) {
         announcer.onBusy(reads.runningFor(), reads.runningCorrelation(), nowNs);
