@@ -190,7 +190,7 @@ final class AdminRequestHandler {
             case ExtendedStatusCodec.REPORT_LEVEL ->
                 whole(request, 0, ExtendedStatusCodec.encode(ProcessReport.ofThisProcess()));
             case ExtendedStatusCodec.SECURITY_LEVEL ->
-                whole(request, 0, ExtendedStatusCodec.encode(pipeline.guard.status()));
+                whole(request, 0, ExtendedStatusCodec.encode(pipeline.authorizer.status()));
             default -> status();
         };
     }

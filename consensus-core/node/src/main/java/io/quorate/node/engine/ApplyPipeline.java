@@ -78,7 +78,7 @@ final class ApplyPipeline {
             work += requests.timeEntries.proposeIfDue(applier.appliedIndex());
         }
         raft.execution().reportHeld(applier.stateOfNext(raft.commitIndex()));
-        requests.room.onApplied(applier.appliedIndex(), snapshots.isRestoring());
+        requests.sizeLimiter.onApplied(applier.appliedIndex(), snapshots.isRestoring());
         return work;
     }
 

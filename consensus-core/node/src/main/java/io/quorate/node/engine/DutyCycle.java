@@ -148,7 +148,7 @@ public final class DutyCycle {
         transport.flush();
         if (!isLent) {
             pipeline.updateBreakers(nowNs, applier);             // bytes in use
-            pipeline.guard.onCycle(nowNs,
+            pipeline.authorizer.onCycle(nowNs,
                     apply.snapshots.isRestoring() ? 0 : applier.appliedIndex());
         }
         reporter.publish(nowNs);                                 // counters

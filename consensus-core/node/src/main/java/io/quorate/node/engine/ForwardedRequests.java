@@ -37,7 +37,7 @@ final class ForwardedRequests {
     private final Raft raft;
     private final Transport transport;
     private final CounterValues counters;
-    private final RequestAuthorizer guard;
+    private final RequestAuthorizer authorizer;
     private final ForwardedWriteCodec onBehalf = new ForwardedWriteCodec();
     private final ClientRequest message;
     private final long timeoutNs;
@@ -62,13 +62,13 @@ final class ForwardedRequests {
      * @param timeoutNs the timeout, after which the outcome is {@link Outcome#INDETERMINATE}
      */
     ForwardedRequests(final Raft raft, final Transport transport,
-            final CounterValues counters, final RequestAuthorizer guard,
+            final CounterValues counters, final RequestAuthorizer authorizer,
             final ClientRequest message, final ResponseRouter router, final long timeoutNs,
             final long nowNs) {
         this.raft = raft;
         this.transport = transport;
         this.counters = counters;
-        this.guard = guard;
+        this.authorizer = authorizer;
         this.message = message;
         this.router = router;
         this.timeoutNs = timeoutNs;
@@ -99,7 +99,7 @@ final class ForwardedRequests {
     private boolean send(final IncomingRequest request) {
         message.term(term).correlation(next).session(request.session)
                 .seq(request.seq, request.firstOutstanding);
-        final String name = guard.senderOf(request);
+        final String name = authorizer.senderOf(request);
         if (!name.isEmpty()) {
             return onBehalf.send(transport, leaderId, message, name, request);
         }

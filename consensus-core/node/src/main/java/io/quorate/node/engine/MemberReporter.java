@@ -93,7 +93,7 @@ final class MemberReporter {
         counters.set(NodeCounter.UPGRADED, version >= UpgradeEntry.FIRST_VERSION ? 1 : 0);
         publishHealth();
         publishDamage();
-        publishState(pipeline.loan.isTaken() ? null : pipeline.room.machine());
+        publishState(pipeline.loan.isTaken() ? null : pipeline.sizeLimiter.machine());
         counters.set(NodeCounter.READS_WAITING, pipeline.reads.waiting());
         counters.set(NodeCounter.SESSIONS, pipeline.sessions.size());
         counters.set(NodeCounter.MALFORMED_ENTRIES, raft.malformed());

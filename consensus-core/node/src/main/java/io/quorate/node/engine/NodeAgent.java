@@ -60,7 +60,7 @@ public final class NodeAgent implements Agent, Loan.Member {
         reporter = new MemberReporter(node, raft, requests, apply, health, addresses, nowNs);
         admin = new AdminRequestHandler(node, raft, requests, apply, addresses, reporter, nowNs);
         cycle = new DutyCycle(node, raft, requests, apply, health, addresses, reporter, admin);
-        endKeyWatch = node.keyring.watch(requests.guard::objection);
+        endKeyWatch = node.keyring.watch(requests.authorizer::objection);
     }
 
     // ---- the member's own thread ----------------------------------------------------------------

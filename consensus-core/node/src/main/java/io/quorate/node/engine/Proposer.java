@@ -44,7 +44,7 @@ final class Proposer {
     private final IngressConfig limits;
     private final LogClock clock;
     private final AdmissionControl admission;
-    private final StateSizeLimiter room;
+    private final StateSizeLimiter sizeLimiter;
     private final RepeatedCommands repeats;
     private final GrowingStateMachine growing;           // null if the state machine is none
     private final CommandValidator validator;            // likewise
@@ -56,7 +56,7 @@ final class Proposer {
     private final UnsafeBuffer sessionHead =
             new UnsafeBuffer(openHead, 0, SessionEntry.HEAD_LENGTH);     // its first bytes
     private final UnsafeBuffer ownedHead = new UnsafeBuffer(0, 0);       // up to the name's end
-    private final RequestAuthorizer guard;
+    private final RequestAuthorizer authorizer;
     private String refusal;
     private long stampMs;
     private boolean isStamped;                   // in this cycle
@@ -69,12 +69,12 @@ final class Proposer {
         pending = parts.pending;
         admission = parts.admission;
         times = parts.timeEntries;
-        room = parts.room;
+        sizeLimiter = parts.sizeLimiter;
         repeats = new RepeatedCommands(raft, parts.sessions);
-        growing = room.machine();
+        growing = sizeLimiter.machine();
         validator = parts.validator;
         urgent = parts.urgentCommands;
-        guard = parts.guard;
+        authorizer = parts.authorizer;
         areTimesNeeded = parts.time.isNeeded();
         runCapacity = Math.min(FRAME_BYTES_MAX, maxPayloadLength) - SessionEntry.HEAD_LENGTH;
     }
@@ -104,7 +104,7 @@ final class Proposer {
         final long most = Math.min(admission.commandsInTime(),
                 Math.min(pending.room(), raft.room(head.capacity() + runCapacity)));
         final long bytesMax = admission.roomForCommands();
-        final long growthMax = room.freeBytes();
+        final long growthMax = sizeLimiter.freeBytes();
         final DirectBuffer commands = run.buffer;
         final int from = run.place();
         final int limit = Math.min(run.runEnd, from + runCapacity);
@@ -167,10 +167,10 @@ final class Proposer {
         }
         final long added = addedBytes(request.buffer, request.offset, request.length);
         final Outcome ofRoom =
-                room.check(added, request.buffer, request.offset, request.length);
+                sizeLimiter.check(added, request.buffer, request.offset, request.length);
         if (ofRoom == Outcome.TOO_LARGE && type == EntryType.SESSION_COMMAND) {
             final Outcome ofRepeat =
-                    repeats.judge(request.session, request.seq, room.appliedIndex());
+                    repeats.judge(request.session, request.seq, sizeLimiter.appliedIndex());
             return ofRepeat == Outcome.ACCEPTED ? append(type, request, 0) : ofRepeat;
         }
         return ofRoom == Outcome.ACCEPTED ? append(type, request, added) : ofRoom;
@@ -181,7 +181,7 @@ final class Proposer {
     }
 
     private boolean isForOperators(final DirectBuffer command, final int offset, final int length) {
-        return guard.isOn() && guard.orderIn(command, offset, length) != null;
+        return authorizer.isOn() && authorizer.orderIn(command, offset, length) != null;
     }
 
     private boolean isInvalid(final DirectBuffer command, final int offset, final int length) {
@@ -227,7 +227,7 @@ final class Proposer {
     }
 
     private void onAppended(final int type, final long growth) {
-        room.onAppended(growth);
+        sizeLimiter.onAppended(growth);
         if (areTimesNeeded && type != EntryType.COMMAND) {
             times.onStamped(stampMs);
         }
@@ -255,7 +255,8 @@ final class Proposer {
                 sessions.timeoutMs());
         SessionEntry.writeMaxReply(openHead, 0, limits.maxReplyLength());
         SessionEntry.writeKeptBytes(openHead, 0, sessions.replyBytes());
-        ownedHead.wrap(openHead, 0, SessionEntry.writeOwner(openHead, 0, guard.senderOf(request)));
+        ownedHead.wrap(openHead, 0,
+                SessionEntry.writeOwner(openHead, 0, authorizer.senderOf(request)));
         return ownedHead;
     }
 

@@ -33,10 +33,10 @@ final class RequestDispatcher implements ClientHandler {
     private final LoggedQueries loggedQueries;           // null if there are none
     private final ForwardedRequests forwarded;
     private final ResponseRouter router;
-    private final RequestAuthorizer guard;
+    private final RequestAuthorizer authorizer;
     private final ForwardedWriteCodec onBehalf = new ForwardedWriteCodec();
     private final AdmissionControl admission;
-    private final StateSizeLimiter room;
+    private final StateSizeLimiter sizeLimiter;
     private final CounterValues counters;
     private final long clusterId;
     private final boolean isForwarding;
@@ -64,9 +64,9 @@ final class RequestDispatcher implements ClientHandler {
         loggedQueries = parts.loggedQueries;
         forwarded = parts.forwarded;
         router = parts.router;
-        guard = parts.guard;
+        authorizer = parts.authorizer;
         admission = parts.admission;
-        room = parts.room;
+        sizeLimiter = parts.sizeLimiter;
         isForwarding = node.limits.isForwarding();
         maxCommandLength = node.limits.maxCommandLength();
     }
@@ -103,7 +103,7 @@ final class RequestDispatcher implements ClientHandler {
             if (!deferred.add(client, buffer, offset, length)) {
                 refuseAll(received);
             }
-        } else if (!guard.isOn() || guard.admitsClient(received, message)) {
+        } else if (!authorizer.isOn() || authorizer.admitsClient(received, message)) {
             if (received.isInRun()) {
                 takeRun(received);
             } else {
@@ -166,7 +166,8 @@ final class RequestDispatcher implements ClientHandler {
                 counters.increment(NodeCounter.MALFORMED);
             } else if (received.entryType() == 0) {
                 router.send(received.requester, received.correlation, Outcome.UNSUPPORTED);
-            } else if (!guard.isOn() || guard.admitsForwarded(received, request.from(), name)) {
+            } else if (!authorizer.isOn()
+                    || authorizer.admitsForwarded(received, request.from(), name)) {
                 take(received);
             }
         }
@@ -214,7 +215,7 @@ final class RequestDispatcher implements ClientHandler {
             refuse(request, Outcome.OVERLOADED, admission.refusal());
         } else if (isRead && loggedQueries != null
                 && loggedQueries.isLogged(request.buffer, request.offset, request.length)) {
-            guard.adoptAsCommand(request);
+            authorizer.adoptAsCommand(request);
             write(request);
         } else if (isRead) {
             reads.onRead(request.requester, request.correlation,
@@ -229,7 +230,7 @@ final class RequestDispatcher implements ClientHandler {
     }
 
     private void write(final IncomingRequest request) {
-        if (guard.isOn() && !guard.admitsContent(request)) {
+        if (authorizer.isOn() && !authorizer.admitsContent(request)) {
             return;
         }
         Outcome outcome = proposer.propose(request);
@@ -239,7 +240,7 @@ final class RequestDispatcher implements ClientHandler {
         if (outcome == Outcome.OVERLOADED) {
             refuse(request, outcome, admission.refusal());
         } else if (outcome == Outcome.TOO_LARGE) {
-            refuse(request, outcome, room.refusal());
+            refuse(request, outcome, sizeLimiter.refusal());
         } else if (outcome == Outcome.REFUSED) {
             router.send(request.requester, request.correlation,
                     OutgoingReply.refused(proposer.refusal()));

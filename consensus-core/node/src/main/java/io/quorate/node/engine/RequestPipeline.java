@@ -27,7 +27,7 @@ final class RequestPipeline {
     final ExecutionPace pace = new ExecutionPace();
     final SessionTable sessions;
     final AdmissionControl admission;
-    final StateSizeLimiter room;
+    final StateSizeLimiter sizeLimiter;
     final ResponseRouter router;
     final LocalSubmitters submitters;
     final PendingCommands pending;
@@ -37,7 +37,7 @@ final class RequestPipeline {
     final TimeAndTimerDispatcher time;
     final ReplicatedClockCorrector date;
     final TimeEntryProposer timeEntries;
-    final RequestAuthorizer guard;
+    final RequestAuthorizer authorizer;
     /** Null if the leader cannot validate commands. */
     final CommandValidator validator;
     final LoggedQueries loggedQueries;                   // null if there are none
@@ -66,8 +66,8 @@ final class RequestPipeline {
                 sentBy(config, ClientReply.allocated()), sentBy(config, ClientReplies.allocated()),
                 limits.replyCapacity());
         announcer = new LeaderAnnouncer(raft, router, submitters, nowNs);
-        guard = new RequestAuthorizer(node, raft, sessions, router);
-        forwarded = new ForwardedRequests(raft, transport, counters, guard,
+        authorizer = new RequestAuthorizer(node, raft, sessions, router);
+        forwarded = new ForwardedRequests(raft, transport, counters, authorizer,
                 sentBy(config, ClientRequest.allocated()), router,
                 FORWARD_TIMEOUT * config.electionTimeoutNsMax(), nowNs);
         pending = new PendingCommands(raft, router, config.maxUncommitted());
@@ -77,7 +77,7 @@ final class RequestPipeline {
                 () -> pending.bytes() + forwarded.bytes() + reads.bytes(),
                 pending::uncommittedBytes,
                 () -> pace.bearable() - (raft.lastIndex() - pending.answeredIndex()));
-        room = new StateSizeLimiter(node, raft);
+        sizeLimiter = new StateSizeLimiter(node, raft);
         validator = CommandValidator.of(stateMachine);
         loggedQueries = stateMachine.ability(LoggedQueries.class);
         urgentCommands = stateMachine.ability(UrgentCommands.class);
