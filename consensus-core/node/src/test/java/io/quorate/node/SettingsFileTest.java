@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Properties;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -149,6 +150,12 @@ class SettingsFileTest {
         assertTrue(said.contains("line 3: ") && said.contains(named + ", which contains"), said);
         assertEquals(named.toString(), directory('"' + named.toString() + '"'));
         assertEquals(meant.toString(), directory('"' + meant.toString() + '"'));
+    }
+
+    @Test
+    void aNonBreakingSpaceSeparatesWords() {
+        assertEquals(Set.of(2), load(NODE + "member.id = 1\ndirectory = d\n"
+                + "member.2\u00A0=\u00A0localhost:9002\u00A0observer").roles().observers());
     }
 
     @Test

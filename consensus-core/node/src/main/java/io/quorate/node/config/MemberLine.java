@@ -10,7 +10,7 @@ import io.quorate.node.ConfigException;
  */
 public record MemberLine(String address, boolean isObserver) {
     static MemberLine parse(final String text) {
-        final String[] words = text.split("\\s+", 2);
+        final String[] words = text.split("[\\s\\h]+", 2);
         if (words.length > 1 && !words[1].equals(Settings.OBSERVER)) {
             throw new IllegalArgumentException("must be host:port, or host:port "
                     + Settings.OBSERVER);
