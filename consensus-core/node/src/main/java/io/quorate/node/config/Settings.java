@@ -408,6 +408,6 @@ public final class Settings {
         final String nearest = TypoSuggestion.to(key, ALL.stream().map(Setting::key).toList());
         return TypoSuggestion.slips(key.toLowerCase(Locale.ROOT), nearest)
                 <= Math.max(2, key.length() / 2) ? "did you mean " + nearest + "?"
-                : "remove it, or see docs/reference/settings.md for the valid keys";
+                        : "remove it, or see docs/reference/settings.md for the valid keys";
     }
 }
