@@ -4,17 +4,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Reads the text files that users write, such as settings and lists of keys. */
 @Internal
 public final class TextFiles {
     private static final int BYTES_MAX = 1 << 20;
+    /** What the decoder makes of wrong bytes, and what UTF-16 is full of. */
+    private static final Pattern NO_TEXT = Pattern.compile("[\\x{FFFD}\\x00]");
 
     private TextFiles() {
     }
@@ -25,21 +27,27 @@ public final class TextFiles {
      * @throws IOException whose message names the file, the cause and the remedy
      */
     public static String read(final Path file) throws IOException {
-        final ByteBuffer bytes = ByteBuffer.wrap(head(file));
-        if (bytes.remaining() > BYTES_MAX) {
+        return requireText(file, readLeniently(file));
+    }
+
+    /** Like {@link #read}, but leaves the check of {@link #requireText} to the caller. */
+    public static String readLeniently(final Path file) throws IOException {
+        final byte[] bytes = head(file);
+        if (bytes.length > BYTES_MAX) {
             throw new IOException(file + " is larger than 1 MiB, which is the limit for a text"
                     + " file; check that it is the file that you mean");
         }
-        final CharBuffer chars = CharBuffer.allocate(bytes.remaining());
-        final boolean isMalformed = UTF_8.newDecoder().decode(bytes, chars, true).isError();
-        final String text = chars.flip().toString();
-        final int zero = text.indexOf('\0');             // well-formed, but part of no text
-        if (isMalformed || zero >= 0) {
-            final String before = zero >= 0 ? text.substring(0, zero) : text;
-            throw new IOException(file + ": line " + (before + '.').lines().count()
+        return new String(bytes, UTF_8).replace("\uFEFF", "");
+    }
+
+    /** Returns what was read from that file; throws unless it was text in UTF-8. */
+    public static String requireText(final Path file, final String text) throws IOException {
+        final Matcher wrong = NO_TEXT.matcher(text);
+        if (wrong.find()) {
+            throw new IOException(file + ": line " + text.substring(0, wrong.end()).lines().count()
                     + " is not UTF-8 text; save the file as UTF-8");
         }
-        return text.replace("\uFEFF", "");
+        return text;
     }
 
     /** Reads at most one byte beyond the limit, because a pipe or a device reports no size. */

@@ -28,12 +28,21 @@ final class KeyFiles {
     }
 
     static String readSecret(final Path file) {
-        return read(file, Set.of(OTHERS_READ, OTHERS_WRITE), "is a private key that everybody may"
-                + " read or write; run chmod 600 on it (in Kubernetes, give the Secret's volume"
-                + " defaultMode: 0440 and the pod an fsGroup), and generate a new key if others"
-                + " have seen this one");
+        return requireText(file, read(file, Set.of(OTHERS_READ, OTHERS_WRITE),
+                "is a private key that everybody may read or write; run chmod 600 on it (in"
+                + " Kubernetes, give the Secret's volume defaultMode: 0440 and the pod an fsGroup),"
+                + " and generate a new key if others have seen this one"));
     }
 
+    static String requireText(final Path file, final String text) {
+        try {
+            return TextFiles.requireText(file, text);
+        } catch (final IOException e) {
+            throw new KeyException(e.getMessage(), e);
+        }
+    }
+
+    /** Accepts lines that are not UTF-8, so that they cannot stop the withdrawal of a key. */
     static String readList(final Path file) {
         return read(file, Set.of(OTHERS_WRITE),
                 "is a list of keys that everybody may write; run chmod o-w on it");
@@ -50,7 +59,7 @@ final class KeyFiles {
                     + " give the path of a key file");
         }
         try {
-            final String text = TextFiles.read(file);
+            final String text = TextFiles.readLeniently(file);
             if (hasPermissions(file)
                     && !Collections.disjoint(Files.getPosixFilePermissions(file), forbidden)) {
                 throw new KeyException(file + " " + otherwise);

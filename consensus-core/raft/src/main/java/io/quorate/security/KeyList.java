@@ -78,6 +78,7 @@ public final class KeyList {
     }
 
     static KeyList parse(final Path file, final String text) {
+        KeyFiles.requireText(file, text);
         try {
             return parse(text);
         } catch (final KeyException e) {

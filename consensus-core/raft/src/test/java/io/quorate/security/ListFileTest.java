@@ -85,6 +85,17 @@ class ListFileTest {
     }
 
     @Test
+    void neitherDoesALineThatIsNotUtf8() throws IOException {
+        final Path file = write(KeyList.of(MEMBER, SHOP));
+        final KeyListReloader current = new KeyListReloader(file);
+        Files.writeString(file, MEMBER + "\n# J\u00fcrgen has left", StandardCharsets.ISO_8859_1);
+        poll(current, 3);
+
+        assertTrue(current.refusal().contains("line 2 is not UTF-8"), current.refusal());
+        assertEquals(List.of(MEMBER), current.list().keys());
+    }
+
+    @Test
     void anInvalidListWithdrawsNoMemberAndNoClientWhileItIsHalfWritten() throws IOException {
         final TrustedKey beta = TrustedKey.member(OwnKey.generate().publicKey(), "beta", 2);
         final KeyListReloader current = new KeyListReloader(write(KeyList.of(MEMBER, beta, SHOP)));
