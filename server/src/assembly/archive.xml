@@ -29,6 +29,7 @@
       <directory>${project.basedir}/..</directory>
       <outputDirectory>/</outputDirectory>
       <includes>
+        <include>CHANGELOG.md</include>
         <include>docs/concepts.md</include>
         <include>docs/operate/*</include>
         <include>docs/reference/metrics-and-exit-codes.md</include>
@@ -39,12 +40,4 @@
       <fileMode>0644</fileMode>
     </fileSet>
   </fileSets>
-  <files>
-    <!-- As plain text, because some of its links lead out of the archive. -->
-    <file>
-      <source>${project.basedir}/../CHANGELOG.md</source>
-      <destName>CHANGELOG</destName>
-      <fileMode>0644</fileMode>
-    </file>
-  </files>
 </assembly>
