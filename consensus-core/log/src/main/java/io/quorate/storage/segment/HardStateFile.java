@@ -28,7 +28,6 @@ import org.agrona.CloseHelper;
  * stop, whatever the durability. The next opening removes the mark before anything is appended.
  */
 final class HardStateFile implements VoteStore, LogEndRecorder {
-    private static final int FIRST_UPGRADE = 5;          // its wire version
     private static final long PAUSE_NS = TimeUnit.MICROSECONDS.toNanos(50);
     private static final String REPAIRING = "repairing";
 
