@@ -127,8 +127,8 @@ public final class MemberDirectory {
         if (Files.notExists(file)) {
             throw new StorageException(file + " is missing, so this member's votes in that shard"
                     + " are unknown; keep " + directory + "; if the other members have a leader,"
-                    + " replace this member's disk, and otherwise follow"
-                    + " docs/operate/repair.md#damaged-data");
+                    + " replace this member's disk; a single member must be restored from a backup;"
+                    + " see docs/operate/repair.md#damaged-data");
         }
     }
 

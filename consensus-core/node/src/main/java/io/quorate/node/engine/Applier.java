@@ -1,5 +1,6 @@
 package io.quorate.node.engine;
 
+import io.quorate.node.ApplyException;
 import io.quorate.port.BatchListener;
 import io.quorate.port.HistoryListener;
 import io.quorate.port.LogStorage;
@@ -71,7 +72,7 @@ final class Applier {
         batches = stateMachine.ability(BatchListener.class);
         clock = node.clocks.monotonic();
         budgetNs = node.config.heartbeatNs() / BUDGETS_PER_HEARTBEAT;
-        record = new ExecutionRecord(node.counters.values(), raft.term());
+        record = new ExecutionRecord(node.counters.values(), raft.term(), log.lastIndex());
         executor = new EntryExecutor(log, stateMachine, parts, node.limits, raft.upgrade(), record);
         appliedIndex = log.firstIndex() - 1;
         executor.limitReplies(appliedIndex);
@@ -115,7 +116,12 @@ final class Applier {
         long tookNs = 0;
         while (goesOn && appliedIndex < last && tookNs < budgetNs) {
             log.read(appliedIndex + 1, last, RUN_BYTES, run);
-            goesOn = applyRun();
+            try {
+                goesOn = applyRun();
+            } catch (final ApplyException e) {
+                record.onThrown();
+                throw e;
+            }
             tookNs = clock.nanoTime() - beganNs;
         }
         pace.onBatch(appliedIndex - before, tookNs);

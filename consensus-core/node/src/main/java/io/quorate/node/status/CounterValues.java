@@ -29,7 +29,8 @@ import org.agrona.concurrent.status.CountersReader;
 public final class CounterValues {
     /** The counters that outlast a restart. */
     public static final List<NodeCounter> LASTING = List.of(NodeCounter.BEGUN_INDEX,
-            NodeCounter.FURTHEST_TERM, NodeCounter.FINISHED_INDEX, NodeCounter.IN_TIMERS_OF);
+            NodeCounter.BEGUN_TERM, NodeCounter.ATTEMPTS, NodeCounter.FINISHED_INDEX,
+            NodeCounter.IN_TIMERS_OF);
 
     private static final NodeCounter[] ALL = NodeCounter.values();
     private static final Role[] ROLES = Role.values();
@@ -123,12 +124,19 @@ public final class CounterValues {
         }
     }
 
-    /** Sets a counter and publishes it at once, so that the end of the process cannot lose it. */
+    /** Sets a counter and publishes it at once. */
     public void publish(final NodeCounter counter, final long value) {
         final int i = indexOf(counter);
         values[i] = value;
         published[i] = value;
         counters[i].setRelease(value);
+    }
+
+    /** Writes the published values to the file now, if it is not mapped and so lags behind. */
+    public void writeFile() {
+        if (maker != null && !isFileDue && maker.made().copier() != null) {
+            maker.made().copier().copy();
+        }
     }
 
     /** The published value. Any thread. */

@@ -23,8 +23,13 @@ class ExecutionRecordTest {
 
     @BeforeEach
     void failAtEntryTen() {
+        endWithinEntryTen(directory);
+        endWithinEntryTen(directory);
+    }
+
+    private static void endWithinEntryTen(final Path directory) {
         try (NodeCounters counters = NodeCounters.of(directory)) {
-            final ExecutionRecord record = new ExecutionRecord(counters.values(), 3);
+            final ExecutionRecord record = new ExecutionRecord(counters.values(), 3, 11);
             record.onBegun(9, 3);
             record.onFinished(9);
             record.onBegun(10, 3);
@@ -32,10 +37,18 @@ class ExecutionRecordTest {
         }
     }
 
+    @Test
+    void oneEndWithinAnEntryIsNoFailure(@TempDir final Path other) {
+        directory = other;
+        endWithinEntryTen(directory);
+
+        assertEquals(List.of(EXECUTED, UNTRIED, UNTRIED), statesAfterRestart(3, 3));
+    }
+
     /** Starts a run that replays a little, and asks about entries 9 to 11 of that term. */
     private List<HeldEntryState> statesAfterRestart(final long currentTerm, final long term) {
         try (NodeCounters counters = NodeCounters.of(directory)) {
-            final ExecutionRecord record = new ExecutionRecord(counters.values(), currentTerm);
+            final ExecutionRecord record = new ExecutionRecord(counters.values(), currentTerm, 11);
             record.onBegun(2, 1);
             record.onTimersOf(0);
             record.onFinished(2);
