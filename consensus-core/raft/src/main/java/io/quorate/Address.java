@@ -23,7 +23,7 @@ public record Address(String host, int port) {
     private static final Pattern LOOPBACK = Pattern.compile(
             "(?i)127(\\.\\d+){3}|\\[?(0*:)+0*1]?|localhost|ip6-(localhost|loopback)");
 
-    /** @throws IllegalArgumentException whose message follows the key and the text */
+    /** Parses the text, or throws an error whose message follows the key and the text. */
     public static Address parse(final String text) {
         final Address address = orNull(text);
         if (address == null) {
@@ -42,7 +42,13 @@ public record Address(String host, int port) {
 
     /** Returns the host in that text; empty if it is no address. */
     public static String hostOf(final String text) {
-        return orNull(text) instanceof Address address ? address.host : "";
+        final Address address = orNull(text);
+        return address == null ? "" : address.host;
+    }
+
+    /** Whether a host is an IP address, which needs no lookup. */
+    public static boolean isNumeric(final String host) {
+        return NUMERIC.matcher(host).matches();
     }
 
     /** Whether a host means loopback on every machine. It looks up no name. */
@@ -53,11 +59,6 @@ public record Address(String host, int port) {
     public static Address of(final InetAddress host, final int port) {
         final String number = host.getHostAddress();
         return new Address(host instanceof Inet6Address ? "[" + number + "]" : number, port);
-    }
-
-    /** Whether the host is an IP address, which needs no lookup. */
-    public boolean isNumeric() {
-        return NUMERIC.matcher(host).matches();
     }
 
     /** Looks the host up, which may take seconds. The result is unresolved if it is unknown. */

@@ -33,7 +33,7 @@ public final class AddressResolver {
             final Function<String, List<InetSocketAddress>> resolver) {
         this.text = text;
         this.resolver = resolver;
-        isName = !(Address.orNull(text) instanceof Address address && address.isNumeric());
+        isName = !Address.isNumeric(Address.hostOf(text));
         if (!isName) {
             lookUp();
         }

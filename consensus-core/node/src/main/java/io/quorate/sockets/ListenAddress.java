@@ -44,8 +44,9 @@ public final class ListenAddress {
 
     /** Gives a host the port of another address, unless it has one. */
     private static String filled(final String text, final String other) {
-        return !hasPort(text) && Address.orNull(other) instanceof Address address
-                ? new Address(text, address.port()).toString() : text;
+        final Address address = Address.orNull(other);
+        return hasPort(text) || address == null ? text
+                : new Address(text, address.port()).toString();
     }
 
     /**

@@ -36,8 +36,8 @@ record SkipEvidence(long index, SortedMap<Integer, HeldEntryState> states) {
         if (!has(HeldEntryState.COMMAND_FAILED) && !has(HeldEntryState.TIMER_FAILED)) {
             return "no member has a record of failing at entry " + index + "; compare the index"
                     + " with the members' error message; if it is right, start one member without"
-                    + " it in hold-entries, so that it fails again, and then with it. A hang or a crash"
-                    + " counts from the second time";
+                    + " it in hold-entries, so that it fails again, and then with it. A hang or a"
+                    + " crash counts from the second time";
         }
         if (withTimers == has(HeldEntryState.TIMER_FAILED)) {
             return null;

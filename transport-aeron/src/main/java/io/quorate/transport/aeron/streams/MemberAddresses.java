@@ -136,8 +136,8 @@ public final class MemberAddresses {
 
     /** Whether a member's address is an IP address, which needs no look-up. */
     public boolean isNumber(final Peer member) {
-        return !isUdp || !(Address.orNull(member.address()) instanceof Address address)
-                || address.isNumeric();
+        final String host = Address.hostOf(member.address());
+        return !isUdp || host.isEmpty() || Address.isNumeric(host);
     }
 
     /** Returns the channel with a member's address, for sending to it. */
