@@ -1,5 +1,6 @@
 package io.quorate.sim;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -130,5 +131,12 @@ class SimulationTest {
             return String.format("simulation: %d of %d seeds, %,d events, %,d commands committed",
                     done.get(), seeds, events, committed);
         }
+    }
+
+    /** The others had heard of a log of a member that was away, so no order could found it. */
+    @Test
+    void aClusterIsFoundedAlthoughAMemberIsLate() {
+        assertDoesNotThrow(() -> Simulation.of(148).minutes(2).with(Fault.ACCEPTED_LOSS)
+                .without(Fault.UPGRADE).run());
     }
 }

@@ -5,9 +5,9 @@ import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 
 /**
- * Starts the run where an operator is needed: the members have heard of a log that is lost for
- * good. The first one that founds the cluster on the operator's order ends before its first entry
- * has reached anybody, and starts again.
+ * Starts the run where an operator is needed: the members have heard of a log whose member is
+ * empty now. The first one that founds the cluster on the operator's order ends before its first
+ * entry has reached anybody, and starts again.
  */
 public final class FailedFounder extends OptionalFaultInjector {
     public FailedFounder(final SimulationContext sim) {
@@ -20,6 +20,9 @@ public final class FailedFounder extends OptionalFaultInjector {
             return;
         }
         final int lost = sim.anyNode(random).id();
+        if (sim.node(lost).isAway()) {
+            return;                          // no order leaves out a member that has had a log
+        }
         for (final SimulatedNode node : sim.nodes) {
             sim.network.loseLong(node.id(), true);
             if (node.id() != lost) {
