@@ -8,7 +8,10 @@ import static io.quorate.node.NodeCounter.IN_TIMERS_OF;
 
 import io.quorate.node.NodeCounter;
 import io.quorate.node.status.CounterValues;
+import io.quorate.port.LogStorage;
+import io.quorate.wire.EntryFrame;
 import io.quorate.wire.HeldEntryState;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * Remembers across restarts how far the state machine has ever got. A replay would hide that, and
@@ -29,12 +32,19 @@ final class ExecutionRecord {
     private boolean isNew;                   // no run has finished the entry that was begun last
 
     /** Drops a record whose term this storage has never seen, as it belongs to another one. */
-    ExecutionRecord(final CounterValues counters, final long currentTerm, final long lastIndex) {
+    ExecutionRecord(final CounterValues counters, final long currentTerm, final LogStorage log) {
         this.counters = counters;
         if (counters.get(BEGUN_TERM) > currentTerm) {
             CounterValues.LASTING.forEach(counter -> counters.publish(counter, 0));
         }
-        lastSuspect = counters.get(BEGUN_TERM) == 0 ? 0 : lastIndex;
+        final long applied = counters.appliedInLastRun();
+        if (counters.get(BEGUN_TERM) == 0 && applied >= log.firstIndex()
+                && applied <= log.lastIndex()) {         // 53010455 has left only this counter
+            final UnsafeBuffer entry = new UnsafeBuffer(0, 0);
+            log.read(applied, applied, 1, entry);
+            beginTerm(applied + 1, EntryFrame.term(entry, 0));
+        }
+        lastSuspect = counters.get(BEGUN_TERM) == 0 ? 0 : log.lastIndex();
     }
 
     void onBegun(final long index, final long term) {
@@ -76,6 +86,7 @@ final class ExecutionRecord {
     void onThrown() {
         if (isNew) {
             counters.publish(ATTEMPTS, FAILED);
+            counters.writeFile();
         }
     }
 

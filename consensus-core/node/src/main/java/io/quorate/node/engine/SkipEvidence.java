@@ -11,7 +11,7 @@ import java.util.SortedMap;
  *
  * <p>A silent member blocks the skip, because it may be the one whose program could execute the
  * entry, and has answered a client. The failure is required too, because an {@link ExecutionRecord}
- * can be lost, and an older build keeps none. A lost record then causes a refusal, and no loss.
+ * can be lost or out of date. That alone then causes a refusal, and no loss.
  *
  * @param states by member id
  */

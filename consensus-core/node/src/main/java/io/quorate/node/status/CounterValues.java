@@ -40,6 +40,7 @@ public final class CounterValues {
     private final AtomicCounter[] counters = new AtomicCounter[ALL.length];
     private CountersFileCreator maker;         // null if the counters stay in memory
     private boolean isFileDue;
+    private long appliedInLastRun;
 
     /** Allocates the shared counters in that manager's buffers. */
     public CounterValues(final CountersManager manager) {
@@ -152,10 +153,16 @@ public final class CounterValues {
      */
     public void keepInFile(final Path directory, final boolean isLockNeeded) {
         final Map<String, Long> earlier = CountersFile.valuesOfLastRun(directory);
+        appliedInLastRun = earlier.getOrDefault(NodeCounter.APPLIED_INDEX.label(), 0L);
         LASTING.forEach(counter -> set(counter, earlier.getOrDefault(counter.label(), 0L)));
         publish();
         maker = new CountersFileCreator(directory, ALL.length, isLockNeeded);
         moveToFile();
+    }
+
+    /** The last entry that the run before this one has applied; 0 if that is unknown. */
+    public long appliedInLastRun() {
+        return appliedInLastRun;
     }
 
     private void moveToFile() {

@@ -5,13 +5,18 @@ import static io.quorate.wire.HeldEntryState.TIMER_FAILED;
 import static io.quorate.wire.HeldEntryState.UNTRIED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
+import io.quorate.port.LogStorage;
+import io.quorate.storage.memory.MemoryLog;
+import io.quorate.wire.EntryType;
 import io.quorate.wire.HeldEntryState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,12 +34,32 @@ class ExecutionRecordTest {
 
     private static void endWithinEntryTen(final Path directory) {
         try (NodeCounters counters = NodeCounters.of(directory)) {
-            final ExecutionRecord record = new ExecutionRecord(counters.values(), 3, 11);
+            final ExecutionRecord record = new ExecutionRecord(counters.values(), 3, log());
             record.onBegun(9, 3);
             record.onFinished(9);
             record.onBegun(10, 3);
             record.onTimersOf(10);           // the JVM ends here, within the cycle
         }
+    }
+
+    private static LogStorage log() {
+        final LogStorage log = new MemoryLog(1024, 512);
+        while (log.lastIndex() < 11) {
+            log.append(3, EntryType.COMMAND, new UnsafeBuffer(new byte[8]), 0, 8);
+        }
+        log.endBatch();
+        return log;
+    }
+
+    @Test
+    void theLastReleaseLeavesWhatItHasApplied(@TempDir final Path other) {
+        directory = other;
+        try (NodeCounters counters = NodeCounters.of(directory)) {
+            counters.values().publish(NodeCounter.APPLIED_INDEX, 10);
+        }
+
+        assertEquals(List.of(EXECUTED, EXECUTED, UNTRIED), statesAfterRestart(3, 3));
+        assertEquals(List.of(EXECUTED, EXECUTED, UNTRIED), statesAfterRestart(3, 3));
     }
 
     @Test
@@ -48,7 +73,8 @@ class ExecutionRecordTest {
     /** Starts a run that replays a little, and asks about entries 9 to 11 of that term. */
     private List<HeldEntryState> statesAfterRestart(final long currentTerm, final long term) {
         try (NodeCounters counters = NodeCounters.of(directory)) {
-            final ExecutionRecord record = new ExecutionRecord(counters.values(), currentTerm, 11);
+            final ExecutionRecord record = new ExecutionRecord(counters.values(), currentTerm,
+                    log());
             record.onBegun(2, 1);
             record.onTimersOf(0);
             record.onFinished(2);
