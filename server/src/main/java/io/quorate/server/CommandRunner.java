@@ -72,7 +72,7 @@ public final class CommandRunner {
 
     /** Adds the client's FILE to the synopsis of its actions, because picocli leaves it out. */
     private static String synopsis(final Help help) {
-        if (!help.commandSpec().qualifiedName().startsWith("quorate client ")
+        if (!isClientAction(help.commandSpec().commandLine())
                 || help.commandSpec().usageMessage().customSynopsis().length > 0) {
             return help.synopsis(help.synopsisHeadingLength());
         }
@@ -94,7 +94,7 @@ public final class CommandRunner {
     private static void refuseHelpAmongData(final ParseResult parsed) {
         final ParseResult verb = parsed.asCommandLineList().getLast().getParseResult();
         if ((verb.isUsageHelpRequested() || verb.isVersionHelpRequested())
-                && verb.commandSpec().qualifiedName().startsWith("quorate client ")
+                && isClientAction(verb.commandSpec().commandLine())
                 && !verb.matchedPositionals().isEmpty()) {
             throw new ParameterException(verb.commandSpec().commandLine(), "--help and --version"
                     + " take no other arguments; if one is data, put -- before it");
@@ -102,10 +102,13 @@ public final class CommandRunner {
     }
 
     private static String reason(final ParameterException wrong) {
-        return wrong instanceof UnmatchedArgumentException surplus && surplus.isUnknownOption()
-                && wrong.getCommandLine().getCommandSpec().qualifiedName()
-                        .startsWith("quorate client ")
-                                ? wrong.getMessage() + "; if it is data, put -- before it" : wrong.getMessage();
+        final boolean mayBeData = wrong instanceof UnmatchedArgumentException surplus
+                && surplus.isUnknownOption() && isClientAction(wrong.getCommandLine());
+        return wrong.getMessage() + (mayBeData ? "; if it is data, put -- before it" : "");
+    }
+
+    private static boolean isClientAction(final CommandLine verb) {
+        return verb.getCommandSpec().qualifiedName().startsWith("quorate client ");
     }
 
     /** Turns off picocli's rewriting of arguments; -hx is not -h either. */

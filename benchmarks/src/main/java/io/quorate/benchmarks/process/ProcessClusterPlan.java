@@ -34,7 +34,6 @@ import java.util.stream.Stream;
 public final class ProcessClusterPlan {
     /** Clients use the transport of the members. */
     public static final String SAME = "same";
-    private static final String TCP_OFFSET = "transport." + TcpSettings.OFFSET;
     private static final int CLIENTS_BY_DEFAULT = 5_000;     // half of session.max
     private static final long SMALL_HEAP = 128 << 20;    // what a node is given at least
     private static final Path HUGE_PAGES = Path.of("/sys/kernel/mm/transparent_hugepage/enabled");

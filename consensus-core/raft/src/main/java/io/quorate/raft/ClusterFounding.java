@@ -66,8 +66,8 @@ public final class ClusterFounding {
     }
 
     /**
-     * Orders the founding: starts an election that every listed member must answer. An earlier report
-     * that one of them has a log is ignored if it answers that it is empty. Call it after
+     * Orders the founding: starts an election that every listed member must answer. An earlier
+     * report that one of them has a log is ignored if it answers that it is empty. Call it after
      * {@link Raft#onTime}.
      *
      * @param without members that may stay silent; they have one election timeout to object

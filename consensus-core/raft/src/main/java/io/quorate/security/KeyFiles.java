@@ -28,10 +28,10 @@ final class KeyFiles {
     }
 
     static String readSecret(final Path file) {
-        return requireText(file, read(file, Set.of(OTHERS_READ, OTHERS_WRITE),
-                "is a private key that everybody may read or write; run chmod 600 on it (in"
-                + " Kubernetes, give the Secret's volume defaultMode: 0440 and the pod an fsGroup),"
-                + " and generate a new key if others have seen this one"));
+        final String otherwise = "is a private key that everybody may read or write; run chmod 600"
+                + " on it (in Kubernetes, give the Secret's volume defaultMode: 0440 and the pod an"
+                + " fsGroup), and generate a new key if others have seen this one";
+        return requireText(file, read(file, Set.of(OTHERS_READ, OTHERS_WRITE), otherwise));
     }
 
     static String requireText(final Path file, final String text) {

@@ -1,7 +1,5 @@
 package io.quorate.kv;
 
-import static java.nio.ByteOrder.LITTLE_ENDIAN;
-
 import io.quorate.port.SnapshotView;
 import java.util.HashMap;
 import java.util.Map;
