@@ -464,13 +464,16 @@ public abstract class DurabilityTableContract {
     }
 
     @Test
-    void aLostRecordOfTheEndIsNamedAndLeavesADoubt() throws IOException {
+    void aLostRecordOfTheEndIsDamage() throws IOException {
         run(FSYNC);
         suffer(Accident.KILL);
         Files.delete(host.directory().resolve("log-end"));
-        assertOpensWith(LAST, FSYNC);
-        assertWarned("log-end is missing or damaged");
-        assertTrue(storage.votes().isEndInDoubt());
+
+        final StorageException refusal =
+                assertThrows(StorageException.class, () -> host.open(FSYNC));
+
+        assertTrue(refusal.isDamage() && refusal.getMessage().contains("log-end is missing"),
+                refusal::getMessage);
     }
 
     /** Such a build writes the hard state without the values behind the record. */
