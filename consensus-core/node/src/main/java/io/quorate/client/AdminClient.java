@@ -110,7 +110,7 @@ public final class AdminClient {
         if (!waitFor(call::isDone, deadlineNs - agent.clock.nanoTime())) {
             throw agent.members.hasAnyAnswered()
                     ? new NoLeaderException(CallKind.LEADER, agent.members)
-                    : new NobodyAnsweredException(agent.members);
+                    : new NobodyAnsweredException(CallKind.LEADER, agent.members);
         }
         return await(call);
     }

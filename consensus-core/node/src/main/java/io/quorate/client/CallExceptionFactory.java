@@ -19,7 +19,7 @@ record CallExceptionFactory(CallKind kind, Reply reply, MemberTable asked, int t
     ClientException exception(final boolean isClosed) {
         return switch (outcome(isClosed)) {
             case NOT_LEADER -> asked.hasAnyAnswered() ? new NoLeaderException(kind, asked)
-                    : new NobodyAnsweredException(asked);
+                    : new NobodyAnsweredException(kind, asked);
             case INDETERMINATE -> new InDoubtException(kind, asked);
             case OVERLOADED -> new OverloadedException(reply.overload(), where());
             case ANSWER_TOO_LONG ->

@@ -10,8 +10,8 @@ import io.quorate.node.Outcome;
 public final class NobodyAnsweredException extends ClientException {
     private static final long serialVersionUID = 1L;
 
-    NobodyAnsweredException(final MemberTable asked) {
-        super(Outcome.NOT_LEADER, "nobody answered, and nothing was executed; "
+    NobodyAnsweredException(final CallKind kind, final MemberTable asked) {
+        super(Outcome.NOT_LEADER, "nobody answered the " + kind + ", and nothing was executed; "
                 + asked + ". Check that the members are running, and that they have these ids and"
                 + " addresses, and this client's cluster.id and number of shards; with security,"
                 + " check that they and this client list each other's keys");
