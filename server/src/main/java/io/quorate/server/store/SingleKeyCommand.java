@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
-import io.quorate.kv.KeyValueStore;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
 import io.quorate.server.BadInputException;

@@ -468,10 +468,8 @@ public abstract class DurabilityTableContract {
         run(FSYNC);
         suffer(Accident.KILL);
         Files.delete(host.directory().resolve("log-end"));
-
         final StorageException refusal =
                 assertThrows(StorageException.class, () -> host.open(FSYNC));
-
         assertTrue(refusal.isDamage() && refusal.getMessage().contains("log-end is missing"),
                 refusal::getMessage);
     }
