@@ -76,7 +76,7 @@ public final class LivenessChecker {
         }
         final boolean isMajorityFirst =
                 random.chance(0.5) || sim.has(Fault.HALF_MENDED) || slow.isBearable();
-        if (isMajorityFirst && !sim.isChurning && losses.isNobodyAway()) {
+        if (isMajorityFirst && !sim.isChurning && losses.isNobodyAway() && !isAnyWaitingForLog()) {
             goOnWithMajority(slow);
         }
         slow.end();
@@ -120,6 +120,13 @@ public final class LivenessChecker {
             awaitCatchUp("the same log and state on all nodes", TIMEOUTS, () -> isLevel(sim.nodes));
             goesOn(loss.strike());
         }
+    }
+
+    /** Such a member does not vote, so a majority that needs it cannot elect a leader. */
+    private boolean isAnyWaitingForLog() {
+        final long empty =
+                sim.nodes.stream().filter(node -> node.stored().log.lastIndex() == 0).count();
+        return sim.has(Fault.ORDERED_FOUNDING) && empty > 0 && empty < sim.nodes.size();
     }
 
     private void goOnWithMajority(final SlowMembers slow) {
