@@ -82,11 +82,10 @@ class SkipCommandTest {
                 return super.apply(index, command, offset, length, reply);
             }
         };
-        try (RaftNode node = launch(hangs, "")) {
+        try (RaftNode _ = launch(hangs, "")) {
             final CompletableFuture<Run> put = CompletableFuture
                     .supplyAsync(() -> client("put slow x"), task -> new Thread(task).start());
-            Eventually.until("the record",
-                    () -> node.counters().get(NodeCounter.BEGUN_INDEX) == entered.join());
+            entered.join();
             released.complete(null);
             assertEquals(0, put.join().code());
         }

@@ -189,17 +189,7 @@ public enum NodeCounter {
     /** Repairs of its damaged log or snapshot that it has completed. */
     REPAIRS("damage: repairs"),
     /** 1 while it is getting back what a repair has cut off. */
-    REPAIRING("damage: repairing"),
-    /** The newest entry that it has ever begun to apply. A restart keeps it, and the next four. */
-    BEGUN_INDEX("any run: begun entry"),
-    /** The term of that entry. */
-    BEGUN_TERM("any run: begun entry's term"),
-    /** How many runs have begun that entry; at least 2 if it has thrown. */
-    ATTEMPTS("any run: attempts at it"),
-    /** The newest entry that it has ever applied completely. */
-    FINISHED_INDEX("any run: finished entry"),
-    /** The entry whose timers have not returned; 0 if there is none. */
-    IN_TIMERS_OF("any run: entry in timers");
+    REPAIRING("damage: repairing");
 
     private final String label;
 

@@ -1,6 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.Await;
+import io.quorate.node.engine.ExecutionRecord;
 import io.quorate.node.engine.NodeAgent;
 import io.quorate.node.engine.NodeDescription;
 import io.quorate.node.status.NodeLog;
@@ -42,6 +43,7 @@ public final class InlineCluster implements AutoCloseable {
 
     final List<NodeAgent> nodes = new ArrayList<>();
     final List<NodeCounters> counters = new ArrayList<>();
+    final List<ExecutionRecord> executions = new ArrayList<>();
     final List<CuttableTransport> transports = new ArrayList<>();
     private final LoopbackNetwork network = new LoopbackNetwork();
     private final List<Storage> disks = new ArrayList<>();
@@ -84,6 +86,7 @@ public final class InlineCluster implements AutoCloseable {
             disks.add(new Storage(logs.apply(id), new MemoryVoteStore(1000 + id),
                     new MemorySnapshotStore(77)));
             counters.add(NodeCounters.inMemory());
+            executions.add(new ExecutionRecord());
             lines.add(new ArrayList<>());
             transports.add(null);
             nodes.add(null);
@@ -100,6 +103,7 @@ public final class InlineCluster implements AutoCloseable {
                 transports.get(id - 1), stateMachines.apply(id),
                 new Clocks(() -> nowNs, () -> nowNs / MS + skewMs[id - 1]), counters.get(id - 1));
         node.snapshots = policy;
+        node.executions = executions.get(id - 1);
         node.log = (level, parts) -> lines.get(id - 1).add(level + " " + NodeLog.join(parts));
         equipment.accept(node, id);
         nodes.set(id - 1, new NodeAgent(node));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.config.Settings;
+import io.quorate.node.engine.ExecutionRecord;
 import io.quorate.node.engine.NodeAgent;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
@@ -362,7 +363,7 @@ class SkippedEntryTest extends PoisonedCluster {
         try (InlineCluster all = open(SnapshotPolicy.OFF)) {
             final long entry = poison(1);
             all.nodes.forEach(NodeAgent::onClose);
-            all.counters.replaceAll(lost -> NodeCounters.inMemory());
+            all.executions.replaceAll(_ -> new ExecutionRecord());
             pauseAllAt(entry, Long.toString(entry));
             assertRefused("no member has a record of failing", skip(entry, false));
 

@@ -22,8 +22,7 @@ import picocli.CommandLine.Command;
 @Command(name = "counters", header = "Prints all counters of each member.",
         description = """
 
-        Counters start at 0 each time a member starts, except those named "any run". A later build
-        may add counters.
+        Counters start at 0 each time a member starts. A later build may add counters.
         """)
 public final class CountersCommand extends MemberInspectionVerb {
     private static final Pattern WORD_START = Pattern.compile("_(.)");

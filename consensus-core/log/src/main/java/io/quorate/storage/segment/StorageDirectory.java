@@ -23,6 +23,7 @@ import org.agrona.CloseHelper;
  *  lock          locked as long as the storage is open
  *  hard-state    identity, term, vote; made last, so that storage without it never began
  *  log-end       how far the log goes
+ *  executed      how far the state machine has ever got
  *  members       the newest committed configuration
  *  boot-clock    tells a restart of the host where its boot id does not
  *  loss-term     the term of the last accepted loss, if there was one

@@ -72,7 +72,7 @@ final class Applier {
         batches = stateMachine.ability(BatchListener.class);
         clock = node.clocks.monotonic();
         budgetNs = node.config.heartbeatNs() / BUDGETS_PER_HEARTBEAT;
-        record = new ExecutionRecord(node.counters.values(), raft.term(), log);
+        record = node.executions;
         executor = new EntryExecutor(log, stateMachine, parts, node.limits, raft.upgrade(), record);
         appliedIndex = log.firstIndex() - 1;
         executor.limitReplies(appliedIndex);

@@ -146,7 +146,7 @@ public final class NodeAgent implements Agent, Loan.Member {
         stop();
         endKeyWatch.run();
         try (var _ = node.storage; var _ = node.counters; var _ = node.transport;
-                var _ = node.links; var _ = node.probe) {
+                var _ = node.links; var _ = node.probe; var _ = node.executions) {
             apply.close();
         } catch (final RuntimeException e) {
             fail(e);

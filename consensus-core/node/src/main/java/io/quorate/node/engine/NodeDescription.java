@@ -35,6 +35,7 @@ public final class NodeDescription {
     /** What watches the processes of the peers. */
     public Liveness links = Liveness.NONE;
     public Keyring keyring = Keyring.OFF;
+    public ExecutionRecord executions = new ExecutionRecord();
     public NodeLog log = NodeLog.NONE;
     public NodeLog securityLog = NodeLog.NONE;
     /** Whether the member asks its leader until it {@link DutyCycle#hasCaughtUp}. */

@@ -54,6 +54,7 @@ public final class NodeLauncher {
     private final BackgroundLogger log;
     private Liveness links = Liveness.NONE;
     private DiskProbe probe = DiskProbe.NONE;
+    private ExecutionRecord executions = new ExecutionRecord();
     private NodeCounters counters;
     private boolean isLendable;                  // of all parts so far
 
@@ -149,9 +150,10 @@ public final class NodeLauncher {
             agent.loan().standIn().useThread(agent.roleName(), config.raft().heartbeatNs(),
                     isLendable);
             logStart();
+            warnOfFailedEntry();
             return run(agent, onFailure);
         } catch (final RuntimeException | Error e) {
-            CloseHelper.quietCloseAll(probe, links, counters, storage);
+            CloseHelper.quietCloseAll(probe, links, executions, counters, storage);
             if (e instanceof IllegalStateException) {
                 throw new ConfigException(config.disk().directory() + ": " + e.getMessage(), e);
             }
@@ -165,8 +167,12 @@ public final class NodeLauncher {
         if (keepsTransport()) {
             TransportNameFile.store(config.disk().directory(), config.wire().transport());
         }
-        counters = NodeCounters.of(config.disk().directory(),
-                config.disk().durability() == Durability.MEMORY);
+        final Path directory = config.disk().directory();
+        final boolean isInMemory = config.disk().durability() == Durability.MEMORY;
+        if (directory != null && !isInMemory) {
+            executions = ExecutionRecord.open(directory, storage.votes().term(), storage.log());
+        }
+        counters = NodeCounters.of(directory, isInMemory);
         final LivenessFactory watchers = parts.livenessOf(config);
         if (watchers != null) {
             links = watchers.open(config.transportSettings(),
@@ -191,6 +197,7 @@ public final class NodeLauncher {
         node.securityLog = new BackgroundLogger(NodeLog.SECURITY_NAME, config.memberId(),
                 parts.groupOf(config));
         node.isCatchUpWatched = true;
+        node.executions = executions;
         return node;
     }
 
@@ -210,6 +217,15 @@ public final class NodeLauncher {
                 disk.storage(), ", durability ", disk.durability().label(), "; transport ",
                 config.wire().transport(), ", link ", config.wire().link(), "; members ", members,
                 clientPort);
+    }
+
+    /** Waits for the logger, as the entry may end the JVM again at once. */
+    private void warnOfFailedEntry() {
+        if (executions.failedIndex() > 0) {
+            log.logAndWait(Level.WARNING, "has never got past entry ", executions.failedIndex(),
+                    ", because its state machine threw, hung or ended the JVM there; see"
+                            + " docs/operate/repair.md#skip-a-command");
+        }
     }
 
     private NodeRunner run(final NodeAgent agent, final ErrorHandler onFailure) {

@@ -9,12 +9,10 @@ import io.quorate.port.StorageException;
 import io.quorate.raft.Role;
 import io.quorate.wire.Message;
 import java.io.IOException;
-import java.lang.System.Logger.Level;
 import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.CloseHelper;
@@ -27,11 +25,6 @@ import org.agrona.concurrent.status.CountersReader;
  * see them in shared memory, once {@link #publish} has copied them at the end of the duty cycle.
  */
 public final class CounterValues {
-    /** The counters that outlast a restart. */
-    public static final List<NodeCounter> LASTING = List.of(NodeCounter.BEGUN_INDEX,
-            NodeCounter.BEGUN_TERM, NodeCounter.ATTEMPTS, NodeCounter.FINISHED_INDEX,
-            NodeCounter.IN_TIMERS_OF);
-
     private static final NodeCounter[] ALL = NodeCounter.values();
     private static final Role[] ROLES = Role.values();
 
@@ -40,7 +33,6 @@ public final class CounterValues {
     private final AtomicCounter[] counters = new AtomicCounter[ALL.length];
     private CountersFileCreator maker;         // null if the counters stay in memory
     private boolean isFileDue;
-    private long appliedInLastRun;
 
     /** Allocates the shared counters in that manager's buffers. */
     public CounterValues(final CountersManager manager) {
@@ -125,44 +117,24 @@ public final class CounterValues {
         }
     }
 
-    /** Sets a counter and publishes it at once. */
-    public void publish(final NodeCounter counter, final long value) {
-        final int i = indexOf(counter);
-        values[i] = value;
-        published[i] = value;
-        counters[i].setRelease(value);
-    }
-
-    /** Writes the published values to the file now, if it is not mapped and so lags behind. */
-    public void writeFile() {
-        if (maker != null && !isFileDue && maker.made().copier() != null) {
-            maker.made().copier().copy();
-        }
-    }
-
     /** The published value. Any thread. */
     public long published(final NodeCounter counter) {
         return counters[indexOf(counter)].get();
     }
 
     /**
-     * Moves the shared counters to a file in that directory, as soon as it can be created. Those
-     * that outlast a restart get their values from the file that it replaces.
+     * Moves the shared counters to a file in that directory, as soon as it can be created.
      *
      * @param isLockNeeded whether storage has not locked the directory
      */
     public void keepInFile(final Path directory, final boolean isLockNeeded) {
-        final Map<String, Long> earlier = CountersFile.valuesOfLastRun(directory);
-        appliedInLastRun = earlier.getOrDefault(NodeCounter.APPLIED_INDEX.label(), 0L);
-        LASTING.forEach(counter -> set(counter, earlier.getOrDefault(counter.label(), 0L)));
-        publish();
         maker = new CountersFileCreator(directory, ALL.length, isLockNeeded);
         moveToFile();
     }
 
-    /** The last entry that the run before this one has applied; 0 if that is unknown. */
-    public long appliedInLastRun() {
-        return appliedInLastRun;
+    /** Returns the value that the last run has left in that directory; 0 if it is unknown. */
+    public static long inLastRun(final Path directory, final NodeCounter counter) {
+        return CountersFile.valueOfLastRun(directory, indexOf(counter));
     }
 
     private void moveToFile() {

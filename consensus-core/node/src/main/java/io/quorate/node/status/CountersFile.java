@@ -9,14 +9,12 @@ import java.io.RandomAccessFile;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
-import java.nio.channels.FileChannel.MapMode;
 import java.nio.channels.FileChannel;
+import java.nio.channels.FileChannel.MapMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.EnumSet;
-import java.util.HashMap;
-import java.util.Map;
 import org.agrona.BitUtil;
 import org.agrona.BufferUtil;
 import org.agrona.CloseHelper;
@@ -138,21 +136,19 @@ final class CountersFile {
     }
 
     /**
-     * Returns the values that the last run has left in that directory, by label; none if the file
-     * is missing or damaged. It maps nothing, so the file can be replaced at once.
+     * Returns the value that the last run has left in that directory; 0 if the file is missing or
+     * damaged. It maps nothing, so the file can be replaced at once.
      */
-    static Map<String, Long> valuesOfLastRun(final Path directory) {
+    static long valueOfLastRun(final Path directory, final int counterId) {
         final Path path = directory.resolve(NAME);
-        final Map<String, Long> values = new HashMap<>();
         try {
             final byte[] bytes = Files.readAllBytes(path);
             final UnsafeBuffer file = new UnsafeBuffer(
                     BufferUtil.allocateDirectAligned(bytes.length, BitUtil.CACHE_LINE_LENGTH));
             file.putBytes(0, bytes);
-            readerOf(path, file).forEach((value, id, label) -> values.put(label, value));
-            return Map.copyOf(values);
+            return readerOf(path, file).getCounterValue(counterId);
         } catch (final IOException | RuntimeException noneOrDamaged) {
-            return Map.of();
+            return 0;
         }
     }
 

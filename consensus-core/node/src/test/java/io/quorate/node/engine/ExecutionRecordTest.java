@@ -14,7 +14,6 @@ import io.quorate.wire.HeldEntryState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,8 +32,7 @@ class ExecutionRecordTest {
     }
 
     private static void endWithinEntryTen(final Path directory) {
-        try (NodeCounters counters = NodeCounters.of(directory)) {
-            final ExecutionRecord record = new ExecutionRecord(counters.values(), 3, log());
+        try (ExecutionRecord record = ExecutionRecord.open(directory, 3, log())) {
             record.onBegun(9, 3);
             record.onFinished(9);
             record.onBegun(10, 3);
@@ -51,15 +49,29 @@ class ExecutionRecordTest {
         return log;
     }
 
+    /** The last release runs after this one has failed twice, and the next start is cut short. */
     @Test
-    void theLastReleaseLeavesWhatItHasApplied(@TempDir final Path other) {
-        directory = other;
+    void theLastReleaseLeavesWhatItHasApplied() throws IOException {
         try (NodeCounters counters = NodeCounters.of(directory)) {
-            counters.values().publish(NodeCounter.APPLIED_INDEX, 10);
+            counters.values().set(NodeCounter.APPLIED_INDEX, 10);
+            counters.values().publish();
         }
+        ExecutionRecord.open(directory, 3, log()).close();
+        Files.delete(directory.resolve("counters.dat"));
 
         assertEquals(List.of(EXECUTED, EXECUTED, UNTRIED), statesAfterRestart(3, 3));
-        assertEquals(List.of(EXECUTED, EXECUTED, UNTRIED), statesAfterRestart(3, 3));
+    }
+
+    @Test
+    void aSuccessIsInTheFileAtOnce() {
+        try (ExecutionRecord neverClosed = ExecutionRecord.open(directory, 3, log())) {
+            assertEquals(10, neverClosed.failedIndex());
+            neverClosed.onBegun(10, 3);
+            neverClosed.onFinished(10);
+
+            assertEquals(List.of(EXECUTED, EXECUTED, UNTRIED), statesAfterRestart(3, 3));
+            assertEquals(0, neverClosed.failedIndex());
+        }
     }
 
     @Test
@@ -72,13 +84,10 @@ class ExecutionRecordTest {
 
     /** Starts a run that replays a little, and asks about entries 9 to 11 of that term. */
     private List<HeldEntryState> statesAfterRestart(final long currentTerm, final long term) {
-        try (NodeCounters counters = NodeCounters.of(directory)) {
-            final ExecutionRecord record = new ExecutionRecord(counters.values(), currentTerm,
-                    log());
+        try (ExecutionRecord record = ExecutionRecord.open(directory, currentTerm, log())) {
             record.onBegun(2, 1);
             record.onTimersOf(0);
             record.onFinished(2);
-            counters.publish();
             return List.of(record.stateOf(9, term), record.stateOf(10, term),
                     record.stateOf(11, term));
         }
@@ -101,10 +110,9 @@ class ExecutionRecordTest {
     }
 
     @Test
-    void aDamagedFileIsNoRecordAndNoObstacle(@TempDir final Path other) throws IOException {
-        final byte[] file = Files.readAllBytes(directory.resolve("counters.dat"));
-        Arrays.fill(file, 68, file.length, (byte) 0x7F);
-        directory = Files.write(other.resolve("counters.dat"), file).getParent();
+    void aDamagedFileIsNoRecordAndNoObstacle() throws IOException {
+        Files.writeString(directory.resolve(ExecutionRecord.FILE), "ü".repeat(50));
+        Files.writeString(directory.resolve("counters.dat"), "ü".repeat(50));
 
         assertEquals(List.of(UNTRIED, UNTRIED, UNTRIED), statesAfterRestart(3, 3));
     }
