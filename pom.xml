@@ -33,6 +33,7 @@
     <module>.ci/format</module>
     <module>extensions/bom</module>
     <module>consensus-core</module>
+    <module>extensions/simulator</module>
     <module>transport-aeron</module>
     <module>transport-tcp</module>
     <module>storage-chronicle</module>
@@ -180,51 +181,13 @@
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
-        <artifactId>core-raft</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.quorate</groupId>
-        <artifactId>core-raft</artifactId>
+        <artifactId>consensus-core</artifactId>
         <version>${project.version}</version>
         <type>test-jar</type>
       </dependency>
       <dependency>
         <groupId>io.quorate</groupId>
-        <artifactId>core-log</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.quorate</groupId>
-        <artifactId>core-log</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-      </dependency>
-      <dependency>
-        <groupId>io.quorate</groupId>
-        <artifactId>core-node</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.quorate</groupId>
-        <artifactId>core-node</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-      </dependency>
-      <dependency>
-        <groupId>io.quorate</groupId>
-        <artifactId>core-services</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>io.quorate</groupId>
-        <artifactId>core-services</artifactId>
-        <version>${project.version}</version>
-        <type>test-jar</type>
-      </dependency>
-      <dependency>
-        <groupId>io.quorate</groupId>
-        <artifactId>core-sim</artifactId>
+        <artifactId>quorate-simulator</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -412,6 +375,18 @@
   </dependencies>
 
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+      </resource>
+      <resource>
+        <directory>${maven.multiModuleProjectDirectory}</directory>
+        <targetPath>META-INF</targetPath>
+        <includes>
+          <include>LICENSE</include>
+        </includes>
+      </resource>
+    </resources>
     <pluginManagement>
       <plugins>
         <plugin>

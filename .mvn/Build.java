@@ -21,12 +21,12 @@ import java.util.Set;
 public final class Build {
     private static final int FAILED = 2;
     private static final int SIGNALLED = 128;            // a higher exit code is that of a signal
-    private static final String FLAGS = "consensus-core/raft/target/classes/io/quorate/jvm.flags";
+    private static final String FLAGS = "consensus-core/target/classes/io/quorate/jvm.flags";
     private static final String COMMON = "pom.xml consensus-core transport-aeron transport-tcp"
             + " storage-chronicle extensions/locks server ";
-    private static final String SUITE = "benchmarks/report benchmarks/pom.xml benchmarks/src";
-    private static final Set<String> NO_SOURCES =
-            Set.of("target", "test", "dependency-reduced-pom.xml");
+    private static final String SUITE =
+            "extensions/simulator benchmarks/report benchmarks/pom.xml benchmarks/src";
+    private static final Set<String> NO_SOURCES = Set.of("target", "test");
 
     private final File home;
     private final String module;

@@ -21,6 +21,10 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
+      <artifactId>quorate-simulator</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.quorate</groupId>
       <artifactId>transport-aeron</artifactId>
     </dependency>
     <dependency>
@@ -125,12 +129,6 @@
             <configuration>
               <finalName>benchmarks</finalName>
               <createDependencyReducedPom>false</createDependencyReducedPom>
-              <artifactSet>
-                <!-- consensus-core holds their classes. -->
-                <excludes>
-                  <exclude>io.quorate:core-*</exclude>
-                </excludes>
-              </artifactSet>
               <filters>
                 <filter>
                   <artifact>org.webjars:echarts</artifact>

@@ -10,26 +10,45 @@
     <version>0.1.0-SNAPSHOT</version>
   </parent>
 
-  <artifactId>core-layers</artifactId>
-  <packaging>pom</packaging>
-  <name>Quorate core: layers</name>
-  <description>The parent of the core's layers. They are published as one jar, which "all" makes.</description>
-
-  <modules>
-    <module>raft</module>
-    <module>log</module>
-    <module>node</module>
-    <module>services</module>
-    <module>sim</module>
-    <module>all</module>
-  </modules>
+  <artifactId>consensus-core</artifactId>
+  <name>Quorate core</name>
+  <description>Raft itself, the member that runs it, its client and its ports.</description>
 
   <properties>
-    <!-- So that "mvn -pl :core-sim -am test -Dtest=..." passes the layers below. -->
-    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+    <maven.deploy.skip>false</maven.deploy.skip>
   </properties>
 
+  <dependencies>
+    <dependency>
+      <groupId>org.agrona</groupId>
+      <artifactId>agrona</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.tngtech.archunit</groupId>
+      <artifactId>archunit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-nop</artifactId>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
   <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+        <filtering>true</filtering>
+      </resource>
+      <resource>
+        <directory>${maven.multiModuleProjectDirectory}</directory>
+        <targetPath>META-INF</targetPath>
+        <includes>
+          <include>LICENSE</include>
+        </includes>
+      </resource>
+    </resources>
     <plugins>
       <!-- Test helpers, and the contract suites that adapters inherit. -->
       <plugin>
@@ -39,9 +58,6 @@
             <goals>
               <goal>test-jar</goal>
             </goals>
-            <configuration>
-              <skipIfEmpty>true</skipIfEmpty>
-            </configuration>
           </execution>
         </executions>
       </plugin>

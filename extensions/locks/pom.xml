@@ -26,19 +26,7 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>core-raft</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>core-node</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.quorate</groupId>
-      <artifactId>core-services</artifactId>
+      <artifactId>consensus-core</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
@@ -51,15 +39,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>${maven.multiModuleProjectDirectory}</directory>
-        <targetPath>META-INF</targetPath>
-        <includes>
-          <include>LICENSE</include>
-        </includes>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>

@@ -31,7 +31,7 @@
     </dependency>
     <dependency>
       <groupId>io.quorate</groupId>
-      <artifactId>core-raft</artifactId>
+      <artifactId>consensus-core</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
@@ -44,15 +44,6 @@
   </dependencies>
 
   <build>
-    <resources>
-      <resource>
-        <directory>${maven.multiModuleProjectDirectory}</directory>
-        <targetPath>META-INF</targetPath>
-        <includes>
-          <include>LICENSE</include>
-        </includes>
-      </resource>
-    </resources>
     <plugins>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>

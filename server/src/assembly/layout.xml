@@ -11,13 +11,9 @@
       <source>${project.build.directory}/quorate-server.jar</source>
       <outputDirectory>lib</outputDirectory>
     </file>
-    <file>
-      <source>${project.build.directory}/core/consensus-core-${project.version}.jar</source>
-      <outputDirectory>lib</outputDirectory>
-    </file>
     <!-- The parent's jvm.flags, as the core's jar has them too. -->
     <file>
-      <source>${project.basedir}/../consensus-core/raft/src/main/resources/io/quorate/jvm.flags</source>
+      <source>${project.basedir}/../consensus-core/src/main/resources/io/quorate/jvm.flags</source>
       <outputDirectory>lib</outputDirectory>
       <filtered>true</filtered>
     </file>
@@ -60,10 +56,6 @@
     <dependencySet>
       <outputDirectory>lib</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>
-      <excludes>
-        <exclude>io.quorate:consensus-core</exclude>
-        <exclude>io.quorate:core-*</exclude>
-      </excludes>
     </dependencySet>
   </dependencySets>
 </assembly>

@@ -84,7 +84,7 @@ class QuorateScriptTest {
         final Path server = write(home.resolve("server/target/quorate/bin/quorate"),
                 "#!/bin/sh\nprintf 'server\\n'; printf '%s\\n' \"$@\"\n");
         assertTrue(server.toFile().setExecutable(true));
-        write(home.resolve("consensus-core/raft/target/classes/io/quorate/jvm.flags"), "-ea");
+        write(home.resolve("consensus-core/target/classes/io/quorate/jvm.flags"), "-ea");
         for (final String tool : List.of("sed", "head", "dirname", "readlink", "mkdir")) {
             command(tool, "exec " + which(tool) + " \"$@\"");
         }
@@ -98,7 +98,7 @@ class QuorateScriptTest {
 
         assertEquals(0, outcome.exitCode(), outcome.text());
         assertEquals(List.of(
-                "@" + home + "/consensus-core/raft/target/classes/io/quorate/jvm.flags",
+                "@" + home + "/consensus-core/target/classes/io/quorate/jvm.flags",
                 "-Dquorate.home=" + home, "-jar", home + "/benchmarks/target/benchmarks.jar",
                 "run", "Commit|Floor", "-p", "two words"), outcome.text().lines().toList());
     }

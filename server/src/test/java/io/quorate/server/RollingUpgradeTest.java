@@ -46,7 +46,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class RollingUpgradeTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(90);
     private static final Path OLD_BACKUP = Path.of(
-            "../consensus-core/services/src/test/resources/golden/b527f619/backup-sessions.zip");
+            "../consensus-core/src/test/resources/golden/b527f619/backup-sessions.zip");
     private static final String UPGRADED = "0 the cluster is upgraded";
     /**
      * The log is short, so that a member that was stopped needs a snapshot from the leader. The
