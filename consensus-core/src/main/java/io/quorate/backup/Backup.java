@@ -87,7 +87,7 @@ public final class Backup {
     }
 
     private BackupInfo save(final List<QuorateClient> shards) {
-        shards.forEach(client -> client.thread().guard().check());
+        shards.forEach(client -> client.calls().guard().check());
         return run("saved", () -> new BackupWriter(file, timeout, progress).save(shards));
     }
 

@@ -110,7 +110,7 @@ final class SnapshotFetcher {
     }
 
     private CompletableFuture<Reply> ask(final int level, final long position) {
-        return client.backupRequest(level, BackupSnapshotOffer.request(number, position));
+        return client.calls().backupRequest(level, BackupSnapshotOffer.request(number, position));
     }
 
     private static <T> T join(final CompletableFuture<T> call) {

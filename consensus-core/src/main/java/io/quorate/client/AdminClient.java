@@ -35,7 +35,8 @@ public final class AdminClient {
     private static final long PAUSE_NS = TimeUnit.MILLISECONDS.toNanos(20);
 
     private final QuorateClient client;
-    private final ClientAgent agent;
+    private final ClientCalls calls;
+    private final long responseNs;
     private final Runnable idle;
     private boolean mayHaveActed;
 
@@ -51,7 +52,8 @@ public final class AdminClient {
     public AdminClient(final QuorateClient client, final Runnable idle) {
         this.client = client;
         this.idle = idle;
-        agent = client.agent;
+        calls = client.calls();
+        responseNs = client.responseTimeout().toNanos();
     }
 
     /**
@@ -73,16 +75,16 @@ public final class AdminClient {
      */
     public Configuration discoverMembers() {
         final CompletableFuture<MembershipView> inLog = client.members();
-        waitFor(() -> inLog.isDone() || agent.channel.listOfEmptyMember() != null, Long.MAX_VALUE);
-        waitFor(inLog::isDone, agent.responseNs);
-        final Configuration inFile = agent.channel.listOfEmptyMember();
+        waitFor(() -> inLog.isDone() || calls.listOfEmptyMember() != null, Long.MAX_VALUE);
+        waitFor(inLog::isDone, responseNs);
+        final Configuration inFile = calls.listOfEmptyMember();
         return inFile != null && (!inLog.isDone() || inLog.isCompletedExceptionally()) ? inFile
                 : await(inLog).configuration();
     }
 
     /** Takes the client to the leader, and returns the members in the leader's log. */
     public MembershipView findLeader() {
-        return QuorateClient.membersIn(await(askLeader()));
+        return ClientCalls.membersIn(await(askLeader()));
     }
 
     /**
@@ -92,31 +94,29 @@ public final class AdminClient {
      * @param isInDoubt whether an order may still take effect, which a failure must then say
      */
     private Leader survey(final CallKind order, final boolean isInDoubt) {
-        final long deadlineNs = agent.clock.nanoTime() + agent.callNs;
+        final long deadlineNs = calls.clock().nanoTime() + calls.callNs();
         try {
             while (true) {
                 final MemberStatus status = awaitSurvey(client.status(), deadlineNs);
                 final Reply members = awaitSurvey(askLeader(), deadlineNs);
                 if (status.role() == Role.LEADER && status.id() == members.leaderId()) {
-                    return new Leader(status, QuorateClient.membersIn(members));
+                    return new Leader(status, ClientCalls.membersIn(members));
                 }
             }
         } catch (final NoLeaderException | NobodyAnsweredException e) {
-            throw isInDoubt ? new InDoubtException(order, agent.members) : e;
+            throw isInDoubt ? calls.inDoubt(order) : e;
         }
     }
 
     private <T> T awaitSurvey(final CompletableFuture<T> call, final long deadlineNs) {
-        if (!waitFor(call::isDone, deadlineNs - agent.clock.nanoTime())) {
-            throw agent.members.hasAnyAnswered()
-                    ? new NoLeaderException(CallKind.LEADER, agent.members)
-                    : new NobodyAnsweredException(CallKind.LEADER, agent.members);
+        if (!waitFor(call::isDone, deadlineNs - calls.clock().nanoTime())) {
+            throw calls.unanswered(CallKind.LEADER);
         }
         return await(call);
     }
 
     private CompletableFuture<Reply> askLeader() {
-        return agent.future(CallKind.LEADER, 0, NOTHING);
+        return calls.future(CallKind.LEADER, 0, NOTHING);
     }
 
     /** Finds the leader and asks it once to transfer its leadership, without waiting. */
@@ -132,7 +132,7 @@ public final class AdminClient {
      * @return false if that member was the leader already
      */
     public boolean transfer(final int toId) {
-        final long beganNs = agent.clock.nanoTime();
+        final long beganNs = calls.clock().nanoTime();
         final int fromId = await(askLeader()).leaderId();
         boolean wasLost = false;
         boolean isInDoubt = false;
@@ -141,7 +141,7 @@ public final class AdminClient {
             if (toId == 0 && leader.status.id() != fromId) {
                 return true;                     // a second transfer could undo the first
             } else if (toId == 0 && isInDoubt) {
-                throw new InDoubtException(CallKind.TRANSFER, agent.members);
+                throw calls.inDoubt(CallKind.TRANSFER);
             }
             try {
                 watch(CallKind.TRANSFER, client.transfer(toId), leader, members -> false);
@@ -193,7 +193,7 @@ public final class AdminClient {
      */
     public boolean change(final UnaryOperator<MembershipChange> difference,
             final Consumer<ClientException> onRepeat) {
-        final long beganNs = agent.clock.nanoTime();
+        final long beganNs = calls.clock().nanoTime();
         ChangeAttempt sent = null;
         boolean isInDoubt = false;               // whether what was sent may have taken effect
         boolean isAborted = false;
@@ -204,7 +204,7 @@ public final class AdminClient {
                 sent.requireUndisturbed(present, isAborted);
             }
             if (isInDoubt && sent.mayBeUndone(present)) {
-                throw new InDoubtException(CallKind.CHANGE, agent.members);
+                throw calls.inDoubt(CallKind.CHANGE);
             }
             final MembershipChange wanted = isInDoubt && sent.isCarriedOut(present) ? present
                     : difference.apply(present);
@@ -213,7 +213,7 @@ public final class AdminClient {
                         && !leader.view.configuration().isJoint()) {
                     return sent != null;
                 }
-                pauseOrThrow(beganNs, new InDoubtException(CallKind.CHANGE, agent.members));
+                pauseOrThrow(beganNs, calls.inDoubt(CallKind.CHANGE));
                 continue;
             }
             sent = new ChangeAttempt(present, wanted);
@@ -226,12 +226,12 @@ public final class AdminClient {
                         && refusal.reason() == RefusalReason.ABORTED;
                 isInDoubt |= isAborted || isInterruptedChange(e);
                 if (isAborted) {
-                    waitFor(() -> false, agent.responseNs);      // another change gets its turn
+                    waitFor(() -> false, responseNs);      // another change gets its turn
                     pauseOrThrow(beganNs, e);
                     onRepeat.accept(e);
                 } else {
                     pauseOrThrow(beganNs,
-                            isInDoubt ? new InDoubtException(CallKind.CHANGE, agent.members) : e);
+                            isInDoubt ? calls.inDoubt(CallKind.CHANGE) : e);
                 }
             }
         }
@@ -249,11 +249,11 @@ public final class AdminClient {
             final Leader asked, final Predicate<MembershipChange> isCarriedOut) {
         final boolean hadActed = mayHaveActed;
         mayHaveActed = true;
-        while (!waitFor(order::isDone, agent.responseNs)) {
+        while (!waitFor(order::isDone, responseNs)) {
             final Leader leader = survey(kind, true);
             if (!order.isDone() && (leader.status.term() != asked.status.term()
                     || isCarriedOut.test(leader.view.change()))) {
-                throw new InDoubtException(kind, agent.members);
+                throw calls.inDoubt(kind);
             }
         }
         try {
@@ -288,7 +288,7 @@ public final class AdminClient {
     }
 
     private void pauseOrThrow(final long beganNs, final RuntimeException failure) {
-        if (agent.clock.nanoTime() - beganNs >= agent.callNs) {
+        if (calls.clock().nanoTime() - beganNs >= calls.callNs()) {
             throw failure;
         }
         waitFor(() -> false, PAUSE_NS);
@@ -305,8 +305,8 @@ public final class AdminClient {
 
     /** Returns whether it is over. */
     private boolean waitFor(final BooleanSupplier isOver, final long limitNs) {
-        final long beganNs = agent.clock.nanoTime();
-        while (!isOver.getAsBoolean() && agent.clock.nanoTime() - beganNs < limitNs) {
+        final long beganNs = calls.clock().nanoTime();
+        while (!isOver.getAsBoolean() && calls.clock().nanoTime() - beganNs < limitNs) {
             idle.run();
         }
         return isOver.getAsBoolean();

@@ -3,7 +3,7 @@ package io.quorate.client;
 import io.quorate.wire.ClientRequest;
 
 /** The kinds of calls, as error messages name them, and what to do if one ends in doubt. */
-enum CallKind {
+public enum CallKind {
     READ(ClientRequest.READ, "read", null),
     BACKGROUND_READ(ClientRequest.READ, "read", null),
     CHECK(ClientRequest.READ, "check before a typed command", null),

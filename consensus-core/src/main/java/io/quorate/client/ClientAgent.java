@@ -4,7 +4,9 @@ import io.quorate.Idle;
 import io.quorate.WaitingIdleStrategy;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
+import io.quorate.raft.Configuration;
 import io.quorate.waits.GuardedFuture;
+import io.quorate.waits.WaitGuard;
 import io.quorate.wire.ClientReply;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -25,7 +27,7 @@ import org.agrona.concurrent.NanoClock;
  * The duty cycle of a {@link QuorateClient}: it takes calls from any thread, and runs the
  * {@link ClusterConnection} on a thread of its own or in its owner's loop.
  */
-final class ClientAgent implements Agent {
+final class ClientAgent implements Agent, ClientCalls {
     /** The longest wait in the kernel: timeouts are checked at least this often. */
     private static final long POLL_NS = 1_000_000;
     private static final int QUEUE = 1 << 14;
@@ -37,15 +39,14 @@ final class ClientAgent implements Agent {
     private final ClusterConnection connection;
     private final Consumer<Call> take;
     private final String name;
-    final Channel channel;
-    final long callNs;
-    final long responseNs;
+    private final Channel channel;
+    private final long callNs;
     private final long pauseNs;                  // between two cycles: replies may have been lost
-    final NanoClock clock;
+    private final NanoClock clock;
     private final WaitingIdleStrategy idle;
-    final Executor callbacks;
-    final ClientThread thread;
-    final MemberTable members;
+    private final Executor callbacks;
+    private final ClientThread thread;
+    private final MemberTable members;
     private final AtomicLong workedNs;
     private boolean isInCycle;                   // of an inline client
     private boolean isCloseDue;                  // a callback has closed the client
@@ -66,8 +67,7 @@ final class ClientAgent implements Agent {
         members = connection.members;
         take = connection::add;
         callNs = settings.callNs();
-        responseNs = settings.responseNs();
-        pauseNs = responseNs / 4 * 3;
+        pauseNs = settings.responseNs() / 4 * 3;
         idle = new WaitingIdleStrategy(channel, this::idleNs, Idle.BACKOFF.strategy());
         waker = idle::wake;
     }
@@ -94,7 +94,7 @@ final class ClientAgent implements Agent {
 
     @Override
     public void onStart() {
-        thread.enter();
+        enter();
     }
 
     private void onError(final Throwable thrown) {
@@ -109,16 +109,13 @@ final class ClientAgent implements Agent {
         thread.getUncaughtExceptionHandler().uncaughtException(thread, thrown);
     }
 
-    /**
-     * Starts a call, and returns a future that fails unless the call is executed. Any thread may
-     * call this.
-     */
-    CompletableFuture<Reply> future(final CallKind kind, final int level, final byte[] body) {
+    @Override
+    public CompletableFuture<Reply> future(final CallKind kind, final int level, final byte[] body) {
         return future(kind, level, body, null);
     }
 
-    /** Starts one of the {@link BroadcastQueries}, and returns the replies by member. */
-    CompletableFuture<Map<Integer, Reply>> broadcast(final CallKind kind, final int level,
+    @Override
+    public CompletableFuture<Map<Integer, Reply>> broadcast(final CallKind kind, final int level,
             final byte[] body) {
         final Map<Integer, Reply> answers = new TreeMap<>();
         return future(kind, level, body, answers).thenApply(done -> answers);
@@ -137,8 +134,8 @@ final class ClientAgent implements Agent {
         return future;
     }
 
-    /** Starts a call whose reply goes to {@code onReply}. Any thread may call this. */
-    void begin(final CallKind kind, final int level, final byte[] body,
+    @Override
+    public void begin(final CallKind kind, final int level, final byte[] body,
             final Consumer<Reply> onReply) {
         begin(kind, level, body, null, onReply);
     }
@@ -163,8 +160,8 @@ final class ClientAgent implements Agent {
         }
     }
 
-    /** See {@link QuorateClient#startTimeout}. */
-    Runnable startTimeout() {
+    @Override
+    public Runnable startTimeout() {
         final long deadlineNs = clock.nanoTime() + callNs;
         return () -> {
             if (clock.nanoTime() - deadlineNs > 0) {
@@ -255,6 +252,57 @@ final class ClientAgent implements Agent {
     }
 
     @Override
+    public boolean hearsOnlyAnotherCluster() {
+        return members.hearsOnlyAnotherCluster();
+    }
+
+    @Override
+    public int voterCount() {
+        return members.voterCount();
+    }
+
+    @Override
+    public Executor callbacks() {
+        return callbacks;
+    }
+
+    @Override
+    public Configuration listOfEmptyMember() {
+        return channel.listOfEmptyMember();
+    }
+
+    @Override
+    public RuntimeException inDoubt(final CallKind kind) {
+        return new InDoubtException(kind, members);
+    }
+
+    @Override
+    public RuntimeException unanswered(final CallKind kind) {
+        return members.hasAnyAnswered() ? new NoLeaderException(kind, members)
+                : new NobodyAnsweredException(kind, members);
+    }
+
+    @Override
+    public void enter() {
+        thread.loop.enter();
+    }
+
+    @Override
+    public WaitGuard guard() {
+        return thread.guardOf(CallKind.COMMAND, 0);
+    }
+
+    @Override
+    public NanoClock clock() {
+        return clock;
+    }
+
+    @Override
+    public long callNs() {
+        return callNs;
+    }
+
+    @Override
     public void onClose() {
         isClosed = true;
         connection.close();
@@ -273,8 +321,13 @@ final class ClientAgent implements Agent {
         submitted.drain(call -> call.giveUp(Outcome.STOPPED));
     }
 
-    /** Returns when the last duty cycle began. Any thread may ask. */
-    long workedNs() {
+    @Override
+    public String nameOf(final int member) {
+        return members.name(member);
+    }
+
+    @Override
+    public long workedNs() {
         return workedNs.getOpaque();
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.client;
 
-import io.quorate.Internal;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.engine.Destination;
 import io.quorate.waits.LoopThread;
@@ -8,8 +7,7 @@ import io.quorate.waits.WaitGuard;
 import java.util.function.Supplier;
 
 /** Records which thread runs a client, and guards the waits for the client's calls. */
-@Internal
-public final class ClientThread {
+final class ClientThread {
     final LoopThread loop = new LoopThread();
     private final WaitGuard forLeader;
     private final WaitGuard forAnyMember;
@@ -33,16 +31,6 @@ public final class ClientThread {
                         + " ClientBuilder.callbacks(executor)"
                 : "this thread runs an inline client, so it cannot wait for a reply of that client;"
                         + " call doWork() until the call has ended, or wait on another thread";
-    }
-
-    /** Marks the calling thread as the only one that will ever run this client. */
-    public void enter() {
-        loop.enter();
-    }
-
-    /** Returns the guard of waits for commands, and for other calls that need the leader. */
-    public WaitGuard guard() {
-        return forLeader;
     }
 
     WaitGuard guardOf(final CallKind kind, final int level) {

@@ -69,7 +69,7 @@ public final class LeaderSearch implements AutoCloseable {
         /** Adds the time in which the client ran. It does not while it starts a media driver. */
         void countListening() {
             if (client != null) {
-                final long turnNs = client.agent.workedNs() - workedNs;
+                final long turnNs = client.calls().workedNs() - workedNs;
                 workedNs += turnNs;
                 listenedNs += turnNs > LONGEST_TURN_NS ? 0 : turnNs;
             }
@@ -329,7 +329,7 @@ public final class LeaderSearch implements AutoCloseable {
     }
 
     private static String name(final Asked member) {
-        return member.client != null ? member.client.agent.members.name(member.peer.id())
+        return member.client != null ? member.client.calls().nameOf(member.peer.id())
                 : "member " + member.peer.id() + " at " + member.peer.address();
     }
 

@@ -41,7 +41,7 @@ final class LocalChannel extends InMemoryChannel {
     private final ClientReply refusal =
             ClientReply.allocated().outcome(Outcome.TOO_LARGE.code(), 0);
     private ReplyHandler handler;
-    private final AnswerHandler onAnswer = answer -> reply.keep(answer).tell(handler);
+    private final AnswerHandler onAnswer = answer -> handler.onReply(reply.keep(answer));
 
     LocalChannel(final Map<Integer, RaftNode> members, final int window) {
         this.window = window;
@@ -89,7 +89,10 @@ final class LocalChannel extends InMemoryChannel {
                 answered.put(id, answered.get(id) + count);
                 answers += count;
             }
-            notices.poll(id, nodes.get(id).counters(), handler);
+            final ClientReply elected = notices.poll(id, nodes.get(id).counters());
+            if (elected != null) {
+                handler.onReply(elected);
+            }
             pollBusy(id);
         }
         return answers;
@@ -101,7 +104,7 @@ final class LocalChannel extends InMemoryChannel {
         if (notice != null && busy.put(id, notice) != notice) {
             final long query = submitters.get(id).runningIn(notice)
                     + (forQueries.containsKey(id) ? forQueries.get(id).runningIn(notice) : 0);
-            reply.keepBusy(notice.isLeader() ? id : 0, query).tell(handler);
+            handler.onReply(reply.keepBusy(notice.isLeader() ? id : 0, query));
         }
     }
 

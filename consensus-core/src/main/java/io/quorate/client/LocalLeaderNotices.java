@@ -3,6 +3,7 @@ package io.quorate.client;
 import io.quorate.Internal;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
+import io.quorate.wire.ClientReply;
 
 /**
  * Tells a client of each new leader among the members of its own process. Their submitters carry
@@ -13,17 +14,14 @@ public final class LocalLeaderNotices {
     private final LocalReply notice = new LocalReply();
     private long term;
 
-    /** Creates it; the first leader that it sees is new. */
-    public LocalLeaderNotices() {
-    }
-
-    /** Passes a notice to the handler if the node leads a newer term than any before. */
-    public void poll(final int id, final NodeCounters node, final Channel.ReplyHandler handler) {
+    /** Returns a notice if the node leads a newer term than any before; else null. */
+    public ClientReply poll(final int id, final NodeCounters node) {
         // A leader's last entry is of its term, and unlike TERM this is published after LEADER.
         final long itsTerm = node.get(NodeCounter.LAST_TERM);
         if (itsTerm > term && node.get(NodeCounter.LEADER) == id) {
             term = itsTerm;
-            notice.keepNotice(id, term).tell(handler);
+            return notice.keepNotice(id, term);
         }
+        return null;
     }
 }

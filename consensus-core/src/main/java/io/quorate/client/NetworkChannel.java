@@ -8,7 +8,6 @@ import io.quorate.port.Liveness;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
-import io.quorate.security.KeyListChangeGuard;
 import io.quorate.security.Keyring;
 import io.quorate.wire.ClientReplies;
 import io.quorate.wire.ClientReply;
@@ -68,7 +67,7 @@ final class NetworkChannel implements Channel {
         poller = new MemberListPoller(transport, settings, members, learning);
         check = new FirstAnswerCheck(transport, settings);
         links.wakeBy(transport::wake);
-        endKeyWatch = keyring.watch(KeyListChangeGuard.NONE);
+        endKeyWatch = keyring.watch((_, _) -> null);
     }
 
     /**

@@ -15,8 +15,6 @@ import io.quorate.node.RaftNode;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
 import io.quorate.node.status.ExtendedStatusCodec;
-import io.quorate.port.BuiltInServices;
-import io.quorate.raft.Configuration;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.RefusalReason;
 import io.quorate.security.SecurityStatus;
@@ -27,7 +25,6 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.agrona.DirectBuffer;
@@ -69,7 +66,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class QuorateClient implements AutoCloseable {
     private static final byte[] NOTHING = {};
 
-    final ClientAgent agent;
+    private final ClientAgent agent;
     private final Duration responseTimeout;
 
     QuorateClient(final ClientAgent agent, final Duration responseTimeout) {
@@ -124,13 +121,7 @@ public final class QuorateClient implements AutoCloseable {
      *         but not wait for them there: use {@code thenCompose}
      */
     public CompletableFuture<Reply> submit(final byte[] command) {
-        return submitUncopied(command.clone());
-    }
-
-    /** Executes a command once, and keeps its array, which the caller must leave as it is. */
-    @Internal
-    public CompletableFuture<Reply> submitUncopied(final byte[] command) {
-        return agent.future(CallKind.COMMAND, 0, command);
+        return agent.submitUncopied(command.clone());
     }
 
     /**
@@ -140,15 +131,6 @@ public final class QuorateClient implements AutoCloseable {
      */
     public void submit(final byte[] command, final Consumer<Reply> onReply) {
         agent.begin(CallKind.COMMAND, 0, command.clone(), onReply);
-    }
-
-    /**
-     * Executes a command ahead of the calls that are not yet sent, and keeps its array. For the
-     * keep-alives of locks.
-     */
-    @Internal
-    public void submitUrgent(final byte[] command, final Consumer<Reply> onReply) {
-        agent.begin(CallKind.URGENT, 0, command, onReply);
     }
 
     /**
@@ -169,20 +151,7 @@ public final class QuorateClient implements AutoCloseable {
 
     /** Runs a read-only query on the state machine, at the given consistency level. */
     public CompletableFuture<Reply> read(final ReadLevel level, final byte[] query) {
-        return readUncopied(level, query.clone());
-    }
-
-    /** Runs a query, and keeps its array, which the caller must leave as it is. */
-    @Internal
-    public CompletableFuture<Reply> readUncopied(final ReadLevel level, final byte[] query) {
-        return agent.future(CallKind.READ, level.code(), query);
-    }
-
-    /** Runs a query of a lock or watch, in turns with a backlog of reads. Keeps its array. */
-    @Internal
-    public void readInBackground(final ReadLevel level, final byte[] query,
-            final Consumer<Reply> onReply) {
-        agent.begin(CallKind.BACKGROUND_READ, level.code(), query, onReply);
+        return agent.readUncopied(level, query.clone());
     }
 
     /** Runs a query; the client's thread passes the reply to the handler, whatever the outcome. */
@@ -194,13 +163,6 @@ public final class QuorateClient implements AutoCloseable {
     public CompletableFuture<MemberStatus> status() {
         return agent.future(CallKind.STATUS, 0, NOTHING)
                 .thenApply(reply -> MemberStatus.of(reply.bytes()));
-    }
-
-    /** Asks the member that this client talks to what its state machine serves. */
-    @Internal
-    public CompletableFuture<BuiltInServices> services() {
-        return agent.future(CallKind.STATUS, 0, NOTHING)
-                .thenApply(reply -> MemberStatus.servicesIn(reply.bytes()));
     }
 
     /**
@@ -235,13 +197,7 @@ public final class QuorateClient implements AutoCloseable {
 
     /** Requests the cluster's configuration from the member that this client talks to. */
     public CompletableFuture<MembershipView> members() {
-        return agent.future(CallKind.MEMBERS, 0, NOTHING).thenApply(QuorateClient::membersIn);
-    }
-
-    static MembershipView membersIn(final Reply reply) {
-        return new MembershipView(
-                Configuration.decode(new UnsafeBuffer(reply.bytes()), 0, reply.bytes().length),
-                reply.index());
+        return agent.future(CallKind.MEMBERS, 0, NOTHING).thenApply(ClientCalls::membersIn);
     }
 
     /**
@@ -306,7 +262,7 @@ public final class QuorateClient implements AutoCloseable {
 
     private CompletableFuture<Reply> afterStatus(
             final Function<MemberStatus, CompletableFuture<Reply>> call) {
-        return GuardedFuture.of(status().thenCompose(call), thread().guard());
+        return GuardedFuture.of(status().thenCompose(call), agent.guard());
     }
 
     /**
@@ -317,54 +273,6 @@ public final class QuorateClient implements AutoCloseable {
      */
     public CompletableFuture<Reply> snapshot() {
         return agent.future(CallKind.SNAPSHOT, 0, NOTHING);
-    }
-
-    /** Runs the read that checks a typed command before it is sent, and keeps the array. */
-    @Internal
-    public CompletableFuture<Reply> checkCommand(final ReadLevel level, final byte[] query) {
-        return agent.future(CallKind.CHECK, level.code(), query);
-    }
-
-    /** Runs that read at every member, keeps the array, and returns each member's reply. */
-    @Internal
-    public CompletableFuture<Map<Integer, Reply>> checkCommandEverywhere(final byte[] query) {
-        return agent.broadcast(CallKind.CHECK, ReadLevel.LOCAL.code(), query);
-    }
-
-    /**
-     * Starts the timeout of a command that waits outside this client. The returned check throws a
-     * {@link ClientException} once it has expired.
-     */
-    @Internal
-    public Runnable startTimeout() {
-        return agent.startTimeout();
-    }
-
-    /**
-     * Whether no member has answered for a call's timeout, but one of another cluster has, as after
-     * a restore. Other threads than the client's may see the answer of a moment ago.
-     */
-    @Internal
-    public boolean hearsOnlyAnotherCluster() {
-        return agent.members.hearsOnlyAnotherCluster();
-    }
-
-    /** Returns how many voters the cluster has, or until that is known, the given members. */
-    @Internal
-    public int voterCount() {
-        return agent.members.voterCount();
-    }
-
-    /** Returns the executor that completes this client's futures. */
-    @Internal
-    public Executor callbacks() {
-        return agent.callbacks;
-    }
-
-    /** Sends one request on behalf of {@code io.quorate.backup.Backup}, and keeps the array. */
-    @Internal
-    public CompletableFuture<Reply> backupRequest(final int level, final byte[] body) {
-        return agent.future(CallKind.BACKUP, level, body);
     }
 
     /**
@@ -409,10 +317,10 @@ public final class QuorateClient implements AutoCloseable {
 
     // ---- work -----------------------------------------------------------------------------------
 
-    /** Returns the record of which thread runs this client. */
+    /** Returns the calls that only Quorate's own services make. */
     @Internal
-    public ClientThread thread() {
-        return agent.thread;
+    public ClientCalls calls() {
+        return agent;
     }
 
     /**

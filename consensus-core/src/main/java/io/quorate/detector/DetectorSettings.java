@@ -3,7 +3,6 @@ package io.quorate.detector;
 import io.quorate.Internal;
 import java.util.List;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -63,14 +62,6 @@ public record DetectorSettings(List<DetectorKind> kinds, long checkIntervalNs, l
                 String.join("", classes));
     }
 
-    /** Throws an {@link IllegalArgumentException} if {@link #customClass} cannot be used. */
-    @Internal
-    public void requireLoadable() {
-        if (!customClass.isEmpty()) {
-            var _ = LoadedDetector.create(customClass);
-        }
-    }
-
     private static void require(final boolean holds, final String otherwise) {
         if (!holds) {
             throw new IllegalArgumentException(otherwise);
@@ -87,45 +78,6 @@ public record DetectorSettings(List<DetectorKind> kinds, long checkIntervalNs, l
     /** Whether a leader checks its followers, too. */
     public boolean hasFollowerChecks() {
         return kinds.contains(DetectorKind.LEADER_CHECK);
-    }
-
-    /** Creates the check of one follower. */
-    @Internal
-    public FollowerCheck followerCheck(final long nowNs) {
-        return new FollowerCheck(checkIntervalNs, checkTimeoutNs, checkRetries, nowNs);
-    }
-
-    /**
-     * Creates the detector.
-     *
-     * @param heartbeatNs  the longest interval between two messages of the leader
-     * @param timeoutNsMin the shortest election timeout
-     * @param timeoutNsMax the longest election timeout
-     * @param nowNs        when watching starts
-     */
-    @Internal
-    public FailureDetector detector(final long heartbeatNs, final long timeoutNsMin,
-            final long timeoutNsMax, final SplittableRandom random, final long nowNs) {
-        return detector(heartbeatNs, timeoutNsMin, timeoutNsMax, true, random, nowNs);
-    }
-
-    FailureDetector detector(final long heartbeatNs, final long timeoutNsMin,
-            final long timeoutNsMax, final boolean isSpread, final SplittableRandom random,
-            final long nowNs) {
-        final Stream<FailureDetector> builtIn = kinds.stream().map(kind -> switch (kind) {
-            case ELECTION_TIMEOUT -> new ElectionTimeout(timeoutNsMin,
-                    isSpread ? timeoutNsMax : timeoutNsMin, random, nowNs);
-            case LEADER_CHECK ->
-                new LeaderCheck(checkIntervalNs, checkTimeoutNs, checkRetries, nowNs);
-            case PHI -> new PhiAccrual(heartbeatNs, phiPauseNs, phiThreshold, nowNs);
-            case RTT -> new RttAdaptive(heartbeatNs, rttLosses, checkIntervalNs,
-                    Math.min(checkTimeoutNs, timeoutNsMax), nowNs);
-        });
-        final FailureDetector[] detectors = Stream.concat(builtIn, customClass.isEmpty()
-                ? Stream.empty()
-                : Stream.of(new LoadedDetector(customClass, heartbeatNs, timeoutNsMin, nowNs)))
-                .toArray(FailureDetector[]::new);
-        return detectors.length == 1 ? detectors[0] : new AnyOf(nowNs, detectors);
     }
 
     @Override

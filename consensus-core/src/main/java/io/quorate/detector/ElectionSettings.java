@@ -1,8 +1,5 @@
 package io.quorate.detector;
 
-import io.quorate.Internal;
-import java.util.SplittableRandom;
-
 /**
  * The schedule of elections. Times are nanoseconds, and only {@link Kind#BACK_OFF} uses them. The
  * other kinds use the election timeouts.
@@ -59,25 +56,5 @@ public record ElectionSettings(Kind kind, long initialNs, long backOffNs, long m
                     + " more than 0, its back-off must be 0 or more, and its maximum wait must be"
                     + " at least the initial wait");
         }
-    }
-
-    /** Returns the number of elections after which the back-off reaches its maximum. */
-    long roundsToMax() {
-        return backOffNs == 0 ? 0 : (maxNs - initialNs + backOffNs - 1) / backOffNs;
-    }
-
-    /**
-     * Creates the schedule.
-     *
-     * @param minNs    the shortest election timeout
-     * @param maxNs    the longest election timeout
-     * @param spreadNs the longest delay of Raft's schedule after suspicion; 0 if the detector
-     *                 already suspects at random times
-     */
-    @Internal
-    public ElectionSchedule schedule(final long minNs, final long maxNs, final long spreadNs,
-            final SplittableRandom random) {
-        return kind == Kind.BACK_OFF ? new LinearBackOffSchedule(this, random)
-                : new RandomTimeoutSchedule(minNs, maxNs, spreadNs, random);
     }
 }

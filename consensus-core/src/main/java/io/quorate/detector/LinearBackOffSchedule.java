@@ -34,7 +34,9 @@ final class LinearBackOffSchedule implements ElectionSchedule {
 
     @Override
     public void stood() {
-        rounds = Math.min(rounds + 1, settings.roundsToMax());
+        if (settings.initialNs() + rounds * settings.backOffNs() < settings.maxNs()) {
+            rounds++;
+        }
     }
 
     @Override

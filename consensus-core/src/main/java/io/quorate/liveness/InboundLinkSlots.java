@@ -2,6 +2,7 @@ package io.quorate.liveness;
 
 import io.quorate.security.Keyring;
 import io.quorate.security.LivenessLinkTokens;
+import io.quorate.security.PeerKey;
 import io.quorate.security.SecurityMode;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
@@ -28,7 +29,7 @@ final class InboundLinkSlots {
     private static final int SILENT = -1;
 
     private final Handshake self;
-    private final LivenessLinkTokens numbers;
+    private final LivenessLinkTokens<PeerKey> numbers;
     private final boolean acceptsClearMembers;
     private final boolean acceptsClearClients;
     private final IntConsumer closer;

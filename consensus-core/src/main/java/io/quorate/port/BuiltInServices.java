@@ -23,9 +23,8 @@ public record BuiltInServices(Support store, Support locks) {
         YES
     }
 
-    /** Returns what that state machine serves. */
-    public static BuiltInServices of(final StateMachine machine) {
-        final BuiltInServices own = machine.ability(BuiltInServices.class);
-        return own == null ? new BuiltInServices(Support.NO, Support.NO) : own;
+    /** Returns what a state machine serves, given its ability of this type, which may be null. */
+    public static BuiltInServices orNone(final BuiltInServices ability) {
+        return ability == null ? new BuiltInServices(Support.NO, Support.NO) : ability;
     }
 }

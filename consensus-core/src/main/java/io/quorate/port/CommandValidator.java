@@ -15,10 +15,7 @@ public interface CommandValidator {
      * change the commands on their way to it.
      */
     static CommandValidator of(final StateMachine outermost) {
-        StateMachine reached = outermost;
-        while (reached instanceof ForwardingStateMachine wrapper && !wrapper.changesCommands()) {
-            reached = wrapper.machine;
-        }
+        final StateMachine reached = ForwardingStateMachine.reachedUnchanged(outermost);
         final CommandValidator own = reached.ability(CommandValidator.class);
         return own != null && own.belongsTo(reached) ? outermost.ability(CommandValidator.class)
                 : null;

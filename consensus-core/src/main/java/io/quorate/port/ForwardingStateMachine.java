@@ -1,5 +1,6 @@
 package io.quorate.port;
 
+import io.quorate.Internal;
 import io.quorate.port.BuiltInServices.Support;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -46,6 +47,13 @@ public abstract class ForwardingStateMachine implements StateMachine {
         } catch (final NoSuchMethodException e) {
             throw new IllegalStateException(e);
         }
+    }
+
+    /** Returns the innermost state machine that commands reach unchanged. */
+    @Internal
+    public static StateMachine reachedUnchanged(final StateMachine outermost) {
+        return outermost instanceof ForwardingStateMachine wrapper && !wrapper.changesCommands()
+                ? reachedUnchanged(wrapper.machine) : outermost;
     }
 
     @Override

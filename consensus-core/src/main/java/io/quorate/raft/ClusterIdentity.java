@@ -23,7 +23,7 @@ import java.util.List;
 @Internal
 public final class ClusterIdentity {
     /** The identity of a cluster whose log does not contain one yet. */
-    public static final long UNKNOWN = 0;
+    public static final long UNKNOWN = Configuration.NO_IDENTITY;
 
     private static final long RECENT_NS = 10_000_000_000L;
 

@@ -45,6 +45,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  * whatever it is.
  */
 public final class Configuration {
+    /** The {@link #clusterIdentity} of a log that has none yet. */
+    static final long NO_IDENTITY = 0;
     /** The maximum number of voters. */
     public static final int VOTERS_MAX = 31;
     /** The maximum number of members, in all roles. */
@@ -175,7 +177,7 @@ public final class Configuration {
         require(voters(members, Member::before).size() <= VOTERS_MAX
                 && voters(members, Member::after).size() <= VOTERS_MAX,
                 "a cluster can have at most " + VOTERS_MAX + " voters");
-        return new Configuration(members, isForced, ClusterIdentity.UNKNOWN, false, 0, 0);
+        return new Configuration(members, isForced, NO_IDENTITY, false, 0, 0);
     }
 
     /** Returns the ids of the members whose {@code role} is voter, in ascending order. */
@@ -216,7 +218,7 @@ public final class Configuration {
         }
         return new Configuration(of(members).members, (flags & FORCED) != 0,
                 isIdentified ? payload.getLong(offset + at, LITTLE_ENDIAN)
-                        : ClusterIdentity.UNKNOWN,
+                        : NO_IDENTITY,
                 (flags & AGREED) != 0,
                 hasFloor ? payload.getLong(offset + floorAt, LITTLE_ENDIAN) : 0,
                 flags & (HISTORY | COMPLETE));
@@ -237,7 +239,7 @@ public final class Configuration {
 
     /** Encodes the configuration for a log entry or a snapshot. */
     public MutableDirectBuffer encode() {
-        final boolean isIdentified = clusterIdentity != ClusterIdentity.UNKNOWN;
+        final boolean isIdentified = clusterIdentity != NO_IDENTITY;
         final int length = members.stream().mapToInt(Member::length).sum()
                 + (isIdentified ? Long.BYTES : 0) + (floorMs != 0 ? Long.BYTES : 0);
         final UnsafeBuffer payload = new UnsafeBuffer(new byte[HEADER_LENGTH + length]);

@@ -1,5 +1,6 @@
 package io.quorate.raft;
 
+import io.quorate.detector.Detectors;
 import io.quorate.detector.ElectionSchedule;
 import io.quorate.detector.ElectionSettings;
 import io.quorate.detector.FailureDetector;
@@ -62,9 +63,9 @@ final class ElectionTimer {
         final SplittableRandom random = new SplittableRandom(config.seed());
         final long minNs = config.electionTimeoutNsMin();
         final long maxNs = config.electionTimeoutNsMax();
-        detector = config.detection().detector(config.heartbeatNs(), minNs, maxNs, random,
+        detector = Detectors.detector(config.detection(), config.heartbeatNs(), minNs, maxNs, random,
                 state.nowNs());
-        schedule = config.detection().schedule(config.heartbeatNs(), minNs, maxNs, random);
+        schedule = Detectors.schedule(config.detection(), config.heartbeatNs(), minNs, maxNs, random);
         isRanked = config.detection().election().kind() == ElectionSettings.Kind.RANKED;
         leaderKnownNs = state.nowNs();
         waitForLeader();

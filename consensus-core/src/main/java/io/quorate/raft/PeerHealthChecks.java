@@ -1,6 +1,7 @@
 package io.quorate.raft;
 
 import io.quorate.detector.DetectorSettings;
+import io.quorate.detector.Detectors;
 import io.quorate.detector.FailureDetector;
 import io.quorate.detector.FollowerCheck;
 import io.quorate.port.Outbound;
@@ -168,7 +169,7 @@ final class PeerHealthChecks {
      */
     private FollowerCheck checkOf(final ReplicationProgress peer) {
         if (checks[peer.slot] == null) {
-            checks[peer.slot] = settings.followerCheck(state.nowNs());
+            checks[peer.slot] = Detectors.followerCheck(settings, state.nowNs());
         } else if (term != state.term() || ids[peer.slot] != peer.id) {
             checks[peer.slot].restart(state.nowNs());
         }

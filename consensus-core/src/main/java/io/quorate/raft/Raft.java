@@ -22,9 +22,9 @@ import org.agrona.DirectBuffer;
 @Internal
 public final class Raft {
     /** {@link #propose}: this member does not lead. */
-    public static final long NOT_LEADER = -1;
+    public static final long NOT_LEADER = Refusal.NOT_LEADER;
     /** {@link #propose}: too many entries are uncommitted, or the log has no room yet; retry. */
-    public static final long BACK_PRESSURED = -2;
+    public static final long BACK_PRESSURED = Refusal.BACK_PRESSURED;
 
     final RaftState state;
     final Reads reads;

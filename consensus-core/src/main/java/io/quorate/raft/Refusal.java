@@ -3,9 +3,9 @@ package io.quorate.raft;
 /** Why a leader refuses a change of members or a transfer: negative codes with names. */
 public final class Refusal {
     /** The member that was asked does not lead. */
-    public static final long NOT_LEADER = Raft.NOT_LEADER;
+    public static final long NOT_LEADER = -1;
     /** The leader is not ready yet; ask again. */
-    public static final long BACK_PRESSURED = Raft.BACK_PRESSURED;
+    public static final long BACK_PRESSURED = -2;
     /** Another change of members is under way. */
     public static final long CHANGE_IN_FLIGHT = -3;
     /** The change was made from an older configuration; read the newest one and try again. */

@@ -4,6 +4,7 @@ import io.quorate.security.KeyList;
 import io.quorate.security.Keyring;
 import io.quorate.security.LivenessLinkTokens;
 import io.quorate.security.OwnKey;
+import io.quorate.security.PeerKey;
 import io.quorate.security.TrustedKey;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
@@ -296,7 +297,7 @@ public final class SealedStreamResponder {
         }
 
         private void accept(final NoiseHandshake handshake, final TrustedKey initiator,
-                final HandshakeParties route, final LivenessLinkTokens numbers)
+                final HandshakeParties route, final LivenessLinkTokens<PeerKey> numbers)
                 throws GeneralSecurityException {
             final LivenessLinkTokens.Pair link = numbers.give(initiator.key(), route.from());
             frame = SealedFrameHeader.of(SealedFrameHeader.ANSWER, keyId, 0,

@@ -89,7 +89,8 @@ public final class SealingContext {
         final KeyList before = list;
         list = keyring.list();
         if (list != before) {
-            keyring.linkNumbers().keepListed(list);
+            keyring.linkNumbers().keepIf((key, id) -> list.find(key) != null
+                    && (id == 0 || id == list.find(key).memberId()));
         }
         return wasSuspended || list != before;
     }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,7 +24,7 @@ final class KeyListReloader {
     private static final Logger LOGGER = System.getLogger(KeyListReloader.class.getPackageName());
 
     private final KeyListFile file;                      // null: the list is set in code
-    private final List<KeyListChangeGuard> guards = new CopyOnWriteArrayList<>();
+    private final List<BiFunction<KeyList, KeyList, String>> guards = new CopyOnWriteArrayList<>();
     private volatile KeyList list;
     private volatile String refusal;                     // null: the newest list is in force
     private volatile long refusals;
@@ -76,8 +77,8 @@ final class KeyListReloader {
 
     private void adopt(final String what, final KeyList next) {
         requireMembers(what, next);
-        for (final KeyListChangeGuard guard : guards) {
-            final String objection = guard.objection(list, next);
+        for (final BiFunction<KeyList, KeyList, String> guard : guards) {
+            final String objection = guard.apply(list, next);
             if (objection != null) {
                 throw new KeyException(what + " " + objection);
             }
@@ -98,7 +99,7 @@ final class KeyListReloader {
      * Registers the guard of a member or client that uses the list. The first one makes this read
      * the file at once, as it may have changed meanwhile.
      */
-    synchronized void addUser(final KeyListChangeGuard guard) {
+    synchronized void addUser(final BiFunction<KeyList, KeyList, String> guard) {
         if (file != null && reader == null) {
             read(true);
             reader = new Thread(this::run, "quorate-keys");
@@ -109,7 +110,7 @@ final class KeyListReloader {
     }
 
     /** Unregisters a user's guard. The thread that reads the file ends with the last user. */
-    void removeUser(final KeyListChangeGuard guard) {
+    void removeUser(final BiFunction<KeyList, KeyList, String> guard) {
         final Thread ending;
         synchronized (this) {
             guards.remove(guard);

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BiFunction;
 
 /**
  * The security of one member or client: its modes, its own key, and the keys that it trusts. The
@@ -26,7 +27,7 @@ public final class Keyring {
     private final SecurityMode clients;
     private final OwnKey own;                            // null if off
     private final KeyListReloader current;                   // null if off
-    private final LivenessLinkTokens linkNumbers = new LivenessLinkTokens();
+    private final LivenessLinkTokens<PeerKey> linkNumbers = new LivenessLinkTokens<>();
 
     private Keyring(final SecurityMode members, final SecurityMode clients, final OwnKey own,
             final KeyListReloader current) {
@@ -140,13 +141,13 @@ public final class Keyring {
     }
 
     /**
-     * Starts reloading the list of keys when its file changes. {@code guard} may refuse each new
-     * list.
+     * Starts reloading the list of keys when its file changes. {@code guard} gets the list in force
+     * and each new one, and returns why that must not be used; null if it may.
      *
      * @return an idempotent action that stops this
      */
     @Internal
-    public Runnable watch(final KeyListChangeGuard guard) {
+    public Runnable watch(final BiFunction<KeyList, KeyList, String> guard) {
         if (current == null) {
             return () -> {};
         }
@@ -161,7 +162,7 @@ public final class Keyring {
 
     /** Returns the random tokens that authenticate this member's or client's TCP liveness links. */
     @Internal
-    public LivenessLinkTokens linkNumbers() {
+    public LivenessLinkTokens<PeerKey> linkNumbers() {
         return linkNumbers;
     }
 

@@ -5,19 +5,22 @@ import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 
 /**
  * The random numbers that the two ends of a TCP link show each other. A member draws a pair for
  * each key that calls it, and seals it into the handshake's answer. So only the holder of a listed
  * key can take a place among the member's watchers, and only the member can be taken for it. Any
  * thread may call.
+ *
+ * @param <K> a public key
  */
 @Internal
-public final class LivenessLinkTokens {
+public final class LivenessLinkTokens<K> {
     /** No number is this one. */
     public static final long NONE = 0;
 
-    private final Map<Holder, Pair> given = new HashMap<>();
+    private final Map<Holder<K>, Pair> given = new HashMap<>();
     private final Map<Link, Pair> received = new ConcurrentHashMap<>();
     private volatile long[] table = {};          // of `given`: watcher's id and the two numbers
 
@@ -25,7 +28,7 @@ public final class LivenessLinkTokens {
     public record Pair(long ofWatcher, long ofMember) {
     }
 
-    private record Holder(PeerKey key, int memberId) {
+    private record Holder<K>(K key, int memberId) {
     }
 
     private record Link(long clusterId, int watcherId, int memberId) {
@@ -35,8 +38,8 @@ public final class LivenessLinkTokens {
      * Returns the link tokens of a key that connects as {@code memberId}, or as a client (0). They
      * are drawn on the first call.
      */
-    public synchronized Pair give(final PeerKey key, final int memberId) {
-        final Holder holder = new Holder(key, memberId);
+    public synchronized Pair give(final K key, final int memberId) {
+        final Holder<K> holder = new Holder<>(key, memberId);
         if (!given.containsKey(holder)) {
             final SecureRandom random = new SecureRandom();
             given.put(holder, new Pair(random.nextLong() | 1, random.nextLong() | 1));
@@ -45,20 +48,16 @@ public final class LivenessLinkTokens {
         return given.get(holder);
     }
 
-    /** Revokes the tokens of all keys that are not in {@code list}. */
-    public synchronized void keepListed(final KeyList list) {
-        given.keySet().removeIf(holder -> {
-            final TrustedKey listed = list.find(holder.key());
-            return listed == null
-                    || holder.memberId() != 0 && holder.memberId() != listed.memberId();
-        });
+    /** Revokes the tokens of all keys but those that may still connect with their id. */
+    public synchronized void keepIf(final BiPredicate<K, Integer> mayConnect) {
+        given.keySet().removeIf(holder -> !mayConnect.test(holder.key(), holder.memberId()));
         publish();
     }
 
     private void publish() {
         final long[] next = new long[3 * given.size()];
         int at = 0;
-        for (final Map.Entry<Holder, Pair> entry : given.entrySet()) {
+        for (final Map.Entry<Holder<K>, Pair> entry : given.entrySet()) {
             next[at++] = entry.getKey().memberId();
             next[at++] = entry.getValue().ofWatcher();
             next[at++] = entry.getValue().ofMember();

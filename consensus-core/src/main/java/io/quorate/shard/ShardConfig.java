@@ -5,6 +5,7 @@ import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.AdmissionLimits;
 import io.quorate.node.ClientConfig;
+import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.Roles;
 import io.quorate.node.Threading;
@@ -22,6 +23,9 @@ import java.util.concurrent.TimeUnit;
 /** Derives the configuration of one shard's group from that of the whole node. */
 @Internal
 public final class ShardConfig {
+    private static final int CLUSTER_BITS = 42;
+    private static final int SHARD_BITS = 10;
+
     /** Leadership of a returned member's shards comes back to it one shard after the other. */
     private static final long RETURN_STEP_NS = TimeUnit.SECONDS.toNanos(1);
     private static final int SEGMENT_BYTES_MIN = 4 << 20;
@@ -49,7 +53,7 @@ public final class ShardConfig {
         final List<Integer> voters = voters(node);
         final NodeConfig.Timing timing = node.timing();
         final NodeConfig.Leading leading = timing.leading();
-        return new NodeConfig(ShardMap.groupId(node.clusterId(), shard, shards), node.memberId(),
+        return new NodeConfig(groupId(node.clusterId(), shard, shards), node.memberId(),
                 node.members(), roles(node.roles(), voters, shard),
                 new NodeConfig.Timing(timing.heartbeatNs(), timing.electionTimeoutNsMin(),
                         timing.electionTimeoutNsMax(), timing.promiseNs(),
@@ -67,7 +71,7 @@ public final class ShardConfig {
     /** Returns a builder for the client of one shard. The caller must add the members. */
     public static ClientBuilder client(final ClientConfig cluster, final int shard) {
         final ClientBuilder builder = QuorateClient
-                .builder(ShardMap.groupId(cluster.clusterId(), shard, cluster.shards()))
+                .builder(groupId(cluster.clusterId(), shard, cluster.shards()))
                 .transport(cluster.transport(), new SingleGroupClientTransport(cluster.clusterId()))
                 .security(cluster.keyring());
         cluster.options().forEach(builder::option);
@@ -139,5 +143,17 @@ public final class ShardConfig {
      */
     private static long share(final long bytes, final int shards) {
         return Math.min(bytes, Math.max(bytes / shards, BREAKER_BYTES_MIN));
+    }
+
+    /** Returns the id of a shard's Raft group; {@code ShardMap.groupId} shows its layout. */
+    public static long groupId(final long clusterId, final int shard, final int shards) {
+        if (shards == 1) {
+            return clusterId;
+        }
+        if (clusterId >>> CLUSTER_BITS != 0) {
+            throw new ConfigException("cluster.id = " + clusterId + " is too large for a cluster"
+                    + " with shards; choose one below " + (1L << CLUSTER_BITS));
+        }
+        return ((long) shards - 1 << SHARD_BITS | shard) << CLUSTER_BITS | clusterId;
     }
 }

@@ -12,8 +12,6 @@ import io.quorate.node.ConfigException;
 public final class ShardMap {
     private static final long FNV_OFFSET = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
-    private static final int CLUSTER_BITS = 42;
-    private static final int SHARD_BITS = 10;
 
     private ShardMap() {
     }
@@ -42,13 +40,6 @@ public final class ShardMap {
      * @throws ConfigException if {@code cluster.id} has no room for a shard beside it
      */
     public static long groupId(final long clusterId, final int shard, final int shards) {
-        if (shards == 1) {
-            return clusterId;
-        }
-        if (clusterId >>> CLUSTER_BITS != 0) {
-            throw new ConfigException("cluster.id = " + clusterId + " is too large for a cluster"
-                    + " with shards; choose one below " + (1L << CLUSTER_BITS));
-        }
-        return ((long) shards - 1 << SHARD_BITS | shard) << CLUSTER_BITS | clusterId;
+        return ShardConfig.groupId(clusterId, shard, shards);
     }
 }

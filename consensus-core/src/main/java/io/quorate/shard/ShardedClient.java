@@ -159,7 +159,7 @@ public final class ShardedClient implements AutoCloseable {
 
     /** Runs the clients of all shards until closed; errors go to the uncaught exception handler. */
     private void run() {
-        clients.forEach(client -> client.thread().enter());
+        clients.forEach(client -> client.calls().enter());
         try {
             while (!isClosed) {
                 try {

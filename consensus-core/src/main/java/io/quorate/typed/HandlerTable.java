@@ -111,7 +111,7 @@ final class HandlerTable {
             return ResponseFormat.error(new CodecException(request.name()
                     + (result instanceof RefusedException ? " was refused, but the reason"
                             : " was executed, but its reply")
-                    + ResponseFormat.NOT_ENCODABLE, e).getMessage());
+                    + TypedErrors.NOT_ENCODABLE, e).getMessage());
         }
     }
 }

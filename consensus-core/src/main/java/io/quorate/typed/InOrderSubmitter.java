@@ -20,8 +20,8 @@ final class InOrderSubmitter {
     /** A command that waits for its checks, or behind one that does. */
     private final class Waiting {
         final EncodedCall command;
-        final GuardedFuture<Sent> sent = new GuardedFuture<>(client.thread().guard());
-        final Runnable timeout = client.startTimeout();
+        final GuardedFuture<Sent> sent = new GuardedFuture<>(client.calls().guard());
+        final Runnable timeout = client.calls().startTimeout();
         CompletableFuture<Void> check;
         boolean areAllAsked;
 
@@ -53,7 +53,7 @@ final class InOrderSubmitter {
         final Waiting queued;
         synchronized (this) {
             if (isKnown && waiting.isEmpty()) {
-                return client.submitUncopied(command.sent);
+                return client.calls().submitUncopied(command.sent);
             }
             queued = new Waiting(command, check);
             waiting.add(queued);
@@ -95,7 +95,7 @@ final class InOrderSubmitter {
             }
         } catch (final CompletionException | ClientException failure) {
             waiting.remove();
-            callbacks.add(() -> first.sent.completeOn(client.callbacks(), null, failure));
+            callbacks.add(() -> first.sent.completeOn(client.calls().callbacks(), null, failure));
             if (first.areAllAsked && failure.getCause() instanceof CodecException refusal) {
                 refuseAll(checks.like(first.command), refusal);
             }
@@ -108,11 +108,11 @@ final class InOrderSubmitter {
             return;
         }
         waiting.remove();
-        final CompletableFuture<Reply> reply = client.submitUncopied(first.command.sent);
+        final CompletableFuture<Reply> reply = client.calls().submitUncopied(first.command.sent);
         inPortion = inPortion % PORTION + 1;
         final boolean beginsPortion = inPortion == 1;
         firstOfPortion = beginsPortion ? reply : firstOfPortion;
-        callbacks.add(() -> first.sent.completeOn(client.callbacks(),
+        callbacks.add(() -> first.sent.completeOn(client.calls().callbacks(),
                 new Sent(beginsPortion ? reply.whenComplete((ok, failure) -> release()) : reply),
                 null));
     }

@@ -73,13 +73,13 @@ final class MemberChecks {
 
     /** Fails if a member would pass a query to the handler of another class. */
     CompletableFuture<Void> claimName(final EncodedCall query, final ReadLevel level) {
-        return client.readUncopied(level, RequestFormat.probe(query.request.name()))
+        return client.calls().readUncopied(level, RequestFormat.probe(query.request.name()))
                 .thenAccept(reply -> queryNames.claim(query.type, read(reply).handledClass()));
     }
 
     /** Fails if the member that is asked cannot read a command. */
     CompletableFuture<Void> askOne(final EncodedCall command) {
-        return client.checkCommand(ReadLevel.LOCAL, command.request.check()).thenAccept(reply -> {
+        return client.calls().checkCommand(ReadLevel.LOCAL, command.request.check()).thenAccept(reply -> {
             final ResponseFormat.Check answer = read(reply);
             if (answer.error() != null) {
                 throw new CodecException(answer.error());
@@ -107,7 +107,7 @@ final class MemberChecks {
 
     /** Fails if any member that answers cannot read a command. */
     CompletableFuture<Void> askAll(final EncodedCall command) {
-        return client.checkCommandEverywhere(command.request.check()).thenAccept(replies -> {
+        return client.calls().checkCommandEverywhere(command.request.check()).thenAccept(replies -> {
             replies.forEach((member, reply) -> {
                 final ResponseFormat.Check answer = answerIn(reply);
                 compareTypes(command, answer);           // any of them may lead

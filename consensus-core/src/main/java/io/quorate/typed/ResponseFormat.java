@@ -4,8 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import org.agrona.DirectBuffer;
 
 /**
  * The reply to a typed call as bytes. Its first byte tells what follows; a text is its length in
@@ -19,15 +17,9 @@ import org.agrona.DirectBuffer;
  * cluster's format in one byte, and in UTF-8 a class name, a semicolon and a digest.
  */
 final class ResponseFormat {
-    static final String NOT_TYPED = "these bytes are no typed call, and were not executed;"
-            + " send calls by a TypedClient";
-
-    /** Marks the error about a result. The format has no field for the kind of an error. */
-    static final String NOT_ENCODABLE = " cannot be encoded";
-
     private static final byte VALUE = (byte) 0xC1;
     private static final byte REFUSAL = (byte) 0xC2;
-    private static final byte ERROR = (byte) 0xC3;
+    private static final byte ERROR = TypedErrors.FIRST_BYTE;
 
     /**
      * A member's answer to a check.
@@ -122,14 +114,6 @@ final class ResponseFormat {
             case ERROR -> throw new CodecException(text(source));
             default -> throw notTyped();
         };
-    }
-
-    /** Returns the message of a response that is an error; null for any other bytes. */
-    static String errorIn(final DirectBuffer response, final int length) {
-        final int head = 1 + Integer.BYTES;
-        return length > head && response.getByte(0) == ERROR
-                && response.getInt(1, ByteOrder.BIG_ENDIAN) == length - head
-                        ? response.getStringWithoutLengthUtf8(head, length - head) : null;
     }
 
     private static CodecException notTyped() {

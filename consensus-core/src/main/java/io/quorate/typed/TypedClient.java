@@ -1,5 +1,6 @@
 package io.quorate.typed;
 
+import io.quorate.Internal;
 import io.quorate.client.NotAllowedException;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.ClusterConfig;
@@ -118,9 +119,9 @@ public final class TypedClient implements AutoCloseable {
         final Class<?> type = StoredNames.classOf(query);
         final Type reply = ReplyTypeResolver.OF_QUERIES.get(type);
         final EncodedCall call = new EncodedCall(query, codec, UnaryOperator.identity());
-        return (checks.isKnownQuery(call) ? client.readUncopied(level, call.sent)
+        return (checks.isKnownQuery(call) ? client.calls().readUncopied(level, call.sent)
                 : checks.claimName(call, level)
-                        .thenCompose(claimed -> client.readUncopied(level, call.sent)))
+                        .thenCompose(claimed -> client.calls().readUncopied(level, call.sent)))
                 .thenApply(answer -> decode(answer.bytes(), reply));
     }
 
@@ -139,5 +140,11 @@ public final class TypedClient implements AutoCloseable {
     @Override
     public void close() {
         client.close();
+    }
+
+    /** Encodes a command as a client does. */
+    @Internal
+    public static byte[] bytesOf(final Command<?> command, final Codec codec) {
+        return RequestFormat.of(command, codec, null).bytes();
     }
 }

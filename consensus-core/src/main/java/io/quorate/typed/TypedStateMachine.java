@@ -178,7 +178,7 @@ public abstract class TypedStateMachine implements StateMachine {
             return put(ResponseFormat.error(request.text(), reply.capacity() - TAIL_ROOM), reply);
         }
         return put(request == null || request.isCheck()
-                ? ResponseFormat.error(ResponseFormat.NOT_TYPED) : commands.handle(request), reply);
+                ? ResponseFormat.error(TypedErrors.NOT_TYPED) : commands.handle(request), reply);
     }
 
     @Override
@@ -186,7 +186,7 @@ public abstract class TypedStateMachine implements StateMachine {
             final MutableDirectBuffer reply) {
         final RequestFormat request = RequestFormat.read(query, offset, length);
         if (request == null) {
-            return put(ResponseFormat.error(ResponseFormat.NOT_TYPED), reply);
+            return put(ResponseFormat.error(TypedErrors.NOT_TYPED), reply);
         }
         try {
             if (request.isCheck()) {

@@ -22,7 +22,7 @@ public final class AddressReport extends Message {
     /** The number of a report that answers no probe. */
     public static final long UNASKED = 0;
 
-    static final int LENGTH_FIXED = 328;
+    static final int LENGTH_FIXED = MessageType.fixedLength(MessageType.ADDRESS_REPORT);
     private static final int RECORDED = 1;
     private static final int NUMBER = 48;
     private static final int IDENTITY = 56;

@@ -21,7 +21,7 @@ public final class AppendEntries extends Message {
     public static final int TAGS = 256;
 
     /** The length of the message without entries, in bytes. */
-    public static final int LENGTH_FIXED = 88;
+    public static final int LENGTH_FIXED = MessageType.fixedLength(MessageType.APPEND_ENTRIES);
     private static final int DEGRADED = 1;
     private static final int STARVED = 2;
     private static final int HEARD_ALL = 4;

@@ -20,7 +20,7 @@ import io.quorate.Internal;
  */
 @Internal
 public final class AppendReply extends Message {
-    static final int LENGTH_FIXED = 104;
+    static final int LENGTH_FIXED = MessageType.fixedLength(MessageType.APPEND_REPLY);
     private static final int REJECTED = 1;
     private static final int UNFIT = 2;
     private static final int RESTORING = 0x100;

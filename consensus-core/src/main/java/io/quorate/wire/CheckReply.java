@@ -14,7 +14,7 @@ import io.quorate.Internal;
  */
 @Internal
 public final class CheckReply extends Message {
-    static final int LENGTH_FIXED = 56;
+    static final int LENGTH_FIXED = MessageType.fixedLength(MessageType.CHECK_REPLY);
     private static final int OF_FOLLOWER = 1;
     private static final int GOOD = 2;
     private static final int UNHEALTHY = 4;

@@ -28,7 +28,7 @@ import org.agrona.MutableDirectBuffer;
  */
 @Internal
 public final class ClientReplies extends Message {
-    static final int LENGTH_FIXED = 48;
+    static final int LENGTH_FIXED = MessageType.fixedLength(MessageType.CLIENT_REPLIES);
     private static final int BODY_CRC = 40;
     private static final int ALIGNMENT = 8;
     private static final int HEAD_LENGTH = 32;

@@ -16,7 +16,7 @@ import org.agrona.DirectBuffer;
  * </pre>
  */
 public final class ClientReply extends Message {
-    static final int LENGTH_FIXED = 80;
+    static final int LENGTH_FIXED = MessageType.fixedLength(MessageType.CLIENT_REPLY);
     private static final int OUTCOME = 48;
     private static final int LEADER_ID = 52;
     private static final int CORRELATION = 56;

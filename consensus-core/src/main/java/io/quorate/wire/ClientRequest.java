@@ -64,7 +64,7 @@ public final class ClientRequest extends Message {
     /** A write that a member forwards with its sender's name; {@link #level} is its own kind. */
     public static final int ON_BEHALF = 21;
 
-    static final int LENGTH_FIXED = 96;
+    static final int LENGTH_FIXED = MessageType.fixedLength(MessageType.CLIENT_REQUEST);
     private static final int KIND = 48;
     private static final int LEVEL = 52;
     private static final int CORRELATION = 56;

@@ -22,7 +22,7 @@ import org.agrona.DirectBuffer;
  */
 @Internal
 public final class InstallSnapshot extends Message {
-    static final int LENGTH_FIXED = 112;
+    static final int LENGTH_FIXED = MessageType.fixedLength(MessageType.INSTALL_SNAPSHOT);
     private static final int LAST_INDEX = 48;
     private static final int LAST_TERM = 56;
     private static final int SNAPSHOT_LENGTH = 64;

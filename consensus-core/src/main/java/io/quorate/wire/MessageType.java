@@ -47,21 +47,21 @@ public final class MessageType {
     /** The length of the header and fixed fields in bytes; -1 for an unknown type. */
     static int fixedLength(final int type) {
         return switch (type) {
-            case REQUEST_VOTE -> RequestVote.LENGTH_FIXED;
-            case VOTE_REPLY -> VoteReply.LENGTH_FIXED;
-            case APPEND_ENTRIES -> AppendEntries.LENGTH_FIXED;
-            case APPEND_REPLY -> AppendReply.LENGTH_FIXED;
-            case INSTALL_SNAPSHOT -> InstallSnapshot.LENGTH_FIXED;
-            case SNAPSHOT_REPLY -> SnapshotReply.LENGTH_FIXED;
-            case TIMEOUT_NOW -> TimeoutNow.LENGTH_FIXED;
-            case READ_REQUEST -> ReadRequest.LENGTH_FIXED;
-            case READ_REPLY -> ReadReply.LENGTH_FIXED;
-            case CLIENT_REQUEST -> ClientRequest.LENGTH_FIXED;
-            case CLIENT_REPLY -> ClientReply.LENGTH_FIXED;
-            case CHECK -> Check.LENGTH_FIXED;
-            case CHECK_REPLY -> CheckReply.LENGTH_FIXED;
-            case CLIENT_REPLIES -> ClientReplies.LENGTH_FIXED;
-            case ADDRESS_REPORT -> AddressReport.LENGTH_FIXED;
+            case REQUEST_VOTE -> 80;
+            case VOTE_REPLY -> 72;
+            case APPEND_ENTRIES -> 88;
+            case APPEND_REPLY -> 104;
+            case INSTALL_SNAPSHOT -> 112;
+            case SNAPSHOT_REPLY -> 88;
+            case TIMEOUT_NOW -> 56;
+            case READ_REQUEST -> 56;
+            case READ_REPLY -> 64;
+            case CLIENT_REQUEST -> 96;
+            case CLIENT_REPLY -> 80;
+            case CHECK -> 56;
+            case CHECK_REPLY -> 56;
+            case CLIENT_REPLIES -> 48;
+            case ADDRESS_REPORT -> 328;
             default -> -1;
         };
     }

@@ -14,7 +14,7 @@ import io.quorate.Internal;
  */
 @Internal
 public final class ReadReply extends Message {
-    static final int LENGTH_FIXED = 64;
+    static final int LENGTH_FIXED = MessageType.fixedLength(MessageType.READ_REPLY);
     private static final int NUMBER = 48;
     private static final int READ_INDEX = 56;
 

@@ -15,7 +15,7 @@ import io.quorate.Internal;
  */
 @Internal
 public final class ReadRequest extends Message {
-    static final int LENGTH_FIXED = 56;
+    static final int LENGTH_FIXED = MessageType.fixedLength(MessageType.READ_REQUEST);
     private static final int BY_LEASE = 1;
     private static final int NUMBER = 48;
 

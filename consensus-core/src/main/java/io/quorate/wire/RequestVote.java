@@ -16,7 +16,7 @@ import io.quorate.Internal;
  */
 @Internal
 public final class RequestVote extends Message {
-    static final int LENGTH_FIXED = 80;
+    static final int LENGTH_FIXED = MessageType.fixedLength(MessageType.REQUEST_VOTE);
     private static final int PRE_VOTE = 1;
     private static final int TRANSFER = 2;
     private static final int INQUIRY = 4;

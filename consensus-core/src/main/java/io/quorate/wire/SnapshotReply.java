@@ -16,7 +16,7 @@ import io.quorate.Internal;
  */
 @Internal
 public final class SnapshotReply extends Message {
-    static final int LENGTH_FIXED = 88;
+    static final int LENGTH_FIXED = MessageType.fixedLength(MessageType.SNAPSHOT_REPLY);
     private static final int GAP = 1;
     private static final int LAST_INDEX = 48;
     private static final int DIGEST = 56;

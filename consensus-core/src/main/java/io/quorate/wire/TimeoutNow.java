@@ -15,7 +15,7 @@ import io.quorate.Internal;
  */
 @Internal
 public final class TimeoutNow extends Message {
-    static final int LENGTH_FIXED = 56;
+    static final int LENGTH_FIXED = MessageType.fixedLength(MessageType.TIMEOUT_NOW);
     private static final int RESIGNATION = 1;
     private static final int LAST_INDEX = 48;
 

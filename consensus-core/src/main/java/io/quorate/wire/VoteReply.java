@@ -16,7 +16,7 @@ import io.quorate.Internal;
  */
 @Internal
 public final class VoteReply extends Message {
-    static final int LENGTH_FIXED = 72;
+    static final int LENGTH_FIXED = MessageType.fixedLength(MessageType.VOTE_REPLY);
     private static final int PRE_VOTE = 1;
     private static final int GRANTED = 2;
     private static final int HAS_LOG = 4;

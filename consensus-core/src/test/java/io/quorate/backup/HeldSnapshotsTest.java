@@ -52,7 +52,7 @@ class HeldSnapshotsTest {
     }
 
     private boolean hasAnswer(final int level, final long number, final long position) {
-        return client.backupRequest(level, BackupSnapshotOffer.request(number, position)).join()
+        return client.calls().backupRequest(level, BackupSnapshotOffer.request(number, position)).join()
                 .bytes().length > 0;
     }
 

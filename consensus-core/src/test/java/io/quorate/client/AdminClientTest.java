@@ -478,7 +478,7 @@ class AdminClientTest {
     private static void assertRefused(final QuorateClient real, final CallKind kind,
             final byte[] body, final long code, final String text) {
         final CompletableFuture<Reply> reply = new CompletableFuture<>();
-        real.agent.begin(kind, 0, body, reply::complete);
+        real.calls().begin(kind, 0, body, reply::complete);
         assertEquals(code, reply.join().index());
         assertTrue(reply.join().text().startsWith(text), reply.join()::text);
     }

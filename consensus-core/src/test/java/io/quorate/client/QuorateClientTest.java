@@ -58,7 +58,7 @@ class QuorateClientTest {
                 QuorateClient client = QuorateClient.builder(1).member(1, "").member(2, "")
                         .connect(Map.of(3, cluster.node(3)))) {
             assertEquals(3, client.status().join().id());
-            assertEquals(3, client.voterCount());
+            assertEquals(3, client.calls().voterCount());
         }
     }
 

@@ -37,8 +37,8 @@ class CustomDetectorTest {
     }
 
     private static FailureDetector detector(final String text) {
-        return DetectorSettings.ELECTION_TIMEOUT.named(text)
-                .detector(10, 100, 200, new SplittableRandom(1), 0);
+        return Detectors.detector(new Detection(DetectorSettings.ELECTION_TIMEOUT.named(text),
+                ElectionSettings.RANDOM), 10, 100, 200, new SplittableRandom(1), 0);
     }
 
     @ParameterizedTest
@@ -72,7 +72,8 @@ class CustomDetectorTest {
         "any(a.B+c.D), more than one class"})
     void aClassThatCannotServeIsRefusedWithTheReason(final String text, final String reason) {
         final String said = assertThrows(IllegalArgumentException.class,
-                () -> DetectorSettings.ELECTION_TIMEOUT.named(text).requireLoadable()).getMessage();
+                () -> Detectors.requireLoadable(DetectorSettings.ELECTION_TIMEOUT.named(text)))
+                .getMessage();
 
         assertTrue(said.contains(reason), said);
     }

@@ -19,7 +19,8 @@ class ElectionScheduleTest {
             ElectionSettings.Kind.BACK_OFF, 100 * MS, 100 * MS, 10_000 * MS, 500 * MS);
 
     private static ElectionSchedule schedule(final ElectionSettings settings, final long spread) {
-        return settings.schedule(150 * MS, 300 * MS, spread, new SplittableRandom(1));
+        return Detectors.schedule(new Detection(DetectorSettings.ELECTION_TIMEOUT.named("phi"),
+                settings), spread, 150 * MS, 300 * MS, new SplittableRandom(1));
     }
 
     private static void assertFills(final LongSupplier draw, final long from, final long to) {

@@ -127,7 +127,7 @@ class KeyedLinksTest {
                     keyring.linkNumbers().give(KEYS.client().publicKey(), Handshake.CLIENT));
             Await.until("the link", () -> client.isWatching(1));
 
-            keyring.linkNumbers().keepListed(KEYS.list().without(KEYS.client().publicKey()));
+            keyring.linkNumbers().keepIf((key, _) -> !key.equals(KEYS.client().publicKey()));
             Await.until("its end", () -> !client.isWatching(1));
             assertEquals(0, client.poll(peer -> {}));
 

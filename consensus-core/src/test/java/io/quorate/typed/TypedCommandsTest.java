@@ -184,7 +184,7 @@ class TypedCommandsTest {
     /** Refusing it instead would let this member differ from a newer one, which executes it. */
     @Test
     void aCommittedCommandThatAMemberCannotReadStopsIt() {
-        final byte[] unchecked = SimulatedCalls.encode(new Forgotten(), Codec.records());
+        final byte[] unchecked = TypedClient.bytesOf(new Forgotten(), Codec.records());
         final Jobs jobs = new Jobs(Codec.records());
 
         final CodecException failure = assertThrows(CodecException.class, () -> jobs.apply(1,

@@ -23,7 +23,7 @@ class TypedCostTest {
         }
     }
 
-    private final byte[] command = SimulatedCalls.encode(new Take("worker-1"), Codec.records());
+    private final byte[] command = TypedClient.bytesOf(new Take("worker-1"), Codec.records());
 
     @Test
     void aSmallCommandHas28Bytes() {

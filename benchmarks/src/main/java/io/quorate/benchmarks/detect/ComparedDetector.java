@@ -1,7 +1,10 @@
 package io.quorate.benchmarks.detect;
 
+import io.quorate.detector.Detection;
 import io.quorate.detector.DetectorKind;
 import io.quorate.detector.DetectorSettings;
+import io.quorate.detector.Detectors;
+import io.quorate.detector.ElectionSettings;
 import io.quorate.detector.FailureDetector;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -65,7 +68,7 @@ public record ComparedDetector(String label, DetectorSettings settings, int time
     }
 
     public FailureDetector detector(final long seed) {
-        return settings.detector(HEARTBEAT_NS, timeoutMsMin * MS, timeoutMsMax * MS,
-                new SplittableRandom(seed), 0);
+        return Detectors.detector(new Detection(settings, ElectionSettings.RANDOM), HEARTBEAT_NS,
+                timeoutMsMin * MS, timeoutMsMax * MS, new SplittableRandom(seed), 0);
     }
 }

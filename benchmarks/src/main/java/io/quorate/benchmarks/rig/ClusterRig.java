@@ -15,6 +15,7 @@ import io.quorate.node.AnswerHandler;
 import io.quorate.node.Health;
 import io.quorate.node.Outcome;
 import io.quorate.node.Submitter;
+import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
 import java.util.ArrayList;
 import java.util.List;
@@ -380,14 +381,17 @@ public final class ClusterRig extends RigMembersView implements ClusterUnderTest
                 if (member.isAlive()) {
                     answers += submitters[place] == null ? 0
                             : submitters[place].poll(onAnswer, WINDOW);
-                    notices.poll(place + 1, member.counters(), to);
+                    final ClientReply elected = notices.poll(place + 1, member.counters());
+                    if (elected != null) {
+                        to.onReply(elected);
+                    }
                 }
             }
             return answers;
         }
 
         private void onAnswer(final Answer answer) {
-            reply.keep(answer).tell(handler);
+            handler.onReply(reply.keep(answer));
         }
 
         /** Drops the connection to a crashed member and all its answers. */

@@ -7,7 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.quorate.benchmarks.ForkSeed;
 import io.quorate.benchmarks.input.Declaration;
 import io.quorate.benchmarks.rig.RigConfig;
+import io.quorate.detector.Detection;
 import io.quorate.detector.DetectorKind;
+import io.quorate.detector.Detectors;
+import io.quorate.detector.ElectionSettings;
 import io.quorate.results.run.Spellings;
 import io.quorate.server.NearbyCluster;
 import java.nio.file.Files;
@@ -148,9 +151,10 @@ class EveryParameterTest {
     private static Set<Object> numbersIn(final DetectorKind kind, final String key,
             final String number) {
         final String value = number + (key.matches(".*(interval|timeout|pause)") ? "ms" : "");
-        return new ObjectGraph(List.of(RigConfig.of(Map.of("detector", kind.label(), key, value))
-                .timing().detection().detector().detector(10_000_000, 50_000_000, 100_000_000,
-                        new SplittableRandom(1), 0)))
+        final Detection detection = new Detection(RigConfig.of(Map.of("detector", kind.label(), key,
+                value)).timing().detection().detector(), ElectionSettings.RANDOM);
+        return new ObjectGraph(List.of(Detectors.detector(detection, 10_000_000, 50_000_000,
+                100_000_000, new SplittableRandom(1), 0)))
                 .instancesOf("Number").collect(Collectors.toSet());
     }
 

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
 import io.quorate.detector.Detection;
 import io.quorate.detector.DetectorSettings;
+import io.quorate.detector.Detectors;
 import io.quorate.detector.ElectionSettings;
 import io.quorate.node.AdmissionLimits;
 import io.quorate.node.ClientConfig;
@@ -116,7 +117,7 @@ public final class SettingValues {
     private DetectorSettings detector() {
         final DetectorSettings named = get(Settings.DETECTOR);
         try {
-            named.requireLoadable();
+            Detectors.requireLoadable(named);
         } catch (final IllegalArgumentException e) {
             throw new ConfigException(e.getMessage(), e);
         }

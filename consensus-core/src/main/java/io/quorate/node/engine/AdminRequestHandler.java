@@ -75,7 +75,7 @@ final class AdminRequestHandler {
         log = node.storage.log();
         applier = apply.applier;
         counters = node.counters;
-        services = BuiltInServices.of(node.stateMachine);
+        services = BuiltInServices.orNone(node.stateMachine.ability(BuiltInServices.class));
         snapshots = apply.snapshots;
         cycleNs = nowNs;
         this.raft = raft;

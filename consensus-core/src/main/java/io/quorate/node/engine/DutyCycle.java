@@ -147,7 +147,8 @@ public final class DutyCycle {
         work += pipeline.router.flush();                         // replies to clients
         transport.flush();
         if (!isLent) {
-            pipeline.updateBreakers(nowNs, applier);             // bytes in use
+            pipeline.admission.updateUsage(nowNs, raft.commitIndex(), applier.appliedIndex(),
+                    applier.appliedBytes(), applier.restoredIndex());
             pipeline.authorizer.onCycle(nowNs,
                     apply.snapshots.isRestoring() ? 0 : applier.appliedIndex());
         }

@@ -11,7 +11,6 @@ import io.quorate.raft.Raft;
 import io.quorate.raft.Role;
 import io.quorate.security.ClearText;
 import io.quorate.security.KeyList;
-import io.quorate.security.KeyListChangeGuard;
 import io.quorate.security.Keyring;
 import io.quorate.security.PeerKey;
 import io.quorate.security.SecurityStatus;
@@ -180,7 +179,7 @@ final class MemberSecurity {
      * voters, even those that are down. If several voters fail at once and leave no majority, it
      * still counts them all, and may accept a list that leaves out the one that returns first.
      */
-    private static final class KeyListMajorityGuard implements KeyListChangeGuard {
+    private static final class KeyListMajorityGuard {
         private final int self;
         private final PeerKey own;
         private final IntPredicate hasLostItsDisk;
@@ -257,8 +256,8 @@ final class MemberSecurity {
             return isCurrent;
         }
 
-        @Override
-        public String objection(final KeyList current, final KeyList next) {
+        /** Returns why {@code next} must not be used, and what to do; null if it may. */
+        String objection(final KeyList current, final KeyList next) {
             final View known = view;
             return known.absences.stream()
                     .filter(down -> hasMajority(known, down, current)

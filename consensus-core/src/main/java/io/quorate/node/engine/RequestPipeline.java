@@ -88,12 +88,6 @@ final class RequestPipeline {
         return raft.cluster().stamp(message);
     }
 
-    /** Updates the bytes in use, for the circuit breakers. */
-    void updateBreakers(final long nowNs, final Applier applier) {
-        admission.updateUsage(nowNs, raft.commitIndex(), applier.appliedIndex(),
-                applier.appliedBytes(), applier.restoredIndex());
-    }
-
     /** Tells the clients that their requests wait for the state machine. */
     void announceBusy(final long nowNs) {
         announcer.onBusy(reads.runningFor(), reads.runningCorrelation(), nowNs);

@@ -275,7 +275,8 @@ public final class Coordinator extends ForwardingStateMachine
     @Override
     public <T> T ability(final Class<T> type) {
         if (type == BuiltInServices.class) {     // the own store takes only requests of a Store
-            return type.cast(new BuiltInServices(BuiltInServices.of(machine).store(),
+            return type.cast(new BuiltInServices(
+                    BuiltInServices.orNone(machine.ability(BuiltInServices.class)).store(),
                     BuiltInServices.Support.YES));
         }
         if (type == HistoryAwareStateMachine.class) {

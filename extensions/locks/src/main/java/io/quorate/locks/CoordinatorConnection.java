@@ -43,7 +43,7 @@ class CoordinatorConnection {
     CoordinatorConnection(final QuorateClient client, final Scheduler scheduler) {
         this.client = client;
         this.scheduler = scheduler;
-        guard = client.thread().guard();
+        guard = client.calls().guard();
         waitMs = client.responseTimeout().toMillis() / 4 * 3;
     }
 
@@ -61,7 +61,7 @@ class CoordinatorConnection {
             final Runnable again, final Consumer<CoordinatorResponse> onResponse) {
         final Consumer<Reply> onReply = handler(isWanted, again, onResponse);
         if (request.op() == Opcode.KEEP_ALIVE || request.op() == Opcode.OPEN) {
-            client.submitUrgent(request.encode(), onReply);
+            client.calls().submitUrgent(request.encode(), onReply);
         } else {                                 // a release must not overtake what its lock guards
             client.submit(request.encode(), onReply);
         }
@@ -70,7 +70,7 @@ class CoordinatorConnection {
     /** Sends a query, and retries while {@code isWanted} holds. */
     void query(final CoordinatorRequest request, final BooleanSupplier isWanted,
             final Consumer<CoordinatorResponse> onResponse) {
-        client.readInBackground(ReadLevel.BOUNDED, request.withSeen(seen).encode(),
+        client.calls().readInBackground(ReadLevel.BOUNDED, request.withSeen(seen).encode(),
                 handler(isWanted, () -> query(request, isWanted, onResponse), response -> {
                     if (response.status() == ResponseStatus.BEHIND) {
                         catchUp(request, isWanted, onResponse);
@@ -83,7 +83,7 @@ class CoordinatorConnection {
     private void catchUp(final CoordinatorRequest request, final BooleanSupplier isWanted,
             final Consumer<CoordinatorResponse> onResponse) {
         final long seenBefore = seen;
-        client.readInBackground(ReadLevel.LINEARIZABLE, request.encode(),
+        client.calls().readInBackground(ReadLevel.LINEARIZABLE, request.encode(),
                 handler(isWanted, () -> query(request, isWanted, onResponse), response -> {
                     if (response.version() < seenBefore) {
                         seen = response.version();       // what was seen is of a lost history
@@ -139,7 +139,7 @@ class CoordinatorConnection {
             case TOO_LARGE, REFUSED,
                     ANSWER_TOO_LONG -> CoordinatorResponse.refused(reasonOf(reply));
             case NOT_LEADER, INDETERMINATE ->
-                client.hearsOnlyAnotherCluster() ? CoordinatorResponse.refused(REPLACED) : null;
+                client.calls().hearsOnlyAnotherCluster() ? CoordinatorResponse.refused(REPLACED) : null;
             default -> null;
         };
     }

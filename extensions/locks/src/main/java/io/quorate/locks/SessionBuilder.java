@@ -140,7 +140,7 @@ public final class SessionBuilder {
                 new CoordinatorConnection(client, SystemScheduler.INSTANCE), opening,
                 listener == null ? SessionDoubt.never()
                         : new SessionDoubt(listener::timesUnwatched,
-                                () -> client.voterCount() > 1));
+                                () -> client.calls().voterCount() > 1));
         final Session session = new Session(lease, store,
                 new SessionScope(new SessionSuccession(lease, onOpened), listener)).opened();
         onOpened.accept(session.id());

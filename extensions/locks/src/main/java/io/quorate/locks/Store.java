@@ -321,7 +321,7 @@ public final class Store {
     CoordinatorResponse read(final CoordinatorRequest query) {
         try {
             return CoordinatorConnection.decode(
-                    UninterruptibleWaits.forCall(client.readUncopied(ReadLevel.LINEARIZABLE,
+                    UninterruptibleWaits.forCall(client.calls().readUncopied(ReadLevel.LINEARIZABLE,
                             query.encode())).bytes());
         } catch (final ClientException e) {
             if (e.outcome() == Outcome.UNSUPPORTED) {
@@ -332,10 +332,10 @@ public final class Store {
     }
 
     CoordinatorResponse write(final CoordinatorRequest command) {
-        client.thread().guard().check();         // first, so that a refused call writes nothing
+        client.calls().guard().check();         // first, so that a refused call writes nothing
         checkCoordinator();
         return CoordinatorConnection.decode(
-                UninterruptibleWaits.forCall(client.submitUncopied(command.encode())).bytes());
+                UninterruptibleWaits.forCall(client.calls().submitUncopied(command.encode())).bytes());
     }
 
     static byte[] bodyOf(final CoordinatorResponse response) {

@@ -182,7 +182,7 @@ final class HistoryLosingMembers extends InMemoryChannel implements SimulatedMem
         int count = 0;
         for (final int id : IDS) {
             count += nodes[id] == null ? 0
-                    : submitters[id].poll(answer -> reply.keep(answer).tell(handler), WINDOW);
+                    : submitters[id].poll(answer -> handler.onReply(reply.keep(answer)), WINDOW);
         }
         return count;
     }

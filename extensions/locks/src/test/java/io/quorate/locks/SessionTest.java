@@ -14,9 +14,9 @@ import io.quorate.node.LocalCluster;
 import io.quorate.node.RaftNode;
 import io.quorate.typed.Codec;
 import io.quorate.typed.Command;
-import io.quorate.typed.SimulatedCalls;
 import io.quorate.typed.StoredAs;
 import io.quorate.typed.TypedClient;
+import io.quorate.typed.TypedErrors;
 import io.quorate.typed.TypedStateMachine;
 import java.time.Duration;
 import java.util.List;
@@ -151,11 +151,11 @@ class SessionTest {
                 QuorateClient own = QuorateClient.of(counters);
                 Session session = open(own, "anna");
                 Lock lock = session.lock("count")) {
-            final byte[] unchecked = SimulatedCalls.encode(new OtherAdd("2"), Codec.records());
+            final byte[] unchecked = TypedClient.bytesOf(new OtherAdd("2"), Codec.records());
 
             final byte[] reply = lock.condition().submit(own, unchecked).join();
 
-            assertTrue(SimulatedCalls.errorIn(new UnsafeBuffer(reply), reply.length)
+            assertTrue(TypedErrors.errorIn(new UnsafeBuffer(reply), reply.length)
                     .contains("cannot decode Add"));
         }
     }

@@ -2,6 +2,7 @@ package io.quorate.sim;
 
 import io.quorate.detector.Detection;
 import io.quorate.detector.DetectorSettings;
+import io.quorate.detector.Detectors;
 import io.quorate.node.HealthLimits;
 import io.quorate.port.Durability;
 import io.quorate.port.StateMachine;
@@ -10,7 +11,7 @@ import io.quorate.sim.events.RuleViolation;
 import io.quorate.sim.settings.FaultSwitches;
 import io.quorate.typed.Codec;
 import io.quorate.typed.Command;
-import io.quorate.typed.SimulatedCalls;
+import io.quorate.typed.TypedClient;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -107,7 +108,7 @@ public final class Simulation {
         } catch (final IllegalArgumentException e) {
             throw new IllegalArgumentException("detector = " + name + " " + e.getMessage(), e);
         }
-        named.requireLoadable();
+        Detectors.requireLoadable(named);
         set.put("detector", '"' + name + '"');
         detector = name;
         return this;
@@ -168,7 +169,7 @@ public final class Simulation {
             final Function<SplittableRandom, ? extends Command<?>> commands) {
         return commands(random -> {
             final Command<?> command = commands.apply(random);
-            final byte[] bytes = SimulatedCalls.encode(command, codec);
+            final byte[] bytes = TypedClient.bytesOf(command, codec);
             if (bytes.length > COMMAND_MAX) {
                 throw new IllegalArgumentException("a " + command.getClass().getName() + " has "
                         + bytes.length + " bytes; commands may have at most " + COMMAND_MAX

@@ -42,7 +42,7 @@ final class ServiceCheck {
     }
 
     private static BuiltInServices servicesOf(final QuorateClient client) {
-        return ClusterAccess.join(client.services());
+        return ClusterAccess.join(client.calls().services());
     }
 
     private static boolean answersAsStore(final QuorateClient client) {

@@ -33,7 +33,7 @@ public final class RunWhileLeaderCommand extends LockHoldingVerb {
                 lead(term, child, out, exitCode);
             }
         });
-        while (session.isOpen() || !client.hearsOnlyAnotherCluster()) {
+        while (session.isOpen() || !client.calls().hearsOnlyAnotherCluster()) {
             try {
                 return exitCode.get(1, TimeUnit.SECONDS);
             } catch (final ExecutionException e) {

@@ -2,7 +2,7 @@ package io.quorate.sim.checks;
 
 import io.quorate.port.CommandValidator;
 import io.quorate.sim.events.RuleViolation;
-import io.quorate.typed.SimulatedCalls;
+import io.quorate.typed.TypedErrors;
 import java.util.function.IntSupplier;
 import org.agrona.DirectBuffer;
 
@@ -43,12 +43,12 @@ public final class TypedCommandChecker {
 
     /** Checks the reply of any state machine to a command. */
     public void onReply(final DirectBuffer reply, final int length) {
-        final String error = SimulatedCalls.errorIn(reply, length);
+        final String error = TypedErrors.errorIn(reply, length);
         if (error == null) {
             hasHandled = true;
-        } else if (error.equals(SimulatedCalls.NOT_TYPED)) {
+        } else if (error.equals(TypedErrors.NOT_TYPED)) {
             hasUntyped = true;
-        } else if (error.contains(SimulatedCalls.NOT_ENCODABLE)) {
+        } else if (error.contains(TypedErrors.NOT_ENCODABLE)) {
             throw new RuleViolation("typed commands: {}", error);
         }
     }

@@ -11,6 +11,7 @@ import io.quorate.sim.cluster.SimulatedNetwork.ExtraDelay;
 import io.quorate.sim.cluster.SimulatedNode;
 import io.quorate.sim.cluster.SimulationContext;
 import io.quorate.sim.faults.ObservedStateMachine;
+import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -31,7 +32,7 @@ public final class ScriptedClientChannel extends InMemoryChannel implements Simu
     private final ReplyChecker replies;
     private final long delayNs;
     private final Map<Long, Long> numbers = new HashMap<>();     // by the request's correlation
-    private final Deque<LocalReply> arrived = new ArrayDeque<>();
+    private final Deque<ClientReply> arrived = new ArrayDeque<>();
     private long announcedTerm;
 
     ScriptedClientChannel(final SimulationContext sim, final ReplyChecker replies,
@@ -63,7 +64,7 @@ public final class ScriptedClientChannel extends InMemoryChannel implements Simu
         if (answer.outcome() == Outcome.COMMITTED && number != null) {
             replies.checkIndex(number, answer);
         }
-        final LocalReply reply = new LocalReply().keep(answer);
+        final ClientReply reply = new LocalReply().keep(answer);
         sim.time.after(delayNs + sim.network.extraDelay.ns(member, ExtraDelay.CLIENT, 0),
                 () -> arrived.add(reply));
     }
@@ -95,7 +96,7 @@ public final class ScriptedClientChannel extends InMemoryChannel implements Simu
         announce();
         int heard = 0;
         while (!arrived.isEmpty()) {
-            arrived.remove().tell(to);
+            to.onReply(arrived.remove());
             heard++;
         }
         return heard;
@@ -106,7 +107,7 @@ public final class ScriptedClientChannel extends InMemoryChannel implements Simu
         for (final SimulatedNode node : sim.nodes) {
             if (node.isLeader() && !node.isPaused() && node.raft().term() > announcedTerm) {
                 announcedTerm = node.raft().term();
-                final LocalReply notice = new LocalReply().keepNotice(node.id(), announcedTerm);
+                final ClientReply notice = new LocalReply().keepNotice(node.id(), announcedTerm);
                 sim.time.after(sim.conditions.network().delayNs()
                         + sim.network.extraDelay.ns(node.id(), ExtraDelay.CLIENT, 0),
                         () -> arrived.add(notice));
