@@ -1,7 +1,7 @@
 package io.quorate;
 
-import io.quorate.linux.JitThreadDetector;
-import io.quorate.linux.LinuxCalls;
+import io.quorate.internal.os.JitThreadDetector;
+import io.quorate.internal.os.LinuxCalls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.DirectoryIteratorException;

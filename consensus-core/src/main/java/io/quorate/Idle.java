@@ -1,5 +1,6 @@
 package io.quorate;
 
+import io.quorate.internal.threads.AdaptiveIdleStrategy;
 import org.agrona.concurrent.BusySpinIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.YieldingIdleStrategy;

@@ -37,7 +37,7 @@ public final class ClassRecorder extends ClassLoader {
      * Runs a public scenario; returns the recorded classes in the order of their first call.
      *
      * @param methods a regular expression for the methods that count, which are written like
-     *                {@code io/quorate/raft/Raft.onTime(J)I}
+     *                {@code io/quorate/internal/raft/Raft.onTime(J)I}
      */
     public static synchronized List<String> classesOf(final Class<? extends Runnable> scenario,
             final String methods) throws ReflectiveOperationException {

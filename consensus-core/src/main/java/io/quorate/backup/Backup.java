@@ -1,12 +1,12 @@
 package io.quorate.backup;
 
-import io.quorate.FileErrorMessages;
-import io.quorate.Uninterrupted;
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.files.FileErrorMessages;
+import io.quorate.internal.sessions.TokenFloor;
+import io.quorate.internal.threads.Uninterrupted;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.Roles;
 import io.quorate.port.StorageException;
-import io.quorate.session.TokenFloor;
 import io.quorate.shard.ShardedClient;
 import java.io.IOException;
 import java.nio.file.Path;

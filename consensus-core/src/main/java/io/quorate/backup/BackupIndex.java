@@ -2,12 +2,12 @@ package io.quorate.backup;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.raft.BackupRestoreBootstrap;
-import io.quorate.wire.BackupSnapshotOffer;
-import io.quorate.wire.Crc32c;
+import io.quorate.internal.frames.Crc32c;
+import io.quorate.internal.frames.UpgradeEntry;
+import io.quorate.internal.messages.BackupSnapshotOffer;
+import io.quorate.internal.raft.BackupRestoreBootstrap;
 import io.quorate.wire.Message;
 import io.quorate.wire.SnapshotBlock;
-import io.quorate.wire.UpgradeEntry;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -2,9 +2,9 @@ package io.quorate.backup;
 
 import static java.nio.file.StandardOpenOption.READ;
 
-import io.quorate.wire.BackupSnapshotOffer;
+import io.quorate.internal.messages.BackupSnapshotOffer;
+import io.quorate.internal.messages.SnapshotCheck;
 import io.quorate.wire.SnapshotBlock;
-import io.quorate.wire.SnapshotCheck;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;

@@ -1,24 +1,24 @@
 package io.quorate.backup;
 
-import static io.quorate.wire.UpgradeEntry.BASELINE_VERSION;
+import static io.quorate.internal.frames.UpgradeEntry.BASELINE_VERSION;
 
-import io.quorate.DurableFiles;
-import io.quorate.node.Adapters;
+import io.quorate.internal.files.DurableFiles;
+import io.quorate.internal.messages.BackupSnapshotOffer;
+import io.quorate.internal.messages.SnapshotBuilder;
+import io.quorate.internal.node.config.Adapters;
+import io.quorate.internal.node.config.HeldEntry;
+import io.quorate.internal.node.config.MemberDirectory;
+import io.quorate.internal.raft.BackupRestoreBootstrap;
+import io.quorate.internal.shard.ShardConfig;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
-import io.quorate.node.config.HeldEntry;
-import io.quorate.node.config.MemberDirectory;
 import io.quorate.port.Durability;
 import io.quorate.port.SnapshotWriter;
 import io.quorate.port.Storage;
 import io.quorate.port.StorageFactory;
-import io.quorate.raft.BackupRestoreBootstrap;
 import io.quorate.raft.Configuration;
-import io.quorate.shard.ShardConfig;
-import io.quorate.wire.BackupSnapshotOffer;
 import io.quorate.wire.Message;
 import io.quorate.wire.SnapshotBlock;
-import io.quorate.wire.SnapshotBuilder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,9 +2,9 @@ package io.quorate.backup;
 
 import static java.nio.file.StandardOpenOption.READ;
 
-import io.quorate.DurableFiles;
 import io.quorate.client.QuorateClient;
-import io.quorate.wire.BackupSnapshotOffer;
+import io.quorate.internal.files.DurableFiles;
+import io.quorate.internal.messages.BackupSnapshotOffer;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

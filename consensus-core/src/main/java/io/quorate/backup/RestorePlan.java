@@ -2,12 +2,12 @@ package io.quorate.backup;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.internal.raft.BackupRestoreBootstrap;
+import io.quorate.internal.raft.RaftConfig;
+import io.quorate.internal.sessions.TokenFloor;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.port.Durability;
-import io.quorate.raft.BackupRestoreBootstrap;
-import io.quorate.raft.RaftConfig;
-import io.quorate.session.TokenFloor;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.HexFormat;

@@ -2,9 +2,9 @@ package io.quorate.backup;
 
 import io.quorate.client.ClientException;
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.messages.BackupSnapshotOffer;
+import io.quorate.internal.messages.SnapshotCheck;
 import io.quorate.node.Reply;
-import io.quorate.wire.BackupSnapshotOffer;
-import io.quorate.wire.SnapshotCheck;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

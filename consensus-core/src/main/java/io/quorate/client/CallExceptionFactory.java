@@ -1,5 +1,6 @@
 package io.quorate.client;
 
+import io.quorate.internal.calls.CallKind;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
 import io.quorate.raft.RefusalReason;

@@ -1,12 +1,14 @@
 package io.quorate.client;
 
 import io.quorate.Idle;
-import io.quorate.WaitingIdleStrategy;
+import io.quorate.internal.calls.CallKind;
+import io.quorate.internal.calls.ClientCalls;
+import io.quorate.internal.ports.WaitingIdleStrategy;
+import io.quorate.internal.waits.GuardedFuture;
+import io.quorate.internal.waits.WaitGuard;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
 import io.quorate.raft.Configuration;
-import io.quorate.waits.GuardedFuture;
-import io.quorate.waits.WaitGuard;
 import io.quorate.wire.ClientReply;
 import java.util.ArrayDeque;
 import java.util.Deque;

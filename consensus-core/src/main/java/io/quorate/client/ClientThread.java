@@ -1,9 +1,10 @@
 package io.quorate.client;
 
+import io.quorate.internal.calls.CallKind;
+import io.quorate.internal.node.member.Destination;
+import io.quorate.internal.waits.LoopThread;
+import io.quorate.internal.waits.WaitGuard;
 import io.quorate.node.ReadLevel;
-import io.quorate.node.engine.Destination;
-import io.quorate.waits.LoopThread;
-import io.quorate.waits.WaitGuard;
 import java.util.function.Supplier;
 
 /** Records which thread runs a client, and guards the waits for the client's calls. */

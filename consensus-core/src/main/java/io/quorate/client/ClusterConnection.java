@@ -1,11 +1,12 @@
 package io.quorate.client;
 
+import io.quorate.internal.calls.CallKind;
+import io.quorate.internal.frames.CommandRun;
+import io.quorate.internal.messages.LeaderNotice;
 import io.quorate.node.Outcome;
 import io.quorate.port.TransportFactory;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
-import io.quorate.wire.CommandRun;
-import io.quorate.wire.LeaderNotice;
 import java.util.concurrent.TimeUnit;
 
 /**

@@ -1,7 +1,7 @@
 package io.quorate.client;
 
+import io.quorate.internal.frames.CommandRun;
 import io.quorate.wire.ClientRequest;
-import io.quorate.wire.CommandRun;
 import org.agrona.BufferUtil;
 import org.agrona.concurrent.UnsafeBuffer;
 

@@ -1,7 +1,7 @@
 package io.quorate.client;
 
+import io.quorate.internal.frames.BatchLimit;
 import io.quorate.node.Outcome;
-import io.quorate.wire.BatchLimit;
 import java.util.function.ObjLongConsumer;
 import org.agrona.BitUtil;
 

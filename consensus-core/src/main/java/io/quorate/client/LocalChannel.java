@@ -1,13 +1,15 @@
 package io.quorate.client;
 
+import io.quorate.internal.calls.LocalLeaderNotices;
+import io.quorate.internal.calls.LocalReply;
+import io.quorate.internal.node.member.Destination;
+import io.quorate.internal.node.member.MemberThread;
+import io.quorate.internal.node.replies.LocalSubmitters.Busy;
 import io.quorate.node.AnswerHandler;
 import io.quorate.node.MembershipView;
 import io.quorate.node.Outcome;
 import io.quorate.node.RaftNode;
 import io.quorate.node.Submitter;
-import io.quorate.node.engine.Destination;
-import io.quorate.node.engine.LocalSubmitters.Busy;
-import io.quorate.node.engine.MemberThread;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
 import java.util.Arrays;

@@ -1,11 +1,11 @@
 package io.quorate.client;
 
+import io.quorate.internal.messages.LeaderNotice;
 import io.quorate.node.Outcome;
 import io.quorate.port.ClientTransport;
 import io.quorate.raft.Configuration;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
-import io.quorate.wire.LeaderNotice;
 import java.util.concurrent.TimeUnit;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -1,20 +1,20 @@
 package io.quorate.client;
 
 import io.quorate.client.MemberListPoller.Learning;
+import io.quorate.internal.frames.MessageType;
+import io.quorate.internal.messages.ClientReplies;
+import io.quorate.internal.messages.LeaderNotice;
+import io.quorate.internal.node.member.Destination;
 import io.quorate.node.Outcome;
-import io.quorate.node.engine.Destination;
 import io.quorate.port.ClientTransport;
 import io.quorate.port.Liveness;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
 import io.quorate.security.Keyring;
-import io.quorate.wire.ClientReplies;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
-import io.quorate.wire.LeaderNotice;
 import io.quorate.wire.Message;
-import io.quorate.wire.MessageType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

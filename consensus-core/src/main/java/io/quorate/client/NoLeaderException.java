@@ -1,5 +1,7 @@
 package io.quorate.client;
 
+import io.quorate.Internal;
+import io.quorate.internal.calls.CallKind;
 import io.quorate.node.Outcome;
 
 /**
@@ -15,7 +17,8 @@ public final class NoLeaderException extends ClientException {
                 + ". Check the members' status: a majority of them must be running");
     }
 
-    NoLeaderException(final String explanation) {
+    @Internal
+    public NoLeaderException(final String explanation) {
         super(Outcome.NOT_LEADER, explanation);
     }
 }

@@ -1,7 +1,7 @@
 package io.quorate.kv;
 
+import io.quorate.internal.abilities.BuiltInServices;
 import io.quorate.kv.KeyValue.Status;
-import io.quorate.port.BuiltInServices;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
 import org.agrona.BitUtil;

@@ -1,8 +1,8 @@
 package io.quorate.kv;
 
 import io.quorate.Internal;
+import io.quorate.internal.abilities.BuiltInServices;
 import io.quorate.kv.KeyValue.Status;
-import io.quorate.port.BuiltInServices;
 import io.quorate.port.CloseableStateMachine;
 import io.quorate.port.GrowingStateMachine;
 import io.quorate.port.SnapshotSink;

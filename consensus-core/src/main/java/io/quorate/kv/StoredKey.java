@@ -1,6 +1,6 @@
 package io.quorate.kv;
 
-import io.quorate.wire.Crc32c;
+import io.quorate.internal.frames.Crc32c;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
 

@@ -1,12 +1,14 @@
 package io.quorate.liveness;
 
+import io.quorate.internal.liveness.Handshake;
+import io.quorate.internal.liveness.TcpLiveness;
+import io.quorate.internal.sockets.AddressResolver;
+import io.quorate.internal.sockets.ListenAddress;
 import io.quorate.port.Lendable;
 import io.quorate.port.Liveness;
 import io.quorate.port.LivenessFactory;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Settings;
-import io.quorate.sockets.AddressResolver;
-import io.quorate.sockets.ListenAddress;
 
 /** Opens links over TCP, at the port of each member's own address. */
 public final class TcpLivenessFactory implements LivenessFactory, Lendable {

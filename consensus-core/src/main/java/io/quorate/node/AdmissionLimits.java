@@ -1,6 +1,7 @@
 package io.quorate.node;
 
-import io.quorate.node.config.SettingValues;
+import io.quorate.Internal;
+import io.quorate.internal.node.config.SettingValues;
 import java.util.Map;
 
 /**
@@ -15,7 +16,8 @@ import java.util.Map;
 public record AdmissionLimits(long inFlightBytes, long uncommittedBytes, long backlogBytes,
         long totalBytes, int heapPercent) {
     /** Turns the limit of the heap off. */
-    static final int HEAP_OFF = 100;
+    @Internal
+    public static final int HEAP_OFF = 100;
 
     /** Checks every range; the message of the exception names the value and its range. */
     public AdmissionLimits {

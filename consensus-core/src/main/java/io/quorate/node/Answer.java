@@ -1,6 +1,6 @@
 package io.quorate.node;
 
-import io.quorate.node.engine.ReplyRing;
+import io.quorate.internal.node.replies.ReplyRing;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 

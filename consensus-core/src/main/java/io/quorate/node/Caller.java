@@ -1,6 +1,6 @@
 package io.quorate.node;
 
-import io.quorate.node.engine.MemberThread;
+import io.quorate.internal.node.member.MemberThread;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;

@@ -1,9 +1,10 @@
 package io.quorate.node;
 
 import io.quorate.Internal;
+import io.quorate.internal.node.config.Adapters;
+import io.quorate.internal.sockets.TcpSettings;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.security.Keyring;
-import io.quorate.sockets.TcpSettings;
 import java.util.List;
 import java.util.Map;
 

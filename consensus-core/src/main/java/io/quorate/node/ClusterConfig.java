@@ -1,7 +1,7 @@
 package io.quorate.node;
 
-import io.quorate.node.config.Settings;
-import io.quorate.node.config.SettingsFile;
+import io.quorate.internal.node.config.Settings;
+import io.quorate.internal.node.config.SettingsFile;
 import io.quorate.port.Durability;
 import io.quorate.security.Keyring;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.Internal;
-import io.quorate.raft.Raft;
+import io.quorate.internal.raft.Raft;
 
 /**
  * The health of a cluster as its leader sees it and tells its followers. An {@link Explanation}

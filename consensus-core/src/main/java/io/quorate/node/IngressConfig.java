@@ -1,8 +1,8 @@
 package io.quorate.node;
 
 import io.quorate.Internal;
+import io.quorate.internal.frames.SessionEntry;
 import io.quorate.session.SessionLimits;
-import io.quorate.wire.SessionEntry;
 import java.util.List;
 import org.agrona.BitUtil;
 

@@ -3,12 +3,12 @@ package io.quorate.node;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.Internal;
-import io.quorate.port.BuiltInServices.Support;
-import io.quorate.port.BuiltInServices;
+import io.quorate.internal.abilities.BuiltInServices.Support;
+import io.quorate.internal.abilities.BuiltInServices;
+import io.quorate.internal.frames.UpgradeEntry;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.Role;
 import io.quorate.wire.Message;
-import io.quorate.wire.UpgradeEntry;
 import java.util.Arrays;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;

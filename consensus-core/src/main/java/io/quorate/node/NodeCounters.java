@@ -1,7 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.Internal;
-import io.quorate.node.status.CounterValues;
+import io.quorate.internal.node.status.CounterValues;
 import io.quorate.raft.Role;
 import java.nio.file.Path;
 import org.agrona.BitUtil;

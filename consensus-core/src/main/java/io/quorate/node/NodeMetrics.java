@@ -1,6 +1,6 @@
 package io.quorate.node;
 
-import io.quorate.node.status.MetricsSampler;
+import io.quorate.internal.node.status.MetricsSampler;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.quorate.node;
 
 import io.quorate.Internal;
+import io.quorate.internal.node.config.Adapters;
 import io.quorate.port.LivenessFactory;
 import io.quorate.port.StorageFactory;
 import io.quorate.port.TransportFactory;

@@ -3,7 +3,7 @@ package io.quorate.node;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.Internal;
-import io.quorate.node.config.Settings;
+import io.quorate.internal.node.config.Settings;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 

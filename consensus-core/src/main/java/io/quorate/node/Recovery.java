@@ -1,7 +1,9 @@
 package io.quorate.node;
 
 import io.quorate.Internal;
-import io.quorate.node.config.MemberDirectory;
+import io.quorate.internal.node.config.Adapters;
+import io.quorate.internal.node.config.MemberDirectory;
+import io.quorate.internal.raft.LastResort;
 import io.quorate.port.LogStorage;
 import io.quorate.port.Remains;
 import io.quorate.port.Snapshot;
@@ -11,7 +13,6 @@ import io.quorate.port.StorageFactory;
 import io.quorate.port.StorageInspection;
 import io.quorate.port.VoteStore;
 import io.quorate.raft.Configuration;
-import io.quorate.raft.LastResort;
 import io.quorate.wire.EntryFrame;
 import java.util.List;
 import java.util.Set;

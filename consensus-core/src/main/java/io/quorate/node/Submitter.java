@@ -1,9 +1,9 @@
 package io.quorate.node;
 
 import io.quorate.Internal;
-import io.quorate.node.engine.LocalSubmitters.RequestRingLayout;
-import io.quorate.node.engine.LocalSubmitters;
-import io.quorate.node.engine.ReplyRing;
+import io.quorate.internal.node.replies.LocalSubmitters.RequestRingLayout;
+import io.quorate.internal.node.replies.LocalSubmitters;
+import io.quorate.internal.node.replies.ReplyRing;
 import io.quorate.wire.ClientRequest;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;

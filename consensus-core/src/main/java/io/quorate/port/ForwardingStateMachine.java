@@ -1,7 +1,8 @@
 package io.quorate.port;
 
 import io.quorate.Internal;
-import io.quorate.port.BuiltInServices.Support;
+import io.quorate.internal.abilities.BuiltInServices.Support;
+import io.quorate.internal.abilities.BuiltInServices;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 

@@ -3,8 +3,8 @@ package io.quorate.raft;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.Internal;
+import io.quorate.internal.frames.UpgradeEntry;
 import io.quorate.wire.Message;
-import io.quorate.wire.UpgradeEntry;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -46,7 +46,8 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class Configuration {
     /** The {@link #clusterIdentity} of a log that has none yet. */
-    static final long NO_IDENTITY = 0;
+    @Internal
+    public static final long NO_IDENTITY = 0;
     /** The maximum number of voters. */
     public static final int VOTERS_MAX = 31;
     /** The maximum number of members, in all roles. */
@@ -61,7 +62,8 @@ public final class Configuration {
     public static final int DEFAULT_PRIORITY = 1;
 
     /** The identity of a member that has not reported it yet. */
-    static final long UNBOUND = 0;
+    @Internal
+    public static final long UNBOUND = 0;
     private static final int HEADER_LENGTH = 8;
     private static final int MEMBER_LENGTH = 24;
     private static final int FORCED = 1;
@@ -111,7 +113,8 @@ public final class Configuration {
         }
 
         /** The same member with another storage. */
-        Member withIdentity(final long storage) {
+        @Internal
+        public Member withIdentity(final long storage) {
             return new Member(id, storage, before, after, priority, address);
         }
 
@@ -157,12 +160,14 @@ public final class Configuration {
     }
 
     /** Creates a configuration that an operator forces after a quorum was lost. */
-    static Configuration forced(final Collection<Member> members) {
+    @Internal
+    public static Configuration forced(final Collection<Member> members) {
         return checked(members, true);
     }
 
     /** The same members of the same cluster, as the beginning of a new history. */
-    Configuration asNewHistory() {
+    @Internal
+    public Configuration asNewHistory() {
         return new Configuration(members, true, clusterIdentity, isClusterIdentityCommitted, 0,
                 history);
     }
@@ -181,13 +186,15 @@ public final class Configuration {
     }
 
     /** Returns the ids of the members whose {@code role} is voter, in ascending order. */
-    static List<Integer> voters(final List<Member> members,
+    @Internal
+    public static List<Integer> voters(final List<Member> members,
             final Function<Member, MemberRole> role) {
         return members.stream().filter(member -> role.apply(member) == MemberRole.VOTER)
                 .map(Member::id).toList();
     }
 
-    static void require(final boolean holds, final String otherwise) {
+    @Internal
+    public static void require(final boolean holds, final String otherwise) {
         if (!holds) {
             throw new IllegalArgumentException(otherwise);
         }
@@ -269,7 +276,8 @@ public final class Configuration {
     }
 
     /** Marks a snapshot's encoded configuration with the wire version that is in effect there. */
-    static void markVersion(final MutableDirectBuffer encoded, final int version) {
+    @Internal
+    public static void markVersion(final MutableDirectBuffer encoded, final int version) {
         if (version >= UpgradeEntry.FIRST_VERSION) {
             encoded.putInt(4, encoded.getInt(4, LITTLE_ENDIAN) | UPGRADED, LITTLE_ENDIAN);
             encoded.putByte(5, (byte) (version - UpgradeEntry.FIRST_VERSION));
@@ -277,7 +285,8 @@ public final class Configuration {
     }
 
     /** The version that {@link #markVersion} has written. */
-    static int markedVersion(final DirectBuffer encoded, final int offset) {
+    @Internal
+    public static int markedVersion(final DirectBuffer encoded, final int offset) {
         return (encoded.getInt(offset + 4, LITTLE_ENDIAN) & UPGRADED) == 0 ? Message.VERSION
                 : UpgradeEntry.FIRST_VERSION + Byte.toUnsignedInt(encoded.getByte(offset + 5));
     }
@@ -288,18 +297,21 @@ public final class Configuration {
      * @param identity    the cluster's random number
      * @param isCommitted whether an earlier, committed entry has it
      */
-    Configuration withClusterIdentity(final long identity, final boolean isCommitted) {
+    @Internal
+    public Configuration withClusterIdentity(final long identity, final boolean isCommitted) {
         return new Configuration(members, isForced, identity, isCommitted, 0, history);
     }
 
     /** The same members in the history of an earlier configuration. */
-    Configuration inHistoryOf(final Configuration before) {
+    @Internal
+    public Configuration inHistoryOf(final Configuration before) {
         return new Configuration(members, isForced, clusterIdentity, isClusterIdentityCommitted,
                 floorMs, before.history);
     }
 
     /** The same members in the history that replaces that of {@code before}. */
-    Configuration replacing(final Configuration before) {
+    @Internal
+    public Configuration replacing(final Configuration before) {
         return new Configuration(members, isForced, before.clusterIdentity,
                 before.isClusterIdentityCommitted, 0, ALL_COUNT
                         | Math.min(before.recoveries() + 1, RECOVERIES_MAX) << RECOVERIES_SHIFT);
@@ -342,7 +354,8 @@ public final class Configuration {
     }
 
     /** The same with a {@link #floorMs}. */
-    Configuration withFloorMs(final long ms) {
+    @Internal
+    public Configuration withFloorMs(final long ms) {
         return new Configuration(members, isForced, clusterIdentity, isClusterIdentityCommitted,
                 ms, history);
     }
@@ -385,13 +398,15 @@ public final class Configuration {
     }
 
     /** The members in the order in which a leader sends to them: voters, learners, observers. */
-    Stream<Member> inReplicationOrder() {
+    @Internal
+    public Stream<Member> inReplicationOrder() {
         return members.stream().sorted(Comparator.comparingInt(member ->
                 member.isVoter() ? 0 : member.before == MemberRole.LEARNER ? 1 : 2));
     }
 
     /** Returns the configuration that results when the current membership change completes. */
-    Configuration afterChange() {
+    @Internal
+    public Configuration afterChange() {
         return of(members.stream().filter(member -> member.after != MemberRole.NONE)
                 .map(member -> member.withRoles(member.after, member.after)).toList());
     }
@@ -400,14 +415,16 @@ public final class Configuration {
      * Returns a copy in which unknown storage identities are filled in from {@code reported}, by
      * member id. Known identities never change.
      */
-    Configuration bindIdentities(final LongUnaryOperator reported) {
+    @Internal
+    public Configuration bindIdentities(final LongUnaryOperator reported) {
         return new Configuration(members.stream().map(m -> m.identity != UNBOUND ? m
                 : m.withIdentity(reported.applyAsLong(m.id))).toList(), false, clusterIdentity,
                 isClusterIdentityCommitted, 0, history);
     }
 
     /** Whether a member with that id may use a storage with that identity. */
-    boolean acceptsIdentity(final int id, final long identity) {
+    @Internal
+    public boolean acceptsIdentity(final int id, final long identity) {
         final Member member = member(id);
         return member == null || member.identity == UNBOUND || member.identity == identity;
     }

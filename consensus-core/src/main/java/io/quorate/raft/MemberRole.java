@@ -1,5 +1,7 @@
 package io.quorate.raft;
 
+import io.quorate.Internal;
+
 /** The role of a member in a configuration. Its ordinal is its code on the wire and on disk. */
 public enum MemberRole {
     /** Not a member: to be added, or removed. */
@@ -21,8 +23,9 @@ public enum MemberRole {
         return ALL[code];
     }
 
+    @Internal
     @SuppressWarnings("EnumOrdinal")
-    byte code() {
+    public byte code() {
         return (byte) ordinal();
     }
 }

@@ -2,6 +2,7 @@ package io.quorate.raft;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.quorate.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -166,7 +167,8 @@ public record MembershipChange(long configurationIndex, List<Wanted> members) {
     }
 
     /** The ids of future voters that are not voters yet. */
-    Set<Integer> newVoters(final Configuration now) {
+    @Internal
+    public Set<Integer> newVoters(final Configuration now) {
         return members.stream().filter(wanted -> wanted.role == MemberRole.VOTER)
                 .map(Wanted::id).filter(id -> now.member(id) == null
                         || now.member(id).after() != MemberRole.VOTER)
@@ -177,7 +179,8 @@ public record MembershipChange(long configurationIndex, List<Wanted> members) {
      * Returns the first configuration of the change: future voters join as learners, and changes
      * that do not affect voters take effect.
      */
-    Configuration withLearners(final Configuration now) {
+    @Internal
+    public Configuration withLearners(final Configuration now) {
         final List<Configuration.Member> next = new ArrayList<>();
         for (final Configuration.Member member : now.members()) {
             if (member.before() == MemberRole.VOTER && !isWanted(member.id())) {
@@ -204,7 +207,8 @@ public record MembershipChange(long configurationIndex, List<Wanted> members) {
      * Returns the joint configuration, the second step of the change; {@code introduced} is the
      * configuration of the first step.
      */
-    Configuration joint(final Configuration introduced) {
+    @Internal
+    public Configuration joint(final Configuration introduced) {
         return Configuration.of(introduced.members().stream()
                 .map(member -> member.withRoles(member.before(), isWanted(member.id())
                         ? wanted(member.id()).role : MemberRole.NONE)).toList());

@@ -8,8 +8,8 @@ import static java.nio.file.attribute.PosixFilePermission.OTHERS_WRITE;
 import static java.nio.file.attribute.PosixFilePermission.OWNER_READ;
 import static java.nio.file.attribute.PosixFilePermission.OWNER_WRITE;
 
-import io.quorate.FileErrorMessages;
-import io.quorate.TextFiles;
+import io.quorate.internal.files.FileErrorMessages;
+import io.quorate.internal.files.TextFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

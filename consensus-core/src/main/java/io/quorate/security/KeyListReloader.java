@@ -1,6 +1,6 @@
 package io.quorate.security;
 
-import io.quorate.ThreadJoiner;
+import io.quorate.internal.threads.ThreadJoiner;
 import java.lang.System.Logger.Level;
 import java.lang.System.Logger;
 import java.nio.file.Path;

@@ -1,6 +1,7 @@
 package io.quorate.security;
 
 import io.quorate.Internal;
+import io.quorate.internal.links.LivenessLinkTokens;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,5 +1,7 @@
 package io.quorate.session;
 
+import io.quorate.Internal;
+
 /**
  * The limits of client sessions. A leader writes its own limits into each entry that opens a
  * session; from that entry on, they are valid for every member.
@@ -14,7 +16,8 @@ package io.quorate.session;
  */
 public record SessionLimits(int maxSessions, int window, long timeoutMs, int replyBytes,
         long lockTimeoutMsMax) {
-    static final long LOCK_TIMEOUT_MS_USUAL = 60_000;
+    @Internal
+    public static final long LOCK_TIMEOUT_MS_USUAL = 60_000;
     private static final int REPLY_BYTES = 64 << 20;
     private static final int REPLY_BYTES_MAX = 1 << 30;
     private static final int SESSIONS_MAX = 1 << 24;
@@ -42,7 +45,8 @@ public record SessionLimits(int maxSessions, int window, long timeoutMs, int rep
         this(maxSessions, window, timeoutMs, REPLY_BYTES, LOCK_TIMEOUT_MS_USUAL);
     }
 
-    static boolean areSound(final int maxSessions, final int window, final long timeoutMs) {
+    @Internal
+    public static boolean areSound(final int maxSessions, final int window, final long timeoutMs) {
         return maxSessions >= 1 && maxSessions <= SESSIONS_MAX
                 && window >= 1 && window <= WINDOW_MAX && timeoutMs >= 1;
     }

@@ -1,5 +1,6 @@
 package io.quorate.shard;
 
+import io.quorate.internal.shard.ShardConfig;
 import io.quorate.node.ConfigException;
 
 /**

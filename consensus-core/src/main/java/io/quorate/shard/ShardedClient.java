@@ -1,11 +1,16 @@
 package io.quorate.shard;
 
 import io.quorate.Idle;
-import io.quorate.ThreadJoiner;
-import io.quorate.WaitingIdleStrategy;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
-import io.quorate.node.Adapters;
+import io.quorate.internal.node.config.Adapters;
+import io.quorate.internal.ports.WaitingIdleStrategy;
+import io.quorate.internal.shard.ShardConfig;
+import io.quorate.internal.shard.ShardRunner;
+import io.quorate.internal.shard.SharedClientTransport;
+import io.quorate.internal.shard.SharedLivenessLinks;
+import io.quorate.internal.shard.SingleGroupClientTransport;
+import io.quorate.internal.threads.ThreadJoiner;
 import io.quorate.node.ClientConfig;
 import io.quorate.node.Connectable;
 import io.quorate.node.NodeConfig;

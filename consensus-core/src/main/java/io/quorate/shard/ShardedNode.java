@@ -1,12 +1,18 @@
 package io.quorate.shard;
 
-import io.quorate.node.Adapters;
+import io.quorate.internal.node.config.Adapters;
+import io.quorate.internal.node.config.MemberDirectory;
+import io.quorate.internal.shard.IdleLoops;
+import io.quorate.internal.shard.ShardConfig;
+import io.quorate.internal.shard.ShardLeaderBalancer;
+import io.quorate.internal.shard.ShardLoop;
+import io.quorate.internal.shard.SharedLivenessLinks;
+import io.quorate.internal.shard.SharedTransport;
 import io.quorate.node.ClusterHealth;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeParts;
 import io.quorate.node.RaftNode;
-import io.quorate.node.config.MemberDirectory;
 import io.quorate.port.Durability;
 import io.quorate.port.StateMachine;
 import io.quorate.raft.Role;

@@ -1,5 +1,6 @@
 package io.quorate.typed;
 
+import io.quorate.internal.typed.TypedErrors;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.Type;
 import java.util.HashMap;

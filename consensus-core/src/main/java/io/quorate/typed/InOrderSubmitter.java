@@ -2,8 +2,8 @@ package io.quorate.typed;
 
 import io.quorate.client.ClientException;
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.waits.GuardedFuture;
 import io.quorate.node.Reply;
-import io.quorate.waits.GuardedFuture;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;

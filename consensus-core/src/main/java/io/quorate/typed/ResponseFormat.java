@@ -2,6 +2,7 @@ package io.quorate.typed;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.internal.typed.TypedErrors;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 

@@ -1,6 +1,6 @@
 package io.quorate.typed;
 
-import io.quorate.port.CommandValidator;
+import io.quorate.internal.ports.CommandValidator;
 import io.quorate.port.StateMachine;
 import java.util.function.IntSupplier;
 import org.agrona.DirectBuffer;

@@ -1,6 +1,7 @@
 package io.quorate.typed;
 
-import io.quorate.port.CommandValidator;
+import io.quorate.internal.ports.CommandValidator;
+import io.quorate.internal.typed.TypedErrors;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
 import io.quorate.port.WaitingStateMachine;

@@ -1,6 +1,8 @@
 package io.quorate.wire;
 
 import io.quorate.Internal;
+import io.quorate.internal.frames.Crc32c;
+import io.quorate.internal.frames.MessageType;
 import org.agrona.DirectBuffer;
 
 /**

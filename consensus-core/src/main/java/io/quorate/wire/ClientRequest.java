@@ -3,6 +3,9 @@ package io.quorate.wire;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.Internal;
+import io.quorate.internal.frames.CommandRun;
+import io.quorate.internal.frames.Crc32c;
+import io.quorate.internal.frames.MessageType;
 import org.agrona.DirectBuffer;
 
 /**

@@ -2,6 +2,8 @@ package io.quorate.wire;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.quorate.internal.frames.Crc32c;
+import io.quorate.internal.frames.EntryType;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;

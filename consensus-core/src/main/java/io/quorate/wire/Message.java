@@ -3,6 +3,8 @@ package io.quorate.wire;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
 import io.quorate.Internal;
+import io.quorate.internal.frames.Crc32c;
+import io.quorate.internal.frames.MessageType;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -277,21 +279,22 @@ public abstract class Message {
     }
 
     /** Returns the message, with a zeroed buffer of its own. */
-    static <M extends Message> M withOwnBuffer(final M message) {
+    @Internal
+    public static <M extends Message> M withOwnBuffer(final M message) {
         message.allocate();
         return message;
     }
 
     /** Computes the checksum of a received body. */
-    final int bodyCrc() {
+    protected final int bodyCrc() {
         return Crc32c.of(buffer, fixedLength, bodyLength());
     }
 
-    final int getInt(final int at) {
+    protected final int getInt(final int at) {
         return buffer.getInt(at, LITTLE_ENDIAN);
     }
 
-    final void putInt(final int at, final int value) {
+    protected final void putInt(final int at, final int value) {
         buffer.putInt(at, value, LITTLE_ENDIAN);
     }
 

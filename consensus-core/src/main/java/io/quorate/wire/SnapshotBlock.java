@@ -2,6 +2,8 @@ package io.quorate.wire;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
+import io.quorate.Internal;
+import io.quorate.internal.frames.Crc32c;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -44,8 +46,10 @@ public final class SnapshotBlock {
     /** The last block: length and digest of the whole snapshot. */
     public static final int END = 5;
 
-    static final int BEGIN_LENGTH = 40;
-    static final int END_LENGTH = 16;
+    @Internal
+    public static final int BEGIN_LENGTH = 40;
+    @Internal
+    public static final int END_LENGTH = 16;
 
     private static final int LENGTH = 0;
     private static final int CRC = 4;
@@ -57,7 +61,8 @@ public final class SnapshotBlock {
     }
 
     /** Writes the header of a block whose body is in place. */
-    static void seal(final MutableDirectBuffer buffer, final int at, final int section,
+    @Internal
+    public static void seal(final MutableDirectBuffer buffer, final int at, final int section,
             final int sequence, final int bodyLength) {
         buffer.putInt(at + LENGTH, bodyLength, LITTLE_ENDIAN);
         buffer.putInt(at + SECTION, section, LITTLE_ENDIAN);
@@ -77,21 +82,25 @@ public final class SnapshotBlock {
         return buffer.getInt(at + SECTION, LITTLE_ENDIAN);
     }
 
-    static int sequence(final DirectBuffer buffer, final int at) {
+    @Internal
+    public static int sequence(final DirectBuffer buffer, final int at) {
         return buffer.getInt(at + SEQUENCE, LITTLE_ENDIAN);
     }
 
-    static int crc(final DirectBuffer buffer, final int at) {
+    @Internal
+    public static int crc(final DirectBuffer buffer, final int at) {
         return buffer.getInt(at + CRC, LITTLE_ENDIAN);
     }
 
     /** Starts the checksum of a block with its header. */
-    static int beginCrc(final DirectBuffer buffer, final int at) {
+    @Internal
+    public static int beginCrc(final DirectBuffer buffer, final int at) {
         return Crc32c.of(buffer, at + SECTION, HEADER_LENGTH - SECTION);
     }
 
     /** Adds a block's checksum to the digest of the blocks before it. */
-    static long mix(final long digest, final int crc) {
+    @Internal
+    public static long mix(final long digest, final int crc) {
         return (digest ^ crc) * MIX;
     }
 

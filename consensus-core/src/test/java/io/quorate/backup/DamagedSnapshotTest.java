@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.node.status.NodeLog;
 import io.quorate.kv.KeyValueStore;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.RaftNode;
-import io.quorate.node.status.NodeLog;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;

@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.messages.BackupSnapshotOffer;
 import io.quorate.kv.KeyValueStore;
 import io.quorate.node.Clocks;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeParts;
 import io.quorate.node.RaftNode;
-import io.quorate.wire.BackupSnapshotOffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletionException;

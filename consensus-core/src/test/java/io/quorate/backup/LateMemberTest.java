@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.node.status.NodeLog;
 import io.quorate.kv.KeyValue;
 import io.quorate.kv.KeyValueStore;
 import io.quorate.node.AwaitCluster;
@@ -14,7 +15,6 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.RaftNode;
 import io.quorate.node.Recovery;
-import io.quorate.node.status.NodeLog;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

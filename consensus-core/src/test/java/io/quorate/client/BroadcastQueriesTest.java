@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.internal.calls.CallKind;
 import io.quorate.node.Outcome;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;

@@ -2,9 +2,10 @@ package io.quorate.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.quorate.internal.calls.CallKind;
+import io.quorate.internal.messages.LeaderNotice;
 import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
-import io.quorate.wire.LeaderNotice;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

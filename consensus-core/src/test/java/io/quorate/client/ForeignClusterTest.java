@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.client.MemberListPoller.Learning;
+import io.quorate.internal.calls.CallKind;
+import io.quorate.internal.messages.ClientReplies;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
 import io.quorate.port.InMemoryClientTransport;
@@ -12,7 +14,6 @@ import io.quorate.port.Liveness;
 import io.quorate.port.Transport;
 import io.quorate.raft.Configuration;
 import io.quorate.security.Keyring;
-import io.quorate.wire.ClientReplies;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.Message;
 import java.util.ArrayDeque;

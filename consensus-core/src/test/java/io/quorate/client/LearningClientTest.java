@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.client.MemberListPoller.Learning;
+import io.quorate.internal.messages.ClientReplies;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
 import io.quorate.port.InMemoryClientTransport;
@@ -15,7 +16,6 @@ import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
 import io.quorate.security.Keyring;
-import io.quorate.wire.ClientReplies;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.Message;
 import java.util.ArrayDeque;

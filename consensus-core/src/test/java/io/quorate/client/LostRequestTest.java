@@ -3,9 +3,10 @@ package io.quorate.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.internal.calls.CallKind;
+import io.quorate.internal.messages.LeaderNotice;
 import io.quorate.node.Outcome;
 import io.quorate.wire.ClientRequest;
-import io.quorate.wire.LeaderNotice;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

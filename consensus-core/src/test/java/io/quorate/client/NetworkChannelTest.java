@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.client.MemberListPoller.Learning;
+import io.quorate.internal.messages.ClientReplies;
 import io.quorate.node.Outcome;
 import io.quorate.port.InMemoryClientTransport;
 import io.quorate.port.Liveness;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.security.Keyring;
-import io.quorate.wire.ClientReplies;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.Message;
 import java.util.ArrayDeque;

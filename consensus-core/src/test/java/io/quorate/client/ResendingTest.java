@@ -3,10 +3,11 @@ package io.quorate.client;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.internal.calls.CallKind;
+import io.quorate.internal.frames.CommandRun;
 import io.quorate.node.Outcome;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
-import io.quorate.wire.CommandRun;
 import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.ArrayList;

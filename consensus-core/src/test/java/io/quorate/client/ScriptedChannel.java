@@ -15,17 +15,17 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Records a client's requests and delivers the replies of the test. */
-final class ScriptedChannel extends InMemoryChannel {
+public final class ScriptedChannel extends InMemoryChannel {
     /** The outcome that stands for an answer that does not arrive. */
-    static final Outcome SILENCE = Outcome.ACCEPTED;
+    public static final Outcome SILENCE = Outcome.ACCEPTED;
 
     final List<String> said = new ArrayList<>();
     final List<Long> correlations = new ArrayList<>();
     final Deque<UnsafeBuffer> replies = new ArrayDeque<>();
     final Set<Integer> gone = new HashSet<>();
     final Set<Integer> restarted = new HashSet<>();
-    final Set<Integer> unconnected = new HashSet<>();
-    final Set<Integer> disconnected = new HashSet<>();
+    public final Set<Integer> unconnected = new HashSet<>();
+    public final Set<Integer> disconnected = new HashSet<>();
     final Set<Integer> full = new HashSet<>();       // connected, but without room
     long refusedFrom = Long.MAX_VALUE;       // no room for commands of this number and above
     int runCapacity;
@@ -35,7 +35,7 @@ final class ScriptedChannel extends InMemoryChannel {
     boolean isBroken;
 
     /** Removes the recorded requests, and queues the answer of {@code member} to each. */
-    void answerAll(final Function<String, Reply> member) {
+    public void answerAll(final Function<String, Reply> member) {
         while (!said.isEmpty()) {
             final Reply answer = member.apply(said.remove(0));
             final long correlation = correlations.remove(0);

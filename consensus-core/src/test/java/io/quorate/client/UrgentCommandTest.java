@@ -2,6 +2,7 @@ package io.quorate.client;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.quorate.internal.calls.CallKind;
 import io.quorate.node.Outcome;
 import java.util.List;
 import org.junit.jupiter.api.Test;

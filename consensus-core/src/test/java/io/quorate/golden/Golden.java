@@ -1,6 +1,6 @@
 package io.quorate.golden;
 
-import static io.quorate.wire.UpgradeEntry.BASELINE_VERSION;
+import static io.quorate.internal.frames.UpgradeEntry.BASELINE_VERSION;
 
 import io.quorate.node.NodeCounter;
 import io.quorate.port.StateMachine;

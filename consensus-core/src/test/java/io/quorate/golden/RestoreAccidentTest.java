@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.backup.Backup;
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.node.config.MemberDirectory;
 import io.quorate.node.NodeConfig;
-import io.quorate.node.config.MemberDirectory;
 import io.quorate.port.Durability;
 import io.quorate.storage.volume.ForgetfulVolume;
 import java.io.IOException;

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
+import io.quorate.internal.memory.MemoryLog;
+import io.quorate.internal.node.config.Adapters;
 import io.quorate.port.BatchListener;
 import io.quorate.port.Durability;
 import io.quorate.port.LogStorage;
@@ -14,7 +16,6 @@ import io.quorate.port.StorageFactory;
 import io.quorate.port.TimedStateMachine;
 import io.quorate.port.TimerStateMachine;
 import io.quorate.port.Timers;
-import io.quorate.storage.memory.MemoryLog;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;

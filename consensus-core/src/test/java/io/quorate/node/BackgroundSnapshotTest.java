@@ -4,10 +4,10 @@ import static io.quorate.node.InlineCluster.MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.engine.NodeAgent;
+import io.quorate.internal.memory.MemoryLog;
+import io.quorate.internal.node.member.NodeAgent;
 import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotView;
-import io.quorate.storage.memory.MemoryLog;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;

@@ -1,15 +1,15 @@
 package io.quorate.node;
 
+import io.quorate.internal.frames.Crc32c;
 import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
-import io.quorate.wire.Crc32c;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Cells of state that every command stirs; its snapshot has one record a cell, slowly written. */
-class CellMachine implements StateMachine {
+public class CellMachine implements StateMachine {
     private static final int CELLS = 64;
 
     long[] cells = new long[CELLS];

@@ -1,17 +1,17 @@
 package io.quorate.node;
 
-import io.quorate.node.engine.NodeAgent;
+import io.quorate.internal.node.member.NodeAgent;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A submitter's end in the hands of a test, which keeps all answers, in words. */
-final class Client {
-    final Submitter submitter;
-    final List<String> answers = new ArrayList<>();
+public final class Client {
+    public final Submitter submitter;
+    public final List<String> answers = new ArrayList<>();
 
-    Client(final NodeAgent node, final int window) {
+    public Client(final NodeAgent node, final int window) {
         this(node.submitter(window));
     }
 
@@ -19,13 +19,13 @@ final class Client {
         this.submitter = submitter;
     }
 
-    Outcome submit(final long correlationId, final String command) {
+    public Outcome submit(final long correlationId, final String command) {
         final UnsafeBuffer buffer = new UnsafeBuffer(command.getBytes(StandardCharsets.UTF_8));
         return submitter.submit(correlationId, buffer, 0, buffer.capacity());
     }
 
     /** All answers so far, such as {@code 7 COMMITTED at 3 'x'} or {@code 8 NOT_LEADER but 2}. */
-    List<String> answers() {
+    public List<String> answers() {
         while (submitter.poll(this::onAnswer, 10) > 0) {
             // until there is none left
         }

@@ -5,9 +5,9 @@ import static io.quorate.node.InlineCluster.MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.engine.NodeAgent;
+import io.quorate.internal.memory.MemoryLog;
+import io.quorate.internal.node.member.NodeAgent;
 import io.quorate.port.StateMachine;
-import io.quorate.storage.memory.MemoryLog;
 import io.quorate.wire.EntryFrame;
 import java.util.ArrayList;
 import java.util.List;

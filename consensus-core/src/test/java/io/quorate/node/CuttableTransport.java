@@ -2,14 +2,14 @@ package io.quorate.node;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.internal.frames.MessageType;
+import io.quorate.internal.messages.ClientReplies;
 import io.quorate.port.ClientHandler;
 import io.quorate.port.ForwardingTransport;
 import io.quorate.port.Transport.FrameHandler;
 import io.quorate.port.Transport;
-import io.quorate.wire.ClientReplies;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.Message;
-import io.quorate.wire.MessageType;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;

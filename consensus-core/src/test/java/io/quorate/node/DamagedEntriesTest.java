@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.engine.NodeAgent;
+import io.quorate.internal.memory.MemoryLog;
+import io.quorate.internal.node.member.NodeAgent;
 import io.quorate.port.StateMachine;
 import io.quorate.port.StorageException;
 import io.quorate.raft.Role;
-import io.quorate.storage.memory.MemoryLog;
 import io.quorate.wire.EntryFrame;
 import java.util.function.IntFunction;
 import org.agrona.concurrent.AgentTerminationException;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.memory.MemoryLog;
 import io.quorate.port.Durability;
 import io.quorate.port.StateMachine;
 import io.quorate.raft.Role;
-import io.quorate.storage.memory.MemoryLog;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.Message;
 import java.lang.management.BufferPoolMXBean;

@@ -8,13 +8,13 @@ import static io.quorate.node.InlineCluster.TIMEOUT_MIN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.engine.NodeAgent;
+import io.quorate.internal.memory.MemoryLog;
+import io.quorate.internal.node.member.NodeAgent;
 import io.quorate.port.StateMachine;
 import io.quorate.raft.ChangeState;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.Role;
-import io.quorate.storage.memory.MemoryLog;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;

@@ -4,9 +4,9 @@ import static io.quorate.node.InlineCluster.MS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.internal.memory.MemoryLog;
 import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotView;
-import io.quorate.storage.memory.MemoryLog;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

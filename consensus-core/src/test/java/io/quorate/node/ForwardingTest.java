@@ -4,7 +4,7 @@ import static io.quorate.node.InlineCluster.ECHO;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.engine.NodeAgent;
+import io.quorate.internal.node.member.NodeAgent;
 import io.quorate.wire.ClientRequest;
 import java.util.ArrayList;
 import java.util.List;

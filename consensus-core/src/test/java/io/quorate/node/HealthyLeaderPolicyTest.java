@@ -10,11 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.engine.NodeAgent;
+import io.quorate.internal.memory.MemoryLog;
+import io.quorate.internal.node.member.NodeAgent;
 import io.quorate.port.DiskProbe;
 import io.quorate.port.StateMachine;
 import io.quorate.raft.Role;
-import io.quorate.storage.memory.MemoryLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;

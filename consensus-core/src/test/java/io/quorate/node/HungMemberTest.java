@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
+import io.quorate.internal.node.config.Adapters;
 import io.quorate.port.CloseableStateMachine;
 import io.quorate.port.Durability;
 import io.quorate.port.StateMachine;

@@ -1,7 +1,7 @@
 package io.quorate.node;
 
-import io.quorate.checkpoint.RecordDatabase;
-import io.quorate.checkpoint.RecordDatabaseMachine;
+import io.quorate.internal.checkpoint.RecordDatabase;
+import io.quorate.internal.checkpoint.RecordDatabaseMachine;
 import io.quorate.port.NodeState;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;

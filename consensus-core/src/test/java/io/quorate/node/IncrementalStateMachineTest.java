@@ -6,13 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.checkpoint.RecordDatabase;
-import io.quorate.node.engine.NodeAgent;
+import io.quorate.internal.checkpoint.RecordDatabase;
+import io.quorate.internal.memory.MemoryLog;
+import io.quorate.internal.node.member.NodeAgent;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.IncrementalStateMachine;
 import io.quorate.port.NodeState;
 import io.quorate.port.StateMachine;
-import io.quorate.storage.memory.MemoryLog;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,23 +1,23 @@
 package io.quorate.node;
 
 import io.quorate.Await;
-import io.quorate.node.engine.ExecutionRecord;
-import io.quorate.node.engine.NodeAgent;
-import io.quorate.node.engine.NodeDescription;
-import io.quorate.node.status.NodeLog;
+import io.quorate.internal.frames.SessionEntry;
+import io.quorate.internal.loopback.LoopbackNetwork;
+import io.quorate.internal.memory.MemoryLog;
+import io.quorate.internal.memory.MemorySnapshotStore;
+import io.quorate.internal.memory.MemoryVoteStore;
+import io.quorate.internal.node.member.NodeAgent;
+import io.quorate.internal.node.parts.ExecutionRecord;
+import io.quorate.internal.node.parts.NodeDescription;
+import io.quorate.internal.node.status.NodeLog;
+import io.quorate.internal.raft.LastResort;
+import io.quorate.internal.raft.RaftConfig;
 import io.quorate.port.LogStorage;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Storage;
-import io.quorate.raft.LastResort;
-import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Role;
 import io.quorate.session.SessionLimits;
-import io.quorate.storage.memory.MemoryLog;
-import io.quorate.storage.memory.MemorySnapshotStore;
-import io.quorate.storage.memory.MemoryVoteStore;
 import io.quorate.storage.segment.SegmentedLog;
-import io.quorate.transport.loopback.LoopbackNetwork;
-import io.quorate.wire.SessionEntry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -33,7 +33,7 @@ public final class InlineCluster implements AutoCloseable {
     static final long TIMEOUT_MIN = 100 * MS;
     static final long TIMEOUT_MAX = 200 * MS;
     public static final int MAX_COMMAND = 256;
-    static final int MAX_ENTRY = MAX_COMMAND + SessionEntry.HEAD_LENGTH;
+    public static final int MAX_ENTRY = MAX_COMMAND + SessionEntry.HEAD_LENGTH;
     static final int MAX_UNCOMMITTED = 64;
     /** Answers each command with the command itself. */
     public static final StateMachine ECHO = (index, command, offset, length, reply) -> {
@@ -62,12 +62,12 @@ public final class InlineCluster implements AutoCloseable {
         this(size, stateMachines, id -> new MemoryLog(1 << 20, MAX_ENTRY), MAX_UNCOMMITTED);
     }
 
-    InlineCluster(final int size, final IntFunction<StateMachine> stateMachines,
+    public InlineCluster(final int size, final IntFunction<StateMachine> stateMachines,
             final IntFunction<LogStorage> logs, final int maxUncommitted) {
         this(size, stateMachines, logs, maxUncommitted, SnapshotPolicy.OFF);
     }
 
-    InlineCluster(final int size, final IntFunction<StateMachine> stateMachines,
+    public InlineCluster(final int size, final IntFunction<StateMachine> stateMachines,
             final IntFunction<LogStorage> logs, final int maxUncommitted,
             final SnapshotPolicy policy) {
         this(size, stateMachines, logs, maxUncommitted, policy, limits(false));
@@ -95,7 +95,7 @@ public final class InlineCluster implements AutoCloseable {
     }
 
     /** Starts a member on what its storage holds. */
-    void start(final int id) {
+    public void start(final int id) {
         final Storage disk = disks.get(id - 1);
         ((MemoryVoteStore) disk.votes()).open();
         transports.set(id - 1, new CuttableTransport(network.open(id, members)));
@@ -110,7 +110,7 @@ public final class InlineCluster implements AutoCloseable {
     }
 
     /** Replaces the members, which have not run yet, by ones with further parts. */
-    InlineCluster equip(final ObjIntConsumer<NodeDescription> parts) {
+    public InlineCluster equip(final ObjIntConsumer<NodeDescription> parts) {
         equipment = parts;
         close();
         members.forEach(this::start);
@@ -118,12 +118,12 @@ public final class InlineCluster implements AutoCloseable {
     }
 
     /** Returns the lines of all members that match. */
-    List<String> logged(final String pattern) {
+    public List<String> logged(final String pattern) {
         return members.stream().flatMap(id -> logged(id, pattern).stream()).toList();
     }
 
     /** Returns the lines, each with its level, that a member has logged and that match. */
-    List<String> logged(final int id, final String pattern) {
+    public List<String> logged(final int id, final String pattern) {
         return lines.get(id - 1).stream().filter(line -> line.matches("(?s)" + pattern)).toList();
     }
 
@@ -164,7 +164,7 @@ public final class InlineCluster implements AutoCloseable {
                 .with(new SessionLimits(4, 64, 1000)).forwarding(isForwarding);
     }
 
-    LogStorage log(final int id) {
+    public LogStorage log(final int id) {
         return disks.get(id - 1).log();
     }
 
@@ -186,7 +186,7 @@ public final class InlineCluster implements AutoCloseable {
     }
 
     /** Moves the clock. A sync of real files takes no simulated time, however slow the disk is. */
-    void pass(final long ns) {
+    public void pass(final long ns) {
         for (int id = 1; id <= disks.size(); id++) {
             if (log(id) instanceof SegmentedLog files && files.durableIndex() < files.lastIndex()) {
                 Await.until("the sync of member " + id, () -> {
@@ -213,7 +213,7 @@ public final class InlineCluster implements AutoCloseable {
     }
 
     /** Lets that much time pass. */
-    InlineCluster run(final long ns) {
+    public InlineCluster run(final long ns) {
         final long endNs = nowNs + ns;
         return runUntil(() -> nowNs - endNs >= 0);
     }
@@ -238,12 +238,12 @@ public final class InlineCluster implements AutoCloseable {
         return newest;
     }
 
-    NodeAgent aFollower() {
+    public NodeAgent aFollower() {
         return nodes.stream().filter(node -> node.raft().role() == Role.FOLLOWER).findFirst()
                 .orElseThrow();
     }
 
-    int id(final NodeAgent node) {
+    public int id(final NodeAgent node) {
         return nodes.indexOf(node) + 1;
     }
 

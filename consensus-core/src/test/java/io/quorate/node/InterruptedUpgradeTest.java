@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.engine.NodeAgent;
+import io.quorate.internal.node.member.NodeAgent;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.Message;
 import java.util.ArrayList;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.internal.raft.Raft;
 import io.quorate.port.Durability;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
-import io.quorate.raft.Raft;
 import io.quorate.raft.Refusal;
 import io.quorate.raft.Role;
 import java.util.ArrayList;

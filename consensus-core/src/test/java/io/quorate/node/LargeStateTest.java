@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.engine.NodeAgent;
+import io.quorate.internal.frames.Crc32c;
+import io.quorate.internal.memory.MemoryLog;
+import io.quorate.internal.node.member.NodeAgent;
 import io.quorate.port.SnapshotPart;
 import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
-import io.quorate.storage.memory.MemoryLog;
-import io.quorate.wire.Crc32c;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.engine.NodeAgent;
+import io.quorate.internal.frames.EntryType;
+import io.quorate.internal.frames.SessionEntry;
+import io.quorate.internal.memory.MemoryLog;
+import io.quorate.internal.node.member.NodeAgent;
 import io.quorate.session.SessionLimits;
-import io.quorate.storage.memory.MemoryLog;
 import io.quorate.wire.ClientRequest;
-import io.quorate.wire.EntryType;
-import io.quorate.wire.SessionEntry;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;

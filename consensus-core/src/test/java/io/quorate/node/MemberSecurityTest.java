@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.client.QuorateClient;
-import io.quorate.node.status.SecurityLines;
+import io.quorate.internal.node.status.SecurityLines;
 import io.quorate.port.Storage;
 import io.quorate.raft.MemberRole;
 import io.quorate.security.ClearText;

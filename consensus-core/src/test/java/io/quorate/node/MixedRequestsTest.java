@@ -5,12 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.internal.frames.CommandRun;
+import io.quorate.internal.frames.SessionEntry;
+import io.quorate.internal.memory.MemoryLog;
 import io.quorate.port.StateMachine;
 import io.quorate.session.SessionLimits;
-import io.quorate.storage.memory.MemoryLog;
 import io.quorate.wire.ClientRequest;
-import io.quorate.wire.CommandRun;
-import io.quorate.wire.SessionEntry;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;

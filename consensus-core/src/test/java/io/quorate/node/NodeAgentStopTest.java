@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.engine.NodeAgent;
+import io.quorate.internal.node.member.NodeAgent;
+import io.quorate.internal.raft.InvariantViolation;
 import io.quorate.port.StateMachine;
 import io.quorate.port.StorageException;
 import io.quorate.port.TransportException;
-import io.quorate.raft.InvariantViolation;
 import java.util.List;
 import java.util.stream.Stream;
 import org.agrona.LangUtil;

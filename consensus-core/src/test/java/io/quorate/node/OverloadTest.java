@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.engine.NodeAgent;
-import io.quorate.node.status.MemberReport;
+import io.quorate.internal.node.member.NodeAgent;
+import io.quorate.internal.node.status.MemberReport;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.quorate.Await;
+import io.quorate.internal.os.BareMetalDetector;
 import io.quorate.kv.KeyValue;
 import io.quorate.kv.KeyValueMachine;
-import io.quorate.linux.BareMetalDetector;
 import io.quorate.raft.Role;
 import java.nio.file.Path;
 import java.util.ArrayList;

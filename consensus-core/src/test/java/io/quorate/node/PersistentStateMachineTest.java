@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.internal.memory.MemoryLog;
 import io.quorate.port.NodeState;
 import io.quorate.port.PersistentStateMachine;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
 import io.quorate.port.TimerStateMachine;
 import io.quorate.port.Timers;
-import io.quorate.storage.memory.MemoryLog;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;

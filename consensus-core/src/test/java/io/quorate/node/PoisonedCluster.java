@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.engine.NodeAgent;
+import io.quorate.internal.memory.MemoryLog;
+import io.quorate.internal.node.member.NodeAgent;
 import io.quorate.port.TimerStateMachine;
 import io.quorate.port.Timers;
 import io.quorate.session.SessionLimits;
-import io.quorate.storage.memory.MemoryLog;
 import io.quorate.wire.ClientRequest;
 import java.util.ArrayList;
 import java.util.List;

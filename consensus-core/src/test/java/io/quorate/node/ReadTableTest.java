@@ -3,7 +3,7 @@ package io.quorate.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.engine.NodeAgent;
+import io.quorate.internal.node.member.NodeAgent;
 import io.quorate.raft.ChangeState;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;

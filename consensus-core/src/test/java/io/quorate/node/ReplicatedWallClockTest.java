@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.engine.NodeAgent;
+import io.quorate.internal.memory.MemoryLog;
+import io.quorate.internal.node.member.NodeAgent;
 import io.quorate.raft.Role;
-import io.quorate.storage.memory.MemoryLog;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;

@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.client.MissingRightException;
 import io.quorate.client.QuorateClient;
-import io.quorate.node.status.SecurityLines;
+import io.quorate.internal.node.status.SecurityLines;
 import io.quorate.port.SenderListener;
 import io.quorate.security.KeyList;
 import io.quorate.security.Keyring;

@@ -2,14 +2,14 @@ package io.quorate.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.quorate.node.engine.NodeAgent;
+import io.quorate.internal.node.member.NodeAgent;
 import io.quorate.wire.ClientRequest;
 import java.util.HashMap;
 import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** One client with a session, in the hands of a test: it sends what it is told to, where to. */
-final class SessionClient {
+public final class SessionClient {
     private static final int WINDOW = 64;
 
     private final ClientRequest request = ClientRequest.allocated();
@@ -23,7 +23,7 @@ final class SessionClient {
     private long sent;
     private long committed;
 
-    SessionClient(final NodeAgent node) {
+    public SessionClient(final NodeAgent node) {
         goTo(node);
     }
 
@@ -40,7 +40,7 @@ final class SessionClient {
     }
 
     /** Opens a session, or tells why it was not. */
-    String open(final InlineCluster cluster) {
+    public String open(final InlineCluster cluster) {
         answers.remove(0L);
         submitter.submit(request.kind(ClientRequest.OPEN_SESSION, 0).correlation(0).session(0)
                 .seq(0, 0), command, 0, 0);
@@ -59,7 +59,7 @@ final class SessionClient {
                 .session(ofSession).seq(seq, first), command, 0, Long.BYTES);
     }
 
-    String call(final InlineCluster cluster, final long seq, final long first) {
+    public String call(final InlineCluster cluster, final long seq, final long first) {
         assertEquals(Outcome.ACCEPTED, send(seq, first));
         cluster.runUntil(() -> answer(seq) != null);
         return answer(seq);

@@ -4,13 +4,13 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.config.Settings;
-import io.quorate.node.engine.ExecutionRecord;
-import io.quorate.node.engine.NodeAgent;
+import io.quorate.internal.frames.EntryType;
+import io.quorate.internal.node.config.Settings;
+import io.quorate.internal.node.member.NodeAgent;
+import io.quorate.internal.node.parts.ExecutionRecord;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
 import io.quorate.wire.ClientRequest;
-import io.quorate.wire.EntryType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

@@ -8,13 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.engine.NodeAgent;
+import io.quorate.internal.messages.LeaderNotice;
+import io.quorate.internal.node.member.NodeAgent;
 import io.quorate.port.StateMachine;
 import io.quorate.raft.ChangeState;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.Role;
 import io.quorate.wire.ClientRequest;
-import io.quorate.wire.LeaderNotice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;

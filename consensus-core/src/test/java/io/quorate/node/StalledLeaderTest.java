@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertNotSame;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.engine.NodeAgent;
+import io.quorate.internal.frames.EntryType;
+import io.quorate.internal.messages.MemberProblem;
+import io.quorate.internal.node.member.NodeAgent;
 import io.quorate.raft.Refusal;
-import io.quorate.wire.EntryType;
-import io.quorate.wire.MemberProblem;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

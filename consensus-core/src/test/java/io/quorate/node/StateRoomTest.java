@@ -3,9 +3,9 @@ package io.quorate.node;
 import static io.quorate.node.InlineCluster.HEARTBEAT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.quorate.internal.node.member.NodeAgent;
 import io.quorate.kv.KeyValue;
 import io.quorate.kv.KeyValueStore;
-import io.quorate.node.engine.NodeAgent;
 import io.quorate.wire.ClientRequest;
 import java.util.ArrayList;
 import java.util.Collections;

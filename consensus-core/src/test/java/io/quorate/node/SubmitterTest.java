@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
-import io.quorate.node.engine.NodeAgent;
+import io.quorate.internal.node.member.NodeAgent;
 import io.quorate.port.Durability;
 import java.time.Duration;
 import java.util.ArrayList;

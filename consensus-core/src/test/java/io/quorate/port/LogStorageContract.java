@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
+import io.quorate.internal.frames.EntryType;
 import io.quorate.wire.EntryFrame;
-import io.quorate.wire.EntryType;
 import java.lang.management.ManagementFactory;
 import java.util.Random;
 import org.agrona.DirectBuffer;

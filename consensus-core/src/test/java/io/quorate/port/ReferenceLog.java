@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.internal.frames.EntryType;
 import io.quorate.wire.EntryFrame;
-import io.quorate.wire.EntryType;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.quorate.port;
 
+import io.quorate.internal.messages.SnapshotBuilder;
 import io.quorate.wire.SnapshotBlock;
-import io.quorate.wire.SnapshotBuilder;
 import java.io.ByteArrayOutputStream;
 import java.util.Random;
 import org.agrona.DirectBuffer;

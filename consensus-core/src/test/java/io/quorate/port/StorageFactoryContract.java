@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
-import io.quorate.wire.EntryType;
+import io.quorate.internal.frames.EntryType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
-import io.quorate.wire.AppendEntries;
-import io.quorate.wire.AppendReply;
+import io.quorate.internal.messages.AppendEntries;
+import io.quorate.internal.messages.AppendReply;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Random;

@@ -3,11 +3,11 @@ package io.quorate.port;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.Await;
-import io.quorate.wire.AppendEntries;
-import io.quorate.wire.AppendReply;
-import io.quorate.wire.Crc32c;
+import io.quorate.internal.frames.Crc32c;
+import io.quorate.internal.frames.MessageType;
+import io.quorate.internal.messages.AppendEntries;
+import io.quorate.internal.messages.AppendReply;
 import io.quorate.wire.Message;
-import io.quorate.wire.MessageType;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.function.BiConsumer;

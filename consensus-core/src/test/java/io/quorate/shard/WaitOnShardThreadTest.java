@@ -1,13 +1,13 @@
 package io.quorate.shard;
 
-import static io.quorate.waits.TaskMachine.assertRefused;
+import static io.quorate.internal.waits.TaskMachine.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.Await;
+import io.quorate.internal.waits.TaskMachine;
 import io.quorate.node.ClusterConfig;
 import io.quorate.node.ClusterHealth;
 import io.quorate.node.NodeConfig;
-import io.quorate.waits.TaskMachine;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
 import io.quorate.LogLines;
-import io.quorate.client.AdminClient;
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.operator.AdminClient;
 import io.quorate.node.LocalCluster;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;

@@ -1,9 +1,9 @@
 package io.quorate.server;
 
-import io.quorate.Address;
+import io.quorate.internal.sockets.Address;
+import io.quorate.internal.sockets.ListenAddress;
 import io.quorate.node.NodeConfig;
 import io.quorate.port.TransportException;
-import io.quorate.sockets.ListenAddress;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;

@@ -1,6 +1,6 @@
 package io.quorate.server;
 
-import io.quorate.node.FreePorts;
+import io.quorate.internal.sockets.FreePorts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

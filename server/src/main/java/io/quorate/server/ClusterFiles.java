@@ -1,6 +1,7 @@
 package io.quorate.server;
 
-import io.quorate.Address;
+import io.quorate.internal.sockets.Address;
+import io.quorate.internal.sockets.TcpSettings;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeConfigBuilder;
@@ -10,7 +11,6 @@ import io.quorate.security.Keyring;
 import io.quorate.security.OwnKey;
 import io.quorate.security.Right;
 import io.quorate.security.TrustedKey;
-import io.quorate.sockets.TcpSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.quorate.server;
 
-import io.quorate.node.Units;
+import io.quorate.internal.node.config.Units;
 import java.time.Duration;
 
 /** Reads the value of an option as a duration, which is written as in a settings file. */

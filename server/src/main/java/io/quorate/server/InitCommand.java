@@ -1,6 +1,6 @@
 package io.quorate.server;
 
-import io.quorate.FileErrorMessages;
+import io.quorate.internal.files.FileErrorMessages;
 import io.quorate.node.ConfigException;
 import io.quorate.port.TransportException;
 import io.quorate.security.KeyException;

@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import io.quorate.internal.shard.ShardConfig;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.Recovery;
@@ -14,7 +15,6 @@ import io.quorate.server.client.MemberShardStatuses;
 import io.quorate.server.status.LogEnd;
 import io.quorate.server.status.Survivor;
 import io.quorate.server.status.SurvivorChoice;
-import io.quorate.shard.ShardConfig;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

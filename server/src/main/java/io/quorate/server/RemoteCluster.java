@@ -1,10 +1,12 @@
 package io.quorate.server;
 
 import io.quorate.Internal;
-import io.quorate.client.AdminClient;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
-import io.quorate.node.Adapters;
+import io.quorate.internal.node.config.Adapters;
+import io.quorate.internal.operator.AdminClient;
+import io.quorate.internal.shard.ShardConfig;
+import io.quorate.internal.sockets.TcpSettings;
 import io.quorate.node.ClientConfig;
 import io.quorate.node.ClusterConfig;
 import io.quorate.node.ConfigException;
@@ -13,9 +15,7 @@ import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
-import io.quorate.shard.ShardConfig;
 import io.quorate.shard.ShardedClient;
-import io.quorate.sockets.TcpSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

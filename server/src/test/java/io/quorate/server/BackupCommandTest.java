@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Quorate;
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.kv.KeyValueStore;
-import io.quorate.node.FreePorts;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.RaftNode;
 import io.quorate.server.admin.BackupInfoPrinter;

@@ -3,7 +3,7 @@ package io.quorate.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.FreePorts;
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.server.client.ClusterAccess;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -10,8 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.client.NobodyAnsweredException;
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.node.config.Adapters;
 import io.quorate.kv.KeyValue;
-import io.quorate.node.Adapters;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.ReadLevel;
 import io.quorate.port.ClientTransport;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.kv.KeyValue;
 import io.quorate.kv.KeyValueMachine;
-import io.quorate.node.FreePorts;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.RaftNode;
 import io.quorate.node.ReadLevel;

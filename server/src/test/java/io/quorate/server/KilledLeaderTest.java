@@ -2,9 +2,9 @@ package io.quorate.server;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.kv.KeyValueMachine;
 import io.quorate.liveness.TcpLivenessFactory;
-import io.quorate.node.FreePorts;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeParts;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.ClusterConfig;
 import io.quorate.node.ConfigException;
-import io.quorate.node.FreePorts;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.ReadLevel;

@@ -19,11 +19,11 @@ import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
-import io.quorate.linux.SeccompCallCheck;
+import io.quorate.internal.node.config.Settings;
+import io.quorate.internal.node.config.SettingsFile;
+import io.quorate.internal.os.SeccompCallCheck;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
-import io.quorate.node.config.Settings;
-import io.quorate.node.config.SettingsFile;
 import io.quorate.security.Keyring;
 import io.quorate.security.SecurityMode;
 import java.io.IOException;
@@ -204,7 +204,7 @@ class KubernetesTest {
 
         assertEquals("Memory", shm.getEmptyDir().getMedium());
         assertEquals("/dev/shm", mount(shm.getName()).getMountPath());
-        assertTrue(bytes >= constant("io.quorate.transport.aeron.driver.AeronDirectory",
+        assertTrue(bytes >= constant("io.quorate.internal.aeron.driver.AeronDirectory",
                 "ENOUGH_BYTES"));
         assertTrue(bytes(node.getResources().getLimits().get("memory")) >= 3 * bytes);
         assertEquals(node.getResources().getLimits().get("memory"),

@@ -1,8 +1,8 @@
 package io.quorate.server;
 
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.locks.Coordinator;
 import io.quorate.node.ClusterConfig;
-import io.quorate.node.FreePorts;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.RaftNode;
 import io.quorate.server.monitoring.MonitoringServer;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Quorate;
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.kv.KeyValue;
 import io.quorate.kv.KeyValueStore;
-import io.quorate.node.FreePorts;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeConfigBuilder;
 import io.quorate.node.NodeCounter;

@@ -1,7 +1,7 @@
 package io.quorate.server;
 
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.kv.KeyValueMachine;
-import io.quorate.node.FreePorts;
 import io.quorate.node.MembershipView;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeConfigBuilder;

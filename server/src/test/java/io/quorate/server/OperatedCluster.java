@@ -3,8 +3,8 @@ package io.quorate.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.node.ClusterHealth;
-import io.quorate.node.FreePorts;
 import io.quorate.node.MemberStatus;
 import io.quorate.server.client.MemberShardStatuses;
 import java.io.IOException;

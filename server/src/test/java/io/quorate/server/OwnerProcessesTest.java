@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.locks.Change;
 import io.quorate.locks.Condition;
 import io.quorate.locks.Holder;
@@ -14,7 +15,6 @@ import io.quorate.locks.LockLostException;
 import io.quorate.locks.Session;
 import io.quorate.locks.SessionLostException;
 import io.quorate.locks.Store;
-import io.quorate.node.FreePorts;
 import io.quorate.server.client.ClusterAccess;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.quorate.node.FreePorts;
+import io.quorate.internal.sockets.FreePorts;
 import java.io.File;
 import java.io.IOException;
 import java.net.URLEncoder;

@@ -10,9 +10,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.locks.Coordinator;
 import io.quorate.node.ClusterConfig;
-import io.quorate.node.FreePorts;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.RaftNode;
 import io.quorate.server.RawClient.Answer;

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.node.Adapters;
+import io.quorate.internal.frames.EntryType;
+import io.quorate.internal.node.config.Adapters;
 import io.quorate.node.NodeConfig;
 import io.quorate.port.Storage;
-import io.quorate.wire.EntryType;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.frames.UpgradeEntry;
 import io.quorate.node.MemberStatus.Formats;
 import io.quorate.node.MemberStatus;
 import io.quorate.node.ReadLevel;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.server.MixedBuilds.Build;
 import io.quorate.wire.Message;
-import io.quorate.wire.UpgradeEntry;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileSystem;

@@ -3,7 +3,7 @@ package io.quorate.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.JvmFlags;
-import io.quorate.node.FreePorts;
+import io.quorate.internal.sockets.FreePorts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

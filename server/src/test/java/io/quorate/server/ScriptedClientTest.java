@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Quorate;
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.node.config.SettingsFile;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.ProcessReport;
-import io.quorate.node.config.SettingsFile;
 import io.quorate.server.cli.RedactedSettings;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -31,10 +31,10 @@ class ServerArchiveIT {
             }
         }
 
-        assertTrue(entries.containsAll(List.of("io/quorate/warmup/ElectionWarmup.class",
+        assertTrue(entries.containsAll(List.of("io/quorate/internal/warmup/ElectionWarmup.class",
                 "io/quorate/jvm.flags", "META-INF/services/io.quorate.port.StorageFactory")));
         assertEquals(List.of(), entries.stream()
-                .filter(name -> name.matches("io/quorate/(sim|check|benchmarks|results)/.*"))
+                .filter(name -> name.matches("io/quorate/(internal/)?(sim|check|benchmarks|results)/.*"))
                 .toList());
     }
 

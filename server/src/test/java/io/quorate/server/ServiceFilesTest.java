@@ -3,9 +3,9 @@ package io.quorate.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.internal.node.config.Settings;
+import io.quorate.internal.node.config.SettingsFile;
 import io.quorate.node.NodeConfig;
-import io.quorate.node.config.Settings;
-import io.quorate.node.config.SettingsFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.kv.KeyValueMachine;
-import io.quorate.node.FreePorts;
 import io.quorate.node.NodeConfig;
 import io.quorate.server.cli.CommandFailedException;
 import io.quorate.server.cli.CommandFailureCode;

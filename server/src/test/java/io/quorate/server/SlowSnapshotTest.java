@@ -2,8 +2,8 @@ package io.quorate.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.node.ClusterConfig;
-import io.quorate.node.FreePorts;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.RaftNode;
 import io.quorate.typed.Codec;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.locks.Coordinator;
 import io.quorate.locks.Store;
 import io.quorate.node.ClusterConfig;
-import io.quorate.node.FreePorts;
 import io.quorate.node.RaftNode;
 import io.quorate.server.client.MemberShardStatuses;
 import java.io.File;

@@ -3,9 +3,9 @@ package io.quorate.server;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.locks.Coordinator;
 import io.quorate.node.ClusterConfig;
-import io.quorate.node.FreePorts;
 import io.quorate.node.RaftNode;
 import java.io.IOException;
 import java.nio.file.Files;

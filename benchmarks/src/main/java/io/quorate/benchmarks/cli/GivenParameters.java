@@ -1,10 +1,10 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.TypoSuggestion;
 import io.quorate.benchmarks.ParameterRanges;
 import io.quorate.benchmarks.input.Declaration;
 import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.benchmarks.input.Members;
+import io.quorate.internal.text.TypoSuggestion;
 import io.quorate.results.run.Spellings;
 import io.quorate.server.BadInputException;
 import java.util.Collection;

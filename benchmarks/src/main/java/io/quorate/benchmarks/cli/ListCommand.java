@@ -4,7 +4,7 @@ import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.input.Declaration;
 import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.detector.DetectorKind;
-import io.quorate.node.config.Settings;
+import io.quorate.internal.node.config.Settings;
 import io.quorate.results.run.Spellings;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;

@@ -1,9 +1,9 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.input.MemberSettings;
+import io.quorate.internal.node.config.Settings;
+import io.quorate.internal.node.config.SettingsFile;
 import io.quorate.node.ConfigException;
-import io.quorate.node.config.Settings;
-import io.quorate.node.config.SettingsFile;
 import io.quorate.results.run.Spellings;
 import io.quorate.server.BadInputException;
 import java.nio.file.Path;

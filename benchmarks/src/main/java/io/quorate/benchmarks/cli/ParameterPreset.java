@@ -1,9 +1,9 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.TypoSuggestion;
 import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.benchmarks.input.TomlFiles;
 import io.quorate.benchmarks.input.TomlTable;
+import io.quorate.internal.text.TypoSuggestion;
 import io.quorate.node.ConfigException;
 import io.quorate.results.network.Network;
 import io.quorate.results.run.Spellings;

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.TypoSuggestion;
+import io.quorate.internal.text.TypoSuggestion;
 import io.quorate.results.ResultsException;
 import io.quorate.server.BackupCommand;
 import io.quorate.server.BadInputException;

@@ -1,10 +1,10 @@
 package io.quorate.benchmarks.cli;
 
+import io.quorate.internal.sim.coverage.CoverageTable;
 import io.quorate.server.BadInputException;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Verb;
 import io.quorate.sim.Coverage;
-import io.quorate.sim.CoverageTable;
 import io.quorate.sim.Fault;
 import io.quorate.sim.Simulation;
 import io.quorate.sim.SimulationFailure;

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.TypoSuggestion;
 import io.quorate.detector.ElectionSettings.Kind;
+import io.quorate.internal.text.TypoSuggestion;
 import io.quorate.results.election.LeaderChecks;
 import io.quorate.results.network.Network;
 import io.quorate.server.BadInputException;

@@ -1,9 +1,9 @@
 package io.quorate.benchmarks.cluster;
 
-import io.quorate.client.AdminClient;
 import io.quorate.client.ClientException;
 import io.quorate.client.MissingRightException;
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.operator.AdminClient;
 import io.quorate.node.Outcome;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

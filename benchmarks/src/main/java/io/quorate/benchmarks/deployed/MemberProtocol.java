@@ -2,16 +2,16 @@ package io.quorate.benchmarks.deployed;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.Address;
 import io.quorate.benchmarks.load.StoreProtocol;
 import io.quorate.benchmarks.process.ProcessCluster;
+import io.quorate.internal.messages.ClientReplies;
+import io.quorate.internal.sockets.Address;
+import io.quorate.internal.sockets.TcpSettings;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.ClientConfig;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
-import io.quorate.sockets.TcpSettings;
-import io.quorate.wire.ClientReplies;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
 import java.io.DataInputStream;

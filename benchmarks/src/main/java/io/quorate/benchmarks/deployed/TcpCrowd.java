@@ -1,12 +1,12 @@
 package io.quorate.benchmarks.deployed;
 
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.sockets.TcpSettings;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.Reply;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.server.RemoteCluster;
-import io.quorate.sockets.TcpSettings;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.quorate.benchmarks.detect;
 import io.quorate.detector.Detection;
 import io.quorate.detector.DetectorKind;
 import io.quorate.detector.DetectorSettings;
-import io.quorate.detector.Detectors;
 import io.quorate.detector.ElectionSettings;
-import io.quorate.detector.FailureDetector;
+import io.quorate.internal.detector.Detectors;
+import io.quorate.internal.detector.FailureDetector;
 import java.util.List;
 import java.util.SplittableRandom;
 

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.detect;
 
-import io.quorate.detector.FailureDetector;
+import io.quorate.internal.detector.FailureDetector;
 import java.util.SplittableRandom;
 
 /**

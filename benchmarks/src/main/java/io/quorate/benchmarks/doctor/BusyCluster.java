@@ -1,10 +1,10 @@
 package io.quorate.benchmarks.doctor;
 
-import io.quorate.ThreadJoiner;
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.MemberLoadTarget;
 import io.quorate.benchmarks.rig.RigConfig;
+import io.quorate.internal.threads.ThreadJoiner;
 import java.nio.file.Path;
 import java.util.Map;
 

@@ -2,14 +2,14 @@ package io.quorate.benchmarks.input;
 
 import io.quorate.detector.DetectorKind;
 import io.quorate.detector.DetectorSettings;
+import io.quorate.internal.aeron.driver.AeronOptions;
+import io.quorate.internal.node.config.Settings;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeConfigBuilder;
-import io.quorate.node.config.Settings;
 import io.quorate.port.TransportException;
 import io.quorate.results.run.Spellings;
 import io.quorate.security.Keyring;
-import io.quorate.transport.aeron.driver.AeronOptions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.input;
 
-import io.quorate.TextFiles;
+import io.quorate.internal.files.TextFiles;
 import io.quorate.node.ConfigException;
 import java.io.IOException;
 import java.io.InputStream;

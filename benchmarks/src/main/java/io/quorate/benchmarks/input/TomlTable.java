@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.input;
 
-import io.quorate.TypoSuggestion;
-import io.quorate.node.Units;
+import io.quorate.internal.node.config.Units;
+import io.quorate.internal.text.TypoSuggestion;
 import io.quorate.server.BadInputException;
 import java.util.LinkedHashSet;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.load;
 
-import io.quorate.ThreadJoiner;
+import io.quorate.internal.threads.ThreadJoiner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

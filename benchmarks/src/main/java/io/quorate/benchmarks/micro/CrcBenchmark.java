@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.micro;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
-import io.quorate.wire.Crc32c;
+import io.quorate.internal.frames.Crc32c;
 import java.nio.ByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.openjdk.jmh.annotations.Benchmark;

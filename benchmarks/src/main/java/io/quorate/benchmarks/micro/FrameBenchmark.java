@@ -2,9 +2,9 @@ package io.quorate.benchmarks.micro;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.input.Measures;
-import io.quorate.wire.AppendEntries;
+import io.quorate.internal.frames.EntryType;
+import io.quorate.internal.messages.AppendEntries;
 import io.quorate.wire.EntryFrame;
-import io.quorate.wire.EntryType;
 import io.quorate.wire.Message;
 import java.nio.ByteBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -1,13 +1,13 @@
 package io.quorate.benchmarks.micro;
 
 import io.quorate.benchmarks.process.ChildProcess;
-import io.quorate.node.Adapters;
+import io.quorate.internal.frames.EntryType;
+import io.quorate.internal.node.config.Adapters;
 import io.quorate.port.Durability;
 import io.quorate.port.LogStorage;
 import io.quorate.port.Storage;
 import io.quorate.port.StorageFactory;
 import io.quorate.wire.EntryFrame;
-import io.quorate.wire.EntryType;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

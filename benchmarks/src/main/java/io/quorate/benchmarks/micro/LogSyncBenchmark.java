@@ -2,7 +2,7 @@ package io.quorate.benchmarks.micro;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.process.TempDataDirectory;
-import io.quorate.node.Adapters;
+import io.quorate.internal.node.config.Adapters;
 import io.quorate.port.Durability;
 import io.quorate.port.LogStorage;
 import io.quorate.port.Storage;

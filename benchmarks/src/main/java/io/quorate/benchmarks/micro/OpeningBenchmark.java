@@ -2,13 +2,13 @@ package io.quorate.benchmarks.micro;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.process.TempDataDirectory;
-import io.quorate.node.Adapters;
+import io.quorate.internal.frames.Crc32c;
+import io.quorate.internal.node.config.Adapters;
+import io.quorate.internal.raft.Raft;
+import io.quorate.internal.raft.RaftConfig;
 import io.quorate.port.Durability;
 import io.quorate.port.Storage;
 import io.quorate.port.StorageFactory;
-import io.quorate.raft.Raft;
-import io.quorate.raft.RaftConfig;
-import io.quorate.wire.Crc32c;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

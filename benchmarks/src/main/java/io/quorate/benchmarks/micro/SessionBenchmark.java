@@ -2,11 +2,11 @@ package io.quorate.benchmarks.micro;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.ForkSeed;
-import io.quorate.session.SessionAction;
+import io.quorate.internal.frames.EntryType;
+import io.quorate.internal.frames.SessionEntry;
+import io.quorate.internal.sessions.SessionAction;
+import io.quorate.internal.sessions.SessionTable;
 import io.quorate.session.SessionLimits;
-import io.quorate.session.SessionTable;
-import io.quorate.wire.EntryType;
-import io.quorate.wire.SessionEntry;
 import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.openjdk.jmh.annotations.Benchmark;

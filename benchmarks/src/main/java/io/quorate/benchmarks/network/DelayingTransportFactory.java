@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.network;
 
-import io.quorate.node.Adapters;
+import io.quorate.internal.node.config.Adapters;
 import io.quorate.port.ClientTransport;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory;

@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.network;
 
-import io.quorate.node.Adapters;
+import io.quorate.internal.node.config.Adapters;
 import io.quorate.node.ClientConfig;
 import io.quorate.node.NodeConfig;
 import io.quorate.port.ClientTransport;

@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.network;
 
-import io.quorate.TypoSuggestion;
 import io.quorate.benchmarks.input.TomlFiles;
 import io.quorate.benchmarks.input.TomlTable;
+import io.quorate.internal.text.TypoSuggestion;
 import io.quorate.node.ConfigException;
 import io.quorate.results.network.Link;
 import io.quorate.results.network.Network;

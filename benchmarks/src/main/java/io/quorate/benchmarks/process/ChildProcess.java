@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.process;
 
 import io.quorate.JvmFlags;
-import io.quorate.ThreadJoiner;
+import io.quorate.internal.threads.ThreadJoiner;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

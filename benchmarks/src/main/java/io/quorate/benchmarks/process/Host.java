@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.process;
 
-import io.quorate.node.FreePorts;
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.results.Links;
 import java.io.IOException;
 import java.io.Serializable;

@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.process;
 
-import io.quorate.node.FreePorts;
+import io.quorate.internal.sockets.FreePorts;
+import io.quorate.internal.sockets.TcpSettings;
 import io.quorate.server.BadInputException;
-import io.quorate.sockets.TcpSettings;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.Inet4Address;

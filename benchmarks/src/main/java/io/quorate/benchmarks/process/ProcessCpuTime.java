@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.process;
 
-import io.quorate.linux.JitThreadDetector;
+import io.quorate.internal.os.JitThreadDetector;
 import io.quorate.server.BadInputException;
 import java.io.IOException;
 import java.io.Serializable;

@@ -1,12 +1,12 @@
 package io.quorate.benchmarks.relay;
 
-import io.quorate.ThreadJoiner;
 import io.quorate.benchmarks.cluster.LossyLinks;
 import io.quorate.benchmarks.network.Arrivals;
+import io.quorate.internal.sockets.TcpSettings;
+import io.quorate.internal.threads.ThreadJoiner;
 import io.quorate.node.ClientConfig;
 import io.quorate.node.NodeConfig;
 import io.quorate.results.network.Network;
-import io.quorate.sockets.TcpSettings;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.remote;
 
 import io.quorate.benchmarks.load.ClientTarget;
-import io.quorate.client.AdminClient;
 import io.quorate.client.ClientException;
+import io.quorate.internal.operator.AdminClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;

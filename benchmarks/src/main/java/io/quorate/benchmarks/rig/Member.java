@@ -1,22 +1,22 @@
 package io.quorate.benchmarks.rig;
 
-import io.quorate.liveness.TcpLiveness;
+import io.quorate.internal.liveness.TcpLiveness;
+import io.quorate.internal.node.member.NodeAgent;
+import io.quorate.internal.node.parts.HeapGauge;
+import io.quorate.internal.node.parts.NodeDescription;
+import io.quorate.internal.raft.RaftConfig;
 import io.quorate.node.Clocks;
 import io.quorate.node.HealthLimits;
-import io.quorate.node.HeapGauge;
 import io.quorate.node.IngressConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.SnapshotPolicy;
-import io.quorate.node.engine.NodeAgent;
-import io.quorate.node.engine.NodeDescription;
 import io.quorate.port.LogStorage;
 import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Storage;
 import io.quorate.port.Transport;
-import io.quorate.raft.RaftConfig;
 import io.quorate.raft.Role;
 import java.nio.ByteBuffer;
 import java.util.Arrays;

@@ -2,7 +2,7 @@ package io.quorate.benchmarks.rig;
 
 import io.quorate.benchmarks.load.SafetyViolation;
 import io.quorate.benchmarks.rig.ElectionEvent.Kind;
-import io.quorate.raft.Raft;
+import io.quorate.internal.raft.Raft;
 import io.quorate.raft.Role;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.quorate.benchmarks.rig;
 
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.cluster.FaultStrength;
+import io.quorate.internal.node.parts.FileProbe;
 import io.quorate.node.Clocks;
-import io.quorate.node.FileProbe;
 import io.quorate.port.ForwardingLog;
 import io.quorate.port.ForwardingVotes;
 import io.quorate.port.LogStorage;

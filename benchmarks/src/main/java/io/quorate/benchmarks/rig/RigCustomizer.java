@@ -1,10 +1,10 @@
 package io.quorate.benchmarks.rig;
 
 import io.quorate.benchmarks.cluster.Fault;
+import io.quorate.internal.raft.RaftConfig;
 import io.quorate.node.HealthLimits;
 import io.quorate.node.IngressConfig;
 import io.quorate.port.StateMachine;
-import io.quorate.raft.RaftConfig;
 
 /** Replaces the state machine and settings of a rig's members, beyond what parameters can say. */
 public interface RigCustomizer {

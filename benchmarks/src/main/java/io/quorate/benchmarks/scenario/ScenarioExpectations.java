@@ -3,8 +3,8 @@ package io.quorate.benchmarks.scenario;
 import static io.quorate.benchmarks.scenario.ClientImpact.text;
 
 import io.quorate.benchmarks.input.TomlTable;
+import io.quorate.internal.node.config.MemberDirectory;
 import io.quorate.node.ClusterHealth;
-import io.quorate.node.config.MemberDirectory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -1,9 +1,9 @@
 package io.quorate.benchmarks.scenario;
 
-import io.quorate.TypoSuggestion;
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.cluster.FaultStrength;
 import io.quorate.benchmarks.input.TomlTable;
+import io.quorate.internal.text.TypoSuggestion;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.results.network.Network;

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.scenario;
 
-import io.quorate.TypoSuggestion;
 import io.quorate.benchmarks.input.TomlFiles;
+import io.quorate.internal.text.TypoSuggestion;
 import io.quorate.node.ConfigException;
 import io.quorate.server.BadInputException;
 import java.io.IOException;

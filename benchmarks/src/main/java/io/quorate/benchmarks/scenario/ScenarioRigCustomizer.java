@@ -1,12 +1,12 @@
 package io.quorate.benchmarks.scenario;
 
 import io.quorate.benchmarks.rig.RigCustomizer;
+import io.quorate.internal.raft.RaftConfig;
 import io.quorate.kv.KeyValueMachine;
 import io.quorate.node.HealthLimits;
 import io.quorate.node.IngressConfig;
 import io.quorate.node.NodeConfig;
 import io.quorate.port.StateMachine;
-import io.quorate.raft.RaftConfig;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 

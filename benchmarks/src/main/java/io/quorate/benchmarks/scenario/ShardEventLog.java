@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.scenario;
 
 import io.quorate.benchmarks.cluster.ClusterUnderTest;
+import io.quorate.internal.shard.ShardConfig;
 import io.quorate.node.NodeConfig;
-import io.quorate.shard.ShardConfig;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.virtual;
 
 import io.quorate.benchmarks.virtual.VirtualElectionRunner.VirtualElectionResult;
-import io.quorate.sim.cluster.SimulatedNode;
+import io.quorate.internal.sim.cluster.SimulatedNode;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.virtual;
 
 import io.quorate.benchmarks.trial.FaultSchedule;
+import io.quorate.internal.sim.cluster.SimulatedNode;
 import io.quorate.raft.Role;
-import io.quorate.sim.cluster.SimulatedNode;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

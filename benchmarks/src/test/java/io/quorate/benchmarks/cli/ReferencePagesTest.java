@@ -9,13 +9,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.benchmarks.input.ParameterLabels;
+import io.quorate.internal.node.config.Setting;
+import io.quorate.internal.node.config.Settings;
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.kv.KeyValueStore;
-import io.quorate.node.FreePorts;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.RaftNode;
 import io.quorate.node.Threading;
-import io.quorate.node.config.Setting;
-import io.quorate.node.config.Settings;
 import io.quorate.port.Durability;
 import io.quorate.server.ExitCode;
 import io.quorate.server.Http;
@@ -47,7 +47,7 @@ class ReferencePagesTest {
     private static final Path PAGES = Path.of("../docs/reference");
     private static final Path SERVER = Path.of("../server/src/main/java/io/quorate/server");
     private static final Path AERON_OPTIONS = Path.of("../transport-aeron/src/main/java",
-            "io/quorate/transport/aeron/driver/AeronOptions.java");
+            "io/quorate/internal/aeron/driver/AeronOptions.java");
     private static final Path PRESETS = Path.of("src/main/resources/io/quorate/benchmarks/presets");
     private static final int NAMED_BENCHMARKS_MAX = 3;
 

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.ThreadJoiner;
 import io.quorate.benchmarks.deployed.MemberProtocol;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.benchmarks.process.ProcessClusterPlan;
+import io.quorate.internal.threads.ThreadJoiner;
 import io.quorate.node.NodeCounter;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -6,7 +6,7 @@ import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.quorate.benchmarks.process.ProcessCluster;
-import io.quorate.transport.aeron.driver.AeronDirectory;
+import io.quorate.internal.aeron.driver.AeronDirectory;
 import org.agrona.CloseHelper;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;

@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.process.SshHosts.Traffic;
-import io.quorate.transport.aeron.driver.AeronDirectory;
+import io.quorate.internal.aeron.driver.AeronDirectory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

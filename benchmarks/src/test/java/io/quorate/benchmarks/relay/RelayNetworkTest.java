@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.network.NetworkFiles;
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.node.ClusterConfig;
-import io.quorate.node.FreePorts;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.DatagramPacket;

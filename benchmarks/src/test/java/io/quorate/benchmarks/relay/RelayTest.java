@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.liveness.TcpLiveness;
+import io.quorate.internal.liveness.TcpLiveness;
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.node.ClusterConfig;
-import io.quorate.node.FreePorts;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.results.network.Network;
 import java.io.IOException;

@@ -3,7 +3,7 @@ package io.quorate.benchmarks.rig;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.raft.RaftConfig;
+import io.quorate.internal.raft.RaftConfig;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

@@ -3,9 +3,9 @@ package io.quorate.benchmarks.virtual;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.benchmarks.rig.Rigs;
+import io.quorate.internal.sim.cluster.SimulatedNode;
 import io.quorate.results.election.LeaderChecks;
 import io.quorate.results.election.PauseTolerance;
-import io.quorate.sim.cluster.SimulatedNode;
 import java.nio.ByteBuffer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;

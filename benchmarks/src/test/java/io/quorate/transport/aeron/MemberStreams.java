@@ -1,6 +1,6 @@
 package io.quorate.transport.aeron;
 
-import io.quorate.transport.aeron.streams.StreamIds;
+import io.quorate.internal.aeron.streams.StreamIds;
 import java.util.ArrayList;
 import java.util.List;
 

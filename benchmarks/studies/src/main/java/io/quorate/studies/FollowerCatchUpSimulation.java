@@ -2,11 +2,11 @@ package io.quorate.studies;
 
 import io.quorate.benchmarks.virtual.VirtualCluster;
 import io.quorate.benchmarks.virtual.VirtualClusterSettings;
+import io.quorate.internal.sim.cluster.SimulatedNode;
 import io.quorate.node.NodeCounter;
 import io.quorate.port.SnapshotSink;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
-import io.quorate.sim.cluster.SimulatedNode;
 import java.nio.ByteBuffer;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;

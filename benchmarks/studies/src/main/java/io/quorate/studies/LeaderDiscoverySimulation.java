@@ -3,9 +3,9 @@ package io.quorate.studies;
 import io.quorate.benchmarks.virtual.VirtualCluster;
 import io.quorate.benchmarks.virtual.VirtualClusterSettings;
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.sim.clients.ScriptedClientChannel;
+import io.quorate.internal.sim.cluster.SimulatedNode;
 import io.quorate.raft.Role;
-import io.quorate.sim.clients.ScriptedClientChannel;
-import io.quorate.sim.cluster.SimulatedNode;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 

@@ -2,12 +2,12 @@ package io.quorate.studies;
 
 import io.quorate.benchmarks.virtual.VirtualCluster;
 import io.quorate.benchmarks.virtual.VirtualClusterSettings;
+import io.quorate.internal.sim.cluster.SimulatedNode;
 import io.quorate.node.ChangeAnswer;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange.Wanted;
 import io.quorate.raft.MembershipChange;
-import io.quorate.sim.cluster.SimulatedNode;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.quorate.studies;
 
-import io.quorate.TypoSuggestion;
 import io.quorate.benchmarks.cli.IgnoredOptions;
 import io.quorate.benchmarks.cli.ParameterPreset;
 import io.quorate.benchmarks.virtual.VirtualClusterSettings;
+import io.quorate.internal.text.TypoSuggestion;
 import io.quorate.results.TextTable;
 import io.quorate.results.stats.FigureFormat;
 import io.quorate.server.BadInputException;

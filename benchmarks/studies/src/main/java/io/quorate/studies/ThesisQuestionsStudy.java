@@ -1,9 +1,9 @@
 package io.quorate.studies;
 
-import io.quorate.TypoSuggestion;
 import io.quorate.benchmarks.cli.JmhStage;
 import io.quorate.benchmarks.cli.MeasurementPlan;
 import io.quorate.benchmarks.cli.PlanRunner;
+import io.quorate.internal.text.TypoSuggestion;
 import io.quorate.results.TextTable;
 import io.quorate.results.compare.SummaryTable;
 import io.quorate.results.run.RecordedRun;

@@ -1,7 +1,7 @@
 package io.quorate.storage.mapped;
 
-import io.quorate.storage.DiskReserve;
-import io.quorate.storage.UninterruptibleFile;
+import io.quorate.internal.disk.DiskReserve;
+import io.quorate.internal.disk.UninterruptibleFile;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

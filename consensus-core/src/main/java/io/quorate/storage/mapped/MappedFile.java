@@ -1,6 +1,6 @@
 package io.quorate.storage.mapped;
 
-import io.quorate.storage.Disk;
+import io.quorate.internal.disk.Disk;
 import io.quorate.storage.segment.Batch;
 import java.io.IOException;
 import java.nio.ByteBuffer;

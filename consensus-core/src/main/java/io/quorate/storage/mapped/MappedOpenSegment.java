@@ -1,7 +1,7 @@
 package io.quorate.storage.mapped;
 
-import io.quorate.DurableFiles;
-import io.quorate.storage.Disk;
+import io.quorate.internal.disk.Disk;
+import io.quorate.internal.files.DurableFiles;
 import io.quorate.storage.segment.OpenSegment;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.quorate.storage.mapped;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
-import io.quorate.storage.Disk;
+import io.quorate.internal.disk.Disk;
 import io.quorate.storage.segment.Batch;
 import io.quorate.storage.segment.SealedFile;
 import java.io.IOException;

@@ -7,11 +7,11 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.quorate.FileErrorMessages;
+import io.quorate.internal.disk.Disk;
+import io.quorate.internal.disk.DiskReserve;
+import io.quorate.internal.files.FileErrorMessages;
 import io.quorate.port.Durability;
 import io.quorate.port.StorageFactory;
-import io.quorate.storage.Disk;
-import io.quorate.storage.DiskReserve;
 import io.quorate.storage.segment.OpenSegment;
 import io.quorate.storage.segment.SealedSegment;
 import io.quorate.storage.segment.Segments;

@@ -2,7 +2,7 @@ package io.quorate.storage.mapped;
 
 import static java.nio.file.StandardCopyOption.ATOMIC_MOVE;
 
-import io.quorate.storage.Disk;
+import io.quorate.internal.disk.Disk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.quorate.storage.mapped;
 
-import io.quorate.storage.UninterruptibleFile;
+import io.quorate.internal.disk.UninterruptibleFile;
 import io.quorate.storage.segment.Batch;
 import java.io.IOException;
 import java.nio.ByteBuffer;

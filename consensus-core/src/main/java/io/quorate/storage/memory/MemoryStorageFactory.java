@@ -1,11 +1,14 @@
 package io.quorate.storage.memory;
 
+import io.quorate.internal.disk.Identity;
+import io.quorate.internal.memory.MemoryLog;
+import io.quorate.internal.memory.MemorySnapshotStore;
+import io.quorate.internal.memory.MemoryVoteStore;
 import io.quorate.port.Durability;
 import io.quorate.port.Lendable;
 import io.quorate.port.Storage;
 import io.quorate.port.StorageException;
 import io.quorate.port.StorageFactory;
-import io.quorate.storage.Identity;
 import io.quorate.wire.EntryFrame;
 import org.agrona.BitUtil;
 

@@ -2,7 +2,7 @@ package io.quorate.storage.segment;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.wire.Crc32c;
+import io.quorate.internal.frames.Crc32c;
 import io.quorate.wire.EntryFrame;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;

@@ -1,7 +1,7 @@
 package io.quorate.storage.segment;
 
-import io.quorate.FileErrorMessages;
 import io.quorate.OsErrorClassifier;
+import io.quorate.internal.files.FileErrorMessages;
 import io.quorate.port.Durability;
 import io.quorate.port.StorageException;
 

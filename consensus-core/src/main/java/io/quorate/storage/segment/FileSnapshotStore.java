@@ -1,6 +1,6 @@
 package io.quorate.storage.segment;
 
-import io.quorate.FileErrorMessages;
+import io.quorate.internal.files.FileErrorMessages;
 import io.quorate.port.Durability;
 import io.quorate.port.Snapshot;
 import io.quorate.port.SnapshotStore;

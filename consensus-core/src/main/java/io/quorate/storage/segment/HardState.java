@@ -3,9 +3,9 @@ package io.quorate.storage.segment;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.quorate.internal.disk.TermAndVote;
+import io.quorate.internal.frames.Crc32c;
 import io.quorate.port.Durability;
-import io.quorate.storage.TermAndVote;
-import io.quorate.wire.Crc32c;
 import java.nio.ByteBuffer;
 import java.util.UUID;
 import org.agrona.DirectBuffer;

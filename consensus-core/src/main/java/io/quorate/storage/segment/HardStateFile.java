@@ -2,10 +2,10 @@ package io.quorate.storage.segment;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
+import io.quorate.internal.disk.Disk;
 import io.quorate.port.Durability;
 import io.quorate.port.StorageException;
 import io.quorate.port.VoteStore;
-import io.quorate.storage.Disk;
 import io.quorate.storage.segment.HardState.Stop;
 import java.io.IOException;
 import java.nio.file.Files;

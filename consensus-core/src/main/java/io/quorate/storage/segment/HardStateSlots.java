@@ -6,11 +6,11 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.quorate.internal.disk.Disk;
+import io.quorate.internal.disk.UninterruptibleFile;
+import io.quorate.internal.frames.Crc32c;
 import io.quorate.port.Durability;
 import io.quorate.port.StorageException;
-import io.quorate.storage.Disk;
-import io.quorate.storage.UninterruptibleFile;
-import io.quorate.wire.Crc32c;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,11 +1,11 @@
 package io.quorate.storage.segment;
 
-import static io.quorate.OperatingSystem.LINUX;
-import static io.quorate.OperatingSystem.MAC;
-import static io.quorate.OperatingSystem.WINDOWS;
+import static io.quorate.internal.os.OperatingSystem.LINUX;
+import static io.quorate.internal.os.OperatingSystem.MAC;
+import static io.quorate.internal.os.OperatingSystem.WINDOWS;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.quorate.linux.Mounts;
+import io.quorate.internal.os.Mounts;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ProcessBuilder.Redirect;

@@ -1,7 +1,7 @@
 package io.quorate.storage.segment;
 
-import io.quorate.FileErrorMessages;
-import io.quorate.storage.LogChunk;
+import io.quorate.internal.disk.LogChunk;
+import io.quorate.internal.files.FileErrorMessages;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -4,9 +4,9 @@ import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.quorate.DurableFiles;
-import io.quorate.FileErrorMessages;
-import io.quorate.storage.Disk;
+import io.quorate.internal.disk.Disk;
+import io.quorate.internal.files.DurableFiles;
+import io.quorate.internal.files.FileErrorMessages;
 import java.io.IOException;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;

@@ -1,11 +1,11 @@
 package io.quorate.storage.segment;
 
-import io.quorate.FileErrorMessages;
+import io.quorate.internal.disk.LogChunks;
+import io.quorate.internal.files.FileErrorMessages;
+import io.quorate.internal.frames.EntryType;
 import io.quorate.port.StorageException;
 import io.quorate.port.StorageInspection.Loss;
-import io.quorate.storage.LogChunks;
 import io.quorate.wire.EntryFrame;
-import io.quorate.wire.EntryType;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayDeque;

@@ -1,8 +1,8 @@
 package io.quorate.storage.segment;
 
+import io.quorate.internal.disk.LogChunks;
 import io.quorate.port.Durability;
 import io.quorate.port.StorageException;
-import io.quorate.storage.LogChunks;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

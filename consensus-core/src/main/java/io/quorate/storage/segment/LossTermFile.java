@@ -2,8 +2,8 @@ package io.quorate.storage.segment;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import io.quorate.storage.Disk;
-import io.quorate.wire.Crc32c;
+import io.quorate.internal.disk.Disk;
+import io.quorate.internal.frames.Crc32c;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -2,10 +2,10 @@ package io.quorate.storage.segment;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.FileErrorMessages;
+import io.quorate.internal.disk.Disk;
+import io.quorate.internal.files.FileErrorMessages;
+import io.quorate.internal.frames.Crc32c;
 import io.quorate.port.VoteStore.Members;
-import io.quorate.storage.Disk;
-import io.quorate.wire.Crc32c;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

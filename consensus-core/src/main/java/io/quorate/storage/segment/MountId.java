@@ -1,6 +1,6 @@
 package io.quorate.storage.segment;
 
-import io.quorate.OperatingSystem;
+import io.quorate.internal.os.OperatingSystem;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,10 +4,10 @@ import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.quorate.DurableFiles;
-import io.quorate.FileErrorMessages;
 import io.quorate.Internal;
-import io.quorate.storage.Disk;
+import io.quorate.internal.disk.Disk;
+import io.quorate.internal.files.DurableFiles;
+import io.quorate.internal.files.FileErrorMessages;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel.MapMode;

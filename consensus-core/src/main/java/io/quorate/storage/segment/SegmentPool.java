@@ -1,7 +1,7 @@
 package io.quorate.storage.segment;
 
-import io.quorate.FileErrorMessages;
 import io.quorate.OsErrorClassifier;
+import io.quorate.internal.files.FileErrorMessages;
 import java.io.IOException;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;

@@ -1,7 +1,7 @@
 package io.quorate.storage.segment;
 
-import io.quorate.FileErrorMessages;
-import io.quorate.storage.LogChunks;
+import io.quorate.internal.disk.LogChunks;
+import io.quorate.internal.files.FileErrorMessages;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.List;

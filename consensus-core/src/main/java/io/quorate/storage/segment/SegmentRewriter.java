@@ -1,6 +1,6 @@
 package io.quorate.storage.segment;
 
-import io.quorate.FileErrorMessages;
+import io.quorate.internal.files.FileErrorMessages;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.agrona.BufferUtil;

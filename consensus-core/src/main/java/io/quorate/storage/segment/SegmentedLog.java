@@ -1,11 +1,11 @@
 package io.quorate.storage.segment;
 
 import io.quorate.Internal;
+import io.quorate.internal.disk.LogChunk;
+import io.quorate.internal.disk.LogChunks;
+import io.quorate.internal.ports.GatheringLog;
 import io.quorate.port.Durability;
-import io.quorate.port.GatheringLog;
 import io.quorate.port.StorageException;
-import io.quorate.storage.LogChunk;
-import io.quorate.storage.LogChunks;
 import io.quorate.wire.EntryFrame;
 import java.io.UncheckedIOException;
 import org.agrona.DirectBuffer;

@@ -1,8 +1,9 @@
 package io.quorate.storage.segment;
 
-import io.quorate.FileErrorMessages;
 import io.quorate.Internal;
-import io.quorate.Uninterrupted;
+import io.quorate.internal.disk.Identity;
+import io.quorate.internal.files.FileErrorMessages;
+import io.quorate.internal.threads.Uninterrupted;
 import io.quorate.port.Durability;
 import io.quorate.port.LogStorage;
 import io.quorate.port.Remains;
@@ -11,7 +12,6 @@ import io.quorate.port.StorageException;
 import io.quorate.port.StorageFactory.Settings;
 import io.quorate.port.StorageFactory;
 import io.quorate.port.StorageInspection;
-import io.quorate.storage.Identity;
 import io.quorate.storage.segment.HardState.Stop;
 import io.quorate.wire.EntryFrame;
 import java.io.IOException;

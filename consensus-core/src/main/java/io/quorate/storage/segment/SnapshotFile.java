@@ -1,9 +1,9 @@
 package io.quorate.storage.segment;
 
-import io.quorate.FileErrorMessages;
+import io.quorate.internal.disk.UninterruptibleFile;
+import io.quorate.internal.files.FileErrorMessages;
 import io.quorate.port.Snapshot;
 import io.quorate.port.StorageException;
-import io.quorate.storage.UninterruptibleFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -4,10 +4,10 @@ import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
 import static java.nio.file.StandardOpenOption.WRITE;
 
+import io.quorate.internal.disk.Disk;
+import io.quorate.internal.messages.SnapshotCheck;
 import io.quorate.port.Durability;
 import io.quorate.port.SnapshotWriter;
-import io.quorate.storage.Disk;
-import io.quorate.wire.SnapshotCheck;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,9 +1,9 @@
 package io.quorate.storage.segment;
 
-import io.quorate.DirectoryLock;
-import io.quorate.DurableFiles;
+import io.quorate.internal.disk.Disk;
+import io.quorate.internal.files.DurableFiles;
+import io.quorate.internal.ports.DirectoryLock;
 import io.quorate.port.StorageException;
-import io.quorate.storage.Disk;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;

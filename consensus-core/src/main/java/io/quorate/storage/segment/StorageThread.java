@@ -1,8 +1,8 @@
 package io.quorate.storage.segment;
 
-import io.quorate.FileErrorMessages;
-import io.quorate.ThreadJoiner;
-import io.quorate.Uninterrupted;
+import io.quorate.internal.files.FileErrorMessages;
+import io.quorate.internal.threads.ThreadJoiner;
+import io.quorate.internal.threads.Uninterrupted;
 import java.io.IOException;
 import java.util.concurrent.locks.LockSupport;
 

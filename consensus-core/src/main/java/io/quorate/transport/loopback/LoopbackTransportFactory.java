@@ -1,5 +1,6 @@
 package io.quorate.transport.loopback;
 
+import io.quorate.internal.loopback.LoopbackNetwork;
 import io.quorate.port.ClientTransport;
 import io.quorate.port.Lendable;
 import io.quorate.port.Transport;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.Await;
+import io.quorate.internal.frames.EntryType;
 import io.quorate.port.Durability;
 import io.quorate.port.LogStorage;
 import io.quorate.port.Storage;
 import io.quorate.port.StorageFactory.Settings;
-import io.quorate.wire.EntryType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.quorate.storage.mapped;
 
-import io.quorate.storage.StorageKillContract;
+import io.quorate.internal.disk.StorageKillContract;
 import org.junit.jupiter.api.Tag;
 
 @Tag("ci")

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
+import io.quorate.internal.frames.Crc32c;
+import io.quorate.internal.frames.EntryType;
 import io.quorate.port.Durability;
 import io.quorate.port.Snapshot;
 import io.quorate.port.SnapshotBytes;
@@ -16,8 +18,6 @@ import io.quorate.port.Storage;
 import io.quorate.port.StorageException;
 import io.quorate.port.StorageFactory;
 import io.quorate.storage.mapped.MappedStorageFactory;
-import io.quorate.wire.Crc32c;
-import io.quorate.wire.EntryType;
 import io.quorate.wire.SnapshotBlock;
 import java.io.IOException;
 import java.nio.file.Files;

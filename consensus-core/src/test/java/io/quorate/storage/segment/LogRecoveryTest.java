@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.internal.frames.EntryType;
 import io.quorate.port.Durability;
 import io.quorate.port.StorageException;
 import io.quorate.wire.EntryFrame;
-import io.quorate.wire.EntryType;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;

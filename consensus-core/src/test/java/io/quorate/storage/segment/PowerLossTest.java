@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.internal.frames.EntryType;
 import io.quorate.port.Durability;
 import io.quorate.wire.EntryFrame;
-import io.quorate.wire.EntryType;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.Await;
+import io.quorate.internal.frames.EntryType;
 import io.quorate.port.LogStorage;
 import io.quorate.port.Snapshot;
 import io.quorate.port.SnapshotBytes;
 import io.quorate.port.SnapshotWriter;
 import io.quorate.port.Storage;
 import io.quorate.wire.EntryFrame;
-import io.quorate.wire.EntryType;
 import java.util.Random;
 import org.agrona.concurrent.UnsafeBuffer;
 

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.Await;
+import io.quorate.internal.frames.EntryType;
 import io.quorate.port.Durability;
 import io.quorate.port.LogStorage;
 import io.quorate.port.SnapshotBytes;
@@ -16,7 +17,6 @@ import io.quorate.port.StorageFactory.Settings;
 import io.quorate.port.VoteStore;
 import io.quorate.storage.mapped.MappedStorageFactory;
 import io.quorate.wire.EntryFrame;
-import io.quorate.wire.EntryType;
 import java.io.IOException;
 import java.nio.ByteOrder;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package io.quorate.junit;
 
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.node.member.Destination;
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.node.ClusterConfig;
-import io.quorate.node.FreePorts;
 import io.quorate.node.NodeCounter;
-import io.quorate.node.engine.Destination;
 import io.quorate.port.Durability;
 import io.quorate.port.StateMachine;
 import io.quorate.port.TransportFactory.Peer;

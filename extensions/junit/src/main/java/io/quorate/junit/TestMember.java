@@ -1,6 +1,6 @@
 package io.quorate.junit;
 
-import io.quorate.node.Adapters;
+import io.quorate.internal.node.config.Adapters;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeParts;

@@ -1,7 +1,7 @@
 package io.quorate.locks;
 
-import io.quorate.ThreadJoiner;
-import io.quorate.Uninterrupted;
+import io.quorate.internal.threads.ThreadJoiner;
+import io.quorate.internal.threads.Uninterrupted;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;

@@ -1,15 +1,15 @@
 package io.quorate.locks;
 
 import io.quorate.client.QuorateClient;
-import io.quorate.locks.protocol.CoordinatorRequest;
-import io.quorate.locks.protocol.CoordinatorResponse;
-import io.quorate.locks.protocol.Opcode;
-import io.quorate.locks.protocol.ResponseStatus;
+import io.quorate.internal.locks.protocol.CoordinatorRequest;
+import io.quorate.internal.locks.protocol.CoordinatorResponse;
+import io.quorate.internal.locks.protocol.Opcode;
+import io.quorate.internal.locks.protocol.ResponseStatus;
+import io.quorate.internal.waits.WaitGuard;
 import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
 import io.quorate.security.Right;
-import io.quorate.waits.WaitGuard;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;

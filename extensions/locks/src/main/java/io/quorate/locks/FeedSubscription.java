@@ -1,10 +1,10 @@
 package io.quorate.locks;
 
-import io.quorate.locks.protocol.CoordinatorRequest;
-import io.quorate.locks.protocol.CoordinatorResponse;
-import io.quorate.locks.protocol.Opcode;
-import io.quorate.locks.protocol.ResponseStatus;
-import io.quorate.locks.protocol.WatchedKeys;
+import io.quorate.internal.locks.protocol.CoordinatorRequest;
+import io.quorate.internal.locks.protocol.CoordinatorResponse;
+import io.quorate.internal.locks.protocol.Opcode;
+import io.quorate.internal.locks.protocol.ResponseStatus;
+import io.quorate.internal.locks.protocol.WatchedKeys;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 

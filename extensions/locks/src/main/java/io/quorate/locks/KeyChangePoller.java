@@ -1,11 +1,11 @@
 package io.quorate.locks;
 
-import io.quorate.locks.protocol.CoordinatorRequest;
-import io.quorate.locks.protocol.CoordinatorResponse;
-import io.quorate.locks.protocol.KeyChange;
-import io.quorate.locks.protocol.Opcode;
-import io.quorate.locks.protocol.ResponseStatus;
-import io.quorate.locks.protocol.WatchedKeys;
+import io.quorate.internal.locks.protocol.CoordinatorRequest;
+import io.quorate.internal.locks.protocol.CoordinatorResponse;
+import io.quorate.internal.locks.protocol.KeyChange;
+import io.quorate.internal.locks.protocol.Opcode;
+import io.quorate.internal.locks.protocol.ResponseStatus;
+import io.quorate.internal.locks.protocol.WatchedKeys;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

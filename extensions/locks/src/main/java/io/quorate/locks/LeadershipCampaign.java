@@ -1,6 +1,6 @@
 package io.quorate.locks;
 
-import io.quorate.locks.protocol.Opcode;
+import io.quorate.internal.locks.protocol.Opcode;
 import java.util.concurrent.TimeUnit;
 
 /**

@@ -1,12 +1,12 @@
 package io.quorate.locks;
 
 import io.quorate.client.QuorateClient;
-import io.quorate.locks.protocol.CoordinatorRequest;
-import io.quorate.locks.protocol.CoordinatorResponse;
-import io.quorate.locks.protocol.Opcode;
-import io.quorate.locks.protocol.QueueRow;
-import io.quorate.locks.protocol.ResponseStatus;
-import io.quorate.locks.protocol.SessionRow;
+import io.quorate.internal.locks.protocol.CoordinatorRequest;
+import io.quorate.internal.locks.protocol.CoordinatorResponse;
+import io.quorate.internal.locks.protocol.Opcode;
+import io.quorate.internal.locks.protocol.QueueRow;
+import io.quorate.internal.locks.protocol.ResponseStatus;
+import io.quorate.internal.locks.protocol.SessionRow;
 import java.io.ByteArrayInputStream;
 import java.io.DataInput;
 import java.io.DataInputStream;

@@ -1,7 +1,7 @@
 package io.quorate.locks;
 
-import io.quorate.locks.protocol.WatchedKeys;
-import io.quorate.locks.state.CoordinatorCommandApplier;
+import io.quorate.internal.locks.protocol.WatchedKeys;
+import io.quorate.internal.locks.state.CoordinatorCommandApplier;
 
 /** Checks the names of owners and locks, and watched keys. */
 final class LockNameValidator {

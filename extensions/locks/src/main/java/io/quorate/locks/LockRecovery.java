@@ -1,10 +1,10 @@
 package io.quorate.locks;
 
 import io.quorate.client.QuorateClient;
-import io.quorate.locks.protocol.CoordinatorRequest;
-import io.quorate.locks.protocol.CoordinatorResponse;
-import io.quorate.locks.protocol.Opcode;
-import io.quorate.session.TokenFloor;
+import io.quorate.internal.locks.protocol.CoordinatorRequest;
+import io.quorate.internal.locks.protocol.CoordinatorResponse;
+import io.quorate.internal.locks.protocol.Opcode;
+import io.quorate.internal.sessions.TokenFloor;
 import java.time.Duration;
 
 /**

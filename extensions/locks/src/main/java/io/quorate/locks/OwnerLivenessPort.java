@@ -1,8 +1,8 @@
 package io.quorate.locks;
 
-import io.quorate.Address;
-import io.quorate.liveness.TcpLiveness;
-import io.quorate.locks.state.SessionOwnerMonitor;
+import io.quorate.internal.liveness.TcpLiveness;
+import io.quorate.internal.locks.state.SessionOwnerMonitor;
+import io.quorate.internal.sockets.Address;
 import io.quorate.port.TransportException;
 import java.io.IOException;
 import java.net.DatagramSocket;

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.client.MissingRightException;
 import io.quorate.client.QuorateClient;
-import io.quorate.locks.protocol.CoordinatorResponse;
-import io.quorate.locks.protocol.Opcode;
-import io.quorate.locks.protocol.ResponseStatus;
-import io.quorate.locks.protocol.WatchedKeys;
+import io.quorate.internal.locks.protocol.CoordinatorResponse;
+import io.quorate.internal.locks.protocol.Opcode;
+import io.quorate.internal.locks.protocol.ResponseStatus;
+import io.quorate.internal.locks.protocol.WatchedKeys;
 import io.quorate.security.Right;
 import java.time.Duration;
 import java.util.Optional;

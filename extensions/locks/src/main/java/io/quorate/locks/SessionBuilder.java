@@ -2,9 +2,9 @@ package io.quorate.locks;
 
 import io.quorate.Internal;
 import io.quorate.client.QuorateClient;
-import io.quorate.locks.protocol.CoordinatorRequest;
-import io.quorate.locks.protocol.Opcode;
-import io.quorate.locks.state.CoordinatorCommandApplier;
+import io.quorate.internal.locks.protocol.CoordinatorRequest;
+import io.quorate.internal.locks.protocol.Opcode;
+import io.quorate.internal.locks.state.CoordinatorCommandApplier;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;

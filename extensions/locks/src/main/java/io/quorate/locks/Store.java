@@ -4,13 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.client.ClientException;
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.locks.protocol.CoordinatorRequest;
+import io.quorate.internal.locks.protocol.CoordinatorResponse;
+import io.quorate.internal.locks.protocol.Opcode;
+import io.quorate.internal.locks.protocol.ResponseStatus;
+import io.quorate.internal.locks.protocol.WatchedKeys;
 import io.quorate.kv.KeyPage;
 import io.quorate.kv.KeyValue;
-import io.quorate.locks.protocol.CoordinatorRequest;
-import io.quorate.locks.protocol.CoordinatorResponse;
-import io.quorate.locks.protocol.Opcode;
-import io.quorate.locks.protocol.ResponseStatus;
-import io.quorate.locks.protocol.WatchedKeys;
 import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
 import java.time.Duration;

@@ -1,8 +1,8 @@
 package io.quorate.locks;
 
-import io.quorate.ThreadJoiner;
-import io.quorate.Uninterrupted;
-import io.quorate.waits.WaitGuard;
+import io.quorate.internal.threads.ThreadJoiner;
+import io.quorate.internal.threads.Uninterrupted;
+import io.quorate.internal.waits.WaitGuard;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package io.quorate.locks;
 
+import io.quorate.internal.abilities.HistoryAwareStateMachine;
 import io.quorate.port.ForwardingStateMachine;
-import io.quorate.port.HistoryAwareStateMachine;
 
 /** Stands between a node and its coordinator, so that a subclass can falsify the history. */
 abstract class ChangedHistory extends ForwardingStateMachine

@@ -2,13 +2,13 @@ package io.quorate.locks;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.quorate.checkpoint.KeyedRecords;
-import io.quorate.checkpoint.RecordDatabase;
-import io.quorate.checkpoint.RecordOwner;
+import io.quorate.internal.checkpoint.KeyedRecords;
+import io.quorate.internal.checkpoint.RecordDatabase;
+import io.quorate.internal.checkpoint.RecordOwner;
+import io.quorate.internal.locks.protocol.CoordinatorRequest;
+import io.quorate.internal.locks.protocol.Opcode;
 import io.quorate.kv.KeyValue;
 import io.quorate.kv.KeyValueStore;
-import io.quorate.locks.protocol.CoordinatorRequest;
-import io.quorate.locks.protocol.Opcode;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;

@@ -2,9 +2,9 @@ package io.quorate.locks;
 
 import io.quorate.client.InMemoryChannel;
 import io.quorate.client.QuorateClient;
-import io.quorate.locks.protocol.CoordinatorRequest;
-import io.quorate.locks.protocol.CoordinatorResponse;
-import io.quorate.locks.protocol.WatchedKeys;
+import io.quorate.internal.locks.protocol.CoordinatorRequest;
+import io.quorate.internal.locks.protocol.CoordinatorResponse;
+import io.quorate.internal.locks.protocol.WatchedKeys;
 import io.quorate.wire.ClientRequest;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;

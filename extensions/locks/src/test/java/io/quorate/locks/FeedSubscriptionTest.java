@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.internal.abilities.LoggedQueries;
+import io.quorate.internal.locks.protocol.CoordinatorRequest;
+import io.quorate.internal.locks.protocol.CoordinatorResponse;
+import io.quorate.internal.locks.protocol.Opcode;
+import io.quorate.internal.locks.protocol.ResponseStatus;
 import io.quorate.kv.KeyValue;
 import io.quorate.kv.KeyValueStore;
-import io.quorate.locks.protocol.CoordinatorRequest;
-import io.quorate.locks.protocol.CoordinatorResponse;
-import io.quorate.locks.protocol.Opcode;
-import io.quorate.locks.protocol.ResponseStatus;
-import io.quorate.port.LoggedQueries;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;

@@ -1,10 +1,10 @@
 package io.quorate.locks;
 
-import io.quorate.locks.protocol.CoordinatorRequest;
-import io.quorate.locks.protocol.CoordinatorResponse;
-import io.quorate.locks.protocol.Opcode;
+import io.quorate.internal.abilities.HistoryAwareStateMachine;
+import io.quorate.internal.locks.protocol.CoordinatorRequest;
+import io.quorate.internal.locks.protocol.CoordinatorResponse;
+import io.quorate.internal.locks.protocol.Opcode;
 import io.quorate.port.ForwardingStateMachine;
-import io.quorate.port.HistoryAwareStateMachine;
 import io.quorate.port.HistoryListener;
 import io.quorate.port.StateMachine;
 import java.util.function.BooleanSupplier;

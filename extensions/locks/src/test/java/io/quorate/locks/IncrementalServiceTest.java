@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
-import io.quorate.checkpoint.RecordDatabase;
-import io.quorate.checkpoint.RecordDatabaseMachine;
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.checkpoint.RecordDatabase;
+import io.quorate.internal.checkpoint.RecordDatabaseMachine;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.RaftNode;

@@ -2,8 +2,8 @@ package io.quorate.locks;
 
 import static io.quorate.locks.SimulatedWorld.MS;
 
-import io.quorate.locks.protocol.CoordinatorRequest;
-import io.quorate.locks.protocol.Opcode;
+import io.quorate.internal.locks.protocol.CoordinatorRequest;
+import io.quorate.internal.locks.protocol.Opcode;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -1,15 +1,15 @@
 package io.quorate.locks;
 
+import io.quorate.internal.memory.MemoryLog;
+import io.quorate.internal.memory.MemorySnapshotStore;
+import io.quorate.internal.memory.MemoryVoteStore;
+import io.quorate.internal.messages.SnapshotBuilder;
+import io.quorate.internal.raft.BackupRestoreBootstrap;
 import io.quorate.port.ForwardingVotes;
 import io.quorate.port.Snapshot;
 import io.quorate.port.SnapshotWriter;
 import io.quorate.port.Storage;
 import io.quorate.port.VoteStore;
-import io.quorate.raft.BackupRestoreBootstrap;
-import io.quorate.storage.memory.MemoryLog;
-import io.quorate.storage.memory.MemorySnapshotStore;
-import io.quorate.storage.memory.MemoryVoteStore;
-import io.quorate.wire.SnapshotBuilder;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 

@@ -2,11 +2,11 @@ package io.quorate.locks;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.quorate.internal.locks.protocol.CoordinatorRequest;
+import io.quorate.internal.locks.protocol.CoordinatorResponse;
+import io.quorate.internal.locks.protocol.Opcode;
+import io.quorate.internal.locks.protocol.ResponseStatus;
 import io.quorate.kv.KeyValue;
-import io.quorate.locks.protocol.CoordinatorRequest;
-import io.quorate.locks.protocol.CoordinatorResponse;
-import io.quorate.locks.protocol.Opcode;
-import io.quorate.locks.protocol.ResponseStatus;
 import io.quorate.port.BatchListener;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.SenderListener;

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.typed.TypedErrors;
 import io.quorate.kv.KeyValueMachine;
 import io.quorate.node.LocalCluster;
 import io.quorate.node.RaftNode;
@@ -16,7 +17,6 @@ import io.quorate.typed.Codec;
 import io.quorate.typed.Command;
 import io.quorate.typed.StoredAs;
 import io.quorate.typed.TypedClient;
-import io.quorate.typed.TypedErrors;
 import io.quorate.typed.TypedStateMachine;
 import java.time.Duration;
 import java.util.List;

@@ -3,8 +3,8 @@ package io.quorate.locks;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.client.QuorateClient;
-import io.quorate.locks.protocol.CoordinatorRequest;
-import io.quorate.locks.protocol.Opcode;
+import io.quorate.internal.locks.protocol.CoordinatorRequest;
+import io.quorate.internal.locks.protocol.Opcode;
 import io.quorate.node.LocalCluster;
 import io.quorate.port.ForwardingStateMachine;
 import java.time.Duration;

@@ -4,10 +4,10 @@ import static io.quorate.locks.LockRules.LEADERSHIP;
 import static io.quorate.locks.LockRules.LOCK;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.quorate.locks.protocol.CoordinatorRequest;
-import io.quorate.locks.protocol.CoordinatorResponse;
-import io.quorate.locks.protocol.Opcode;
-import io.quorate.locks.protocol.ResponseStatus;
+import io.quorate.internal.locks.protocol.CoordinatorRequest;
+import io.quorate.internal.locks.protocol.CoordinatorResponse;
+import io.quorate.internal.locks.protocol.Opcode;
+import io.quorate.internal.locks.protocol.ResponseStatus;
 import io.quorate.node.Outcome;
 import java.util.ArrayList;
 import java.util.List;

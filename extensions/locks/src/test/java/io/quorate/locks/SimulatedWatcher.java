@@ -1,6 +1,6 @@
 package io.quorate.locks;
 
-import io.quorate.locks.protocol.WatchedKeys;
+import io.quorate.internal.locks.protocol.WatchedKeys;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;

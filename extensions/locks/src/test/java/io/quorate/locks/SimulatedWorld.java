@@ -1,9 +1,9 @@
 package io.quorate.locks;
 
 import io.quorate.client.Channel;
+import io.quorate.internal.messages.LeaderNotice;
 import io.quorate.wire.ClientReply;
 import io.quorate.wire.ClientRequest;
-import io.quorate.wire.LeaderNotice;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.Map;

@@ -8,10 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.locks.protocol.CoordinatorRequest;
+import io.quorate.internal.locks.protocol.Opcode;
 import io.quorate.kv.KeyValue;
 import io.quorate.kv.KeyValueStore;
-import io.quorate.locks.protocol.CoordinatorRequest;
-import io.quorate.locks.protocol.Opcode;
 import io.quorate.node.LocalCluster;
 import java.time.Duration;
 import java.util.List;

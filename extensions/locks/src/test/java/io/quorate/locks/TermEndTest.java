@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.locks.protocol.CoordinatorRequest;
-import io.quorate.locks.protocol.Opcode;
+import io.quorate.internal.locks.protocol.CoordinatorRequest;
+import io.quorate.internal.locks.protocol.Opcode;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,12 +1,12 @@
 package io.quorate.locks;
 
-import static io.quorate.waits.TaskMachine.assertRefused;
+import static io.quorate.internal.waits.TaskMachine.assertRefused;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.waits.TaskMachine;
 import io.quorate.node.LocalCluster;
-import io.quorate.waits.TaskMachine;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;

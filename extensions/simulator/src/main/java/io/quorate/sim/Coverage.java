@@ -1,5 +1,6 @@
 package io.quorate.sim;
 
+import io.quorate.internal.sim.coverage.CoverageTable;
 import io.quorate.raft.Role;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,19 +2,19 @@ package io.quorate.sim;
 
 import io.quorate.Internal;
 import io.quorate.client.Channel;
+import io.quorate.internal.sim.clients.ScriptedClientChannel;
+import io.quorate.internal.sim.clients.ScriptedCluster;
+import io.quorate.internal.sim.cluster.SimulatedDiskProbe;
+import io.quorate.internal.sim.cluster.SimulatedLiveness;
+import io.quorate.internal.sim.cluster.SimulatedNetwork;
+import io.quorate.internal.sim.cluster.SimulatedNode;
+import io.quorate.internal.sim.cluster.SimulationContext;
+import io.quorate.internal.sim.events.RuleViolation;
+import io.quorate.internal.sim.settings.RunParameters;
+import io.quorate.internal.sim.settings.SeededRandom;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounters;
 import io.quorate.port.StateMachine;
-import io.quorate.sim.clients.ScriptedClientChannel;
-import io.quorate.sim.clients.ScriptedCluster;
-import io.quorate.sim.cluster.SimulatedDiskProbe;
-import io.quorate.sim.cluster.SimulatedLiveness;
-import io.quorate.sim.cluster.SimulatedNetwork;
-import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.sim.cluster.SimulationContext;
-import io.quorate.sim.events.RuleViolation;
-import io.quorate.sim.settings.RunParameters;
-import io.quorate.sim.settings.SeededRandom;
 import java.util.function.Supplier;
 
 /**

@@ -2,13 +2,13 @@ package io.quorate.sim;
 
 import io.quorate.detector.Detection;
 import io.quorate.detector.DetectorSettings;
-import io.quorate.detector.Detectors;
+import io.quorate.internal.detector.Detectors;
+import io.quorate.internal.sim.cluster.PlantedBug;
+import io.quorate.internal.sim.events.RuleViolation;
+import io.quorate.internal.sim.settings.FaultSwitches;
 import io.quorate.node.HealthLimits;
 import io.quorate.port.Durability;
 import io.quorate.port.StateMachine;
-import io.quorate.sim.cluster.PlantedBug;
-import io.quorate.sim.events.RuleViolation;
-import io.quorate.sim.settings.FaultSwitches;
 import io.quorate.typed.Codec;
 import io.quorate.typed.Command;
 import io.quorate.typed.TypedClient;

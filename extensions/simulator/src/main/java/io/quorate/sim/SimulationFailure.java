@@ -1,6 +1,6 @@
 package io.quorate.sim;
 
-import io.quorate.sim.events.RuleViolation;
+import io.quorate.internal.sim.events.RuleViolation;
 import java.util.List;
 
 /**

@@ -3,7 +3,7 @@ package io.quorate.sim;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
-import io.quorate.sim.cluster.PlantedBug;
+import io.quorate.internal.sim.cluster.PlantedBug;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -2,6 +2,7 @@ package io.quorate.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.quorate.internal.sim.coverage.CoverageTable;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

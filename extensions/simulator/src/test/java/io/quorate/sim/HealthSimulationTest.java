@@ -2,15 +2,15 @@ package io.quorate.sim;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.internal.sim.cluster.PlantedBug;
+import io.quorate.internal.sim.cluster.SimulatedNode;
+import io.quorate.internal.sim.settings.RunParameters;
 import io.quorate.node.HealthLimits;
 import io.quorate.port.ForwardingLog;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Storage;
 import io.quorate.raft.Role;
-import io.quorate.sim.cluster.PlantedBug;
-import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.sim.settings.RunParameters;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.Tag;

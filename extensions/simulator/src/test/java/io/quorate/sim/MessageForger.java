@@ -1,18 +1,18 @@
 package io.quorate.sim;
 
+import io.quorate.internal.frames.MessageType;
+import io.quorate.internal.messages.AppendEntries;
+import io.quorate.internal.messages.AppendReply;
+import io.quorate.internal.messages.ReadReply;
+import io.quorate.internal.messages.RequestVote;
+import io.quorate.internal.messages.SnapshotReply;
+import io.quorate.internal.messages.VoteReply;
+import io.quorate.internal.sim.cluster.PlantedBug;
+import io.quorate.internal.sim.cluster.SimulatedNode;
+import io.quorate.internal.sim.settings.RunParameters;
 import io.quorate.port.ForwardingTransport;
 import io.quorate.port.Transport;
-import io.quorate.sim.cluster.PlantedBug;
-import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.sim.settings.RunParameters;
-import io.quorate.wire.AppendEntries;
-import io.quorate.wire.AppendReply;
 import io.quorate.wire.Message;
-import io.quorate.wire.MessageType;
-import io.quorate.wire.ReadReply;
-import io.quorate.wire.RequestVote;
-import io.quorate.wire.SnapshotReply;
-import io.quorate.wire.VoteReply;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**

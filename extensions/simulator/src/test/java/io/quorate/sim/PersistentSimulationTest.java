@@ -2,7 +2,7 @@ package io.quorate.sim;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.checkpoint.RecordDatabase;
+import io.quorate.internal.checkpoint.RecordDatabase;
 import io.quorate.port.IncrementalStateMachine;
 import io.quorate.port.NodeState;
 import io.quorate.port.SnapshotView;

@@ -1,14 +1,14 @@
 package io.quorate.sim;
 
+import io.quorate.internal.frames.MessageType;
+import io.quorate.internal.messages.AddressReport;
+import io.quorate.internal.sim.cluster.PlantedBug;
+import io.quorate.internal.sim.cluster.SimulatedNode;
 import io.quorate.port.ForwardingTransport;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
-import io.quorate.sim.cluster.PlantedBug;
-import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.wire.AddressReport;
 import io.quorate.wire.Message;
-import io.quorate.wire.MessageType;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

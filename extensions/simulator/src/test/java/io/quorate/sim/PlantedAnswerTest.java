@@ -1,11 +1,11 @@
 package io.quorate.sim;
 
+import io.quorate.internal.sim.cluster.PlantedBug;
+import io.quorate.internal.sim.cluster.SimulatedNode;
+import io.quorate.internal.sim.faults.ObservedStateMachine;
 import io.quorate.kv.KeyValue;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.StateMachine;
-import io.quorate.sim.cluster.PlantedBug;
-import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.sim.faults.ObservedStateMachine;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;

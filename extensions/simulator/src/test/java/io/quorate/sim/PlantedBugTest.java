@@ -1,5 +1,12 @@
 package io.quorate.sim;
 
+import io.quorate.internal.messages.AppendEntries;
+import io.quorate.internal.messages.AppendReply;
+import io.quorate.internal.messages.RequestVote;
+import io.quorate.internal.messages.VoteReply;
+import io.quorate.internal.sim.cluster.PlantedBug;
+import io.quorate.internal.sim.cluster.SimulatedNode;
+import io.quorate.internal.sim.disk.EntryList;
 import io.quorate.port.ForwardingLog;
 import io.quorate.port.ForwardingVotes;
 import io.quorate.port.LogStorage;
@@ -7,14 +14,7 @@ import io.quorate.port.StateMachine;
 import io.quorate.port.Storage;
 import io.quorate.port.VoteStore;
 import io.quorate.raft.Role;
-import io.quorate.sim.cluster.PlantedBug;
-import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.sim.disk.EntryList;
-import io.quorate.wire.AppendEntries;
-import io.quorate.wire.AppendReply;
 import io.quorate.wire.EntryFrame;
-import io.quorate.wire.RequestVote;
-import io.quorate.wire.VoteReply;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.SplittableRandom;

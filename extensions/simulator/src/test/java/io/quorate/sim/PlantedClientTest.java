@@ -2,15 +2,15 @@ package io.quorate.sim;
 
 import io.quorate.PlantedFields;
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.frames.EntryType;
+import io.quorate.internal.sim.cluster.PlantedBug;
+import io.quorate.internal.sim.cluster.SimulatedNode;
 import io.quorate.port.ForwardingLog;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.LogStorage;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Storage;
 import io.quorate.raft.Role;
-import io.quorate.sim.cluster.PlantedBug;
-import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.wire.EntryType;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;

@@ -1,10 +1,10 @@
 package io.quorate.sim;
 
-import io.quorate.raft.PlantedRaft;
-import io.quorate.sim.cluster.PlantedBug;
-import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.wire.VoteRefusal;
-import io.quorate.wire.VoteReply;
+import io.quorate.internal.messages.VoteRefusal;
+import io.quorate.internal.messages.VoteReply;
+import io.quorate.internal.raft.PlantedRaft;
+import io.quorate.internal.sim.cluster.PlantedBug;
+import io.quorate.internal.sim.cluster.SimulatedNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;

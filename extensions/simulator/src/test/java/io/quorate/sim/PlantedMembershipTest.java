@@ -1,9 +1,9 @@
 package io.quorate.sim;
 
-import io.quorate.raft.PlantedRaft;
-import io.quorate.raft.Raft;
-import io.quorate.sim.cluster.PlantedBug;
-import io.quorate.sim.cluster.SimulatedNode;
+import io.quorate.internal.raft.PlantedRaft;
+import io.quorate.internal.raft.Raft;
+import io.quorate.internal.sim.cluster.PlantedBug;
+import io.quorate.internal.sim.cluster.SimulatedNode;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

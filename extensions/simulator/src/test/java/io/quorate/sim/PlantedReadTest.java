@@ -1,16 +1,16 @@
 package io.quorate.sim;
 
+import io.quorate.internal.messages.AppendReply;
+import io.quorate.internal.messages.ReadReply;
+import io.quorate.internal.messages.ReadRequest;
+import io.quorate.internal.raft.PlantedRaft;
+import io.quorate.internal.sim.cluster.PlantedBug;
+import io.quorate.internal.sim.cluster.SimulatedNode;
 import io.quorate.node.Clocks;
 import io.quorate.node.ReadLevel;
 import io.quorate.port.ForwardingVotes;
 import io.quorate.port.Storage;
-import io.quorate.raft.PlantedRaft;
-import io.quorate.sim.cluster.PlantedBug;
-import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.wire.AppendReply;
 import io.quorate.wire.Message;
-import io.quorate.wire.ReadReply;
-import io.quorate.wire.ReadRequest;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

@@ -1,15 +1,15 @@
 package io.quorate.sim;
 
+import io.quorate.internal.messages.AppendEntries;
+import io.quorate.internal.messages.ReadReply;
+import io.quorate.internal.messages.RequestVote;
+import io.quorate.internal.messages.VoteRefusal;
+import io.quorate.internal.messages.VoteReply;
+import io.quorate.internal.sim.cluster.PlantedBug;
+import io.quorate.internal.sim.cluster.SimulatedNode;
 import io.quorate.port.ForwardingVotes;
 import io.quorate.port.Storage;
-import io.quorate.sim.cluster.PlantedBug;
-import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.wire.AppendEntries;
 import io.quorate.wire.Message;
-import io.quorate.wire.ReadReply;
-import io.quorate.wire.RequestVote;
-import io.quorate.wire.VoteRefusal;
-import io.quorate.wire.VoteReply;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;

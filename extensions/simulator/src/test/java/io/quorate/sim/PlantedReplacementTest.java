@@ -1,14 +1,14 @@
 package io.quorate.sim;
 
+import io.quorate.internal.frames.MessageType;
+import io.quorate.internal.messages.AppendReply;
+import io.quorate.internal.messages.SnapshotReply;
+import io.quorate.internal.raft.PlantedRaft;
+import io.quorate.internal.sim.cluster.PlantedBug;
+import io.quorate.internal.sim.cluster.SimulatedNode;
+import io.quorate.internal.sim.settings.RunParameters;
 import io.quorate.port.Durability;
-import io.quorate.raft.PlantedRaft;
-import io.quorate.sim.cluster.PlantedBug;
-import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.sim.settings.RunParameters;
-import io.quorate.wire.AppendReply;
 import io.quorate.wire.Message;
-import io.quorate.wire.MessageType;
-import io.quorate.wire.SnapshotReply;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Tag;

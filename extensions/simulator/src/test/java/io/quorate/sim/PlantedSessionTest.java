@@ -1,11 +1,11 @@
 package io.quorate.sim;
 
+import io.quorate.internal.frames.EntryType;
+import io.quorate.internal.frames.SessionEntry;
+import io.quorate.internal.sim.cluster.PlantedBug;
+import io.quorate.internal.sim.cluster.SimulatedNode;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.StateMachine;
-import io.quorate.sim.cluster.PlantedBug;
-import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.wire.EntryType;
-import io.quorate.wire.SessionEntry;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Tag;

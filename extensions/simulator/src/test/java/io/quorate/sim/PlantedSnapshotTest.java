@@ -1,11 +1,11 @@
 package io.quorate.sim;
 
+import io.quorate.internal.sim.cluster.PlantedBug;
+import io.quorate.internal.sim.cluster.SimulatedNode;
 import io.quorate.port.ForwardingLog;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Storage;
-import io.quorate.sim.cluster.PlantedBug;
-import io.quorate.sim.cluster.SimulatedNode;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.junit.jupiter.api.Tag;

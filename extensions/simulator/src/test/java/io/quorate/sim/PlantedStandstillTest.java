@@ -1,10 +1,10 @@
 package io.quorate.sim;
 
-import io.quorate.raft.PlantedRaft;
-import io.quorate.raft.Raft;
-import io.quorate.sim.cluster.PlantedBug;
-import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.wire.AppendEntries;
+import io.quorate.internal.messages.AppendEntries;
+import io.quorate.internal.raft.PlantedRaft;
+import io.quorate.internal.raft.Raft;
+import io.quorate.internal.sim.cluster.PlantedBug;
+import io.quorate.internal.sim.cluster.SimulatedNode;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,7 +1,7 @@
 package io.quorate.sim;
 
-import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.wire.AppendReply;
+import io.quorate.internal.messages.AppendReply;
+import io.quorate.internal.sim.cluster.SimulatedNode;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;

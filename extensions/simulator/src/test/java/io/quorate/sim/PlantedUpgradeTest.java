@@ -1,13 +1,13 @@
 package io.quorate.sim;
 
+import io.quorate.internal.disk.LogChunk;
+import io.quorate.internal.frames.EntryType;
+import io.quorate.internal.sim.cluster.PlantedBug;
+import io.quorate.internal.sim.cluster.SimulatedNode;
 import io.quorate.port.ForwardingLog;
 import io.quorate.port.ForwardingVotes;
 import io.quorate.port.Storage;
-import io.quorate.sim.cluster.PlantedBug;
-import io.quorate.sim.cluster.SimulatedNode;
-import io.quorate.storage.LogChunk;
 import io.quorate.wire.EntryFrame;
-import io.quorate.wire.EntryType;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

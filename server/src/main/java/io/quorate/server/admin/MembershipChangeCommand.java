@@ -1,8 +1,8 @@
 package io.quorate.server.admin;
 
-import io.quorate.client.AdminClient;
 import io.quorate.client.ClientException;
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.operator.AdminClient;
 import io.quorate.node.MembershipView;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;

@@ -1,9 +1,9 @@
 package io.quorate.server.admin;
 
-import io.quorate.client.AdminClient;
 import io.quorate.client.ClientException;
 import io.quorate.client.MissingRightException;
 import io.quorate.client.NotAllowedException;
+import io.quorate.internal.operator.AdminClient;
 import io.quorate.raft.RefusalReason;
 import io.quorate.server.cli.CommandFailedException;
 import io.quorate.server.cli.CommandOutput;

@@ -1,6 +1,6 @@
 package io.quorate.server.cli;
 
-import io.quorate.node.config.SettingsFile;
+import io.quorate.internal.node.config.SettingsFile;
 import java.util.regex.Pattern;
 
 /** The settings of a file as others may see them: without keys and other secrets. */

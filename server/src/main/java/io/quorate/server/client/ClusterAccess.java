@@ -1,9 +1,9 @@
 package io.quorate.server.client;
 
-import io.quorate.client.AdminClient;
 import io.quorate.client.ClientException;
-import io.quorate.client.LeaderSearch;
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.operator.AdminClient;
+import io.quorate.internal.operator.LeaderSearch;
 import io.quorate.node.ConfigException;
 import io.quorate.node.MembershipView;
 import io.quorate.port.TransportFactory.Peer;

@@ -1,6 +1,6 @@
 package io.quorate.server.client;
 
-import io.quorate.Address;
+import io.quorate.internal.sockets.Address;
 import io.quorate.node.ClusterHealth;
 import io.quorate.node.Explanation;
 import io.quorate.node.MemberStatus;

@@ -2,10 +2,10 @@ package io.quorate.server.client;
 
 import io.quorate.client.QueryFailedException;
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.abilities.BuiltInServices.Support;
+import io.quorate.internal.abilities.BuiltInServices;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.ReadLevel;
-import io.quorate.port.BuiltInServices.Support;
-import io.quorate.port.BuiltInServices;
 import io.quorate.server.BadInputException;
 import io.quorate.server.cli.CommandFailedException;
 import java.util.Arrays;

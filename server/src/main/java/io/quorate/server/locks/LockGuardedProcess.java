@@ -1,6 +1,6 @@
 package io.quorate.server.locks;
 
-import io.quorate.Uninterrupted;
+import io.quorate.internal.threads.Uninterrupted;
 import io.quorate.server.cli.CommandOutput;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

@@ -1,7 +1,7 @@
 package io.quorate.server.monitoring;
 
+import io.quorate.internal.shard.ShardConfig;
 import io.quorate.node.NodeConfig;
-import io.quorate.shard.ShardConfig;
 import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.FileVisitResult;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.quorate.Address;
+import io.quorate.internal.sockets.Address;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.RaftNode;
 import java.io.IOException;

@@ -3,8 +3,8 @@ package io.quorate.server.status;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.quorate.client.QuorateClient;
+import io.quorate.internal.node.config.SettingsFile;
 import io.quorate.node.ProcessReport;
-import io.quorate.node.config.SettingsFile;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.server.BadInputException;
 import io.quorate.server.cli.CommandOutput;

@@ -1,8 +1,8 @@
 package io.quorate.server.status;
 
+import io.quorate.internal.raft.LastResort;
 import io.quorate.node.MemberStatus;
 import io.quorate.port.StorageInspection;
-import io.quorate.raft.LastResort;
 import java.util.Comparator;
 
 /**

@@ -1,9 +1,9 @@
 package io.quorate.server.status;
 
+import io.quorate.internal.raft.LastResort;
 import io.quorate.node.MemberStatus;
 import io.quorate.port.Remains;
 import io.quorate.raft.Configuration;
-import io.quorate.raft.LastResort;
 import io.quorate.server.client.MemberShardStatuses;
 import java.util.List;
 

@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.OsErrorClassifier;
+import io.quorate.internal.disk.Disk;
 import io.quorate.port.Durability;
-import io.quorate.storage.Disk;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;

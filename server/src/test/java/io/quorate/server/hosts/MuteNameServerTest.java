@@ -3,10 +3,10 @@ package io.quorate.server.hosts;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.liveness.TcpLiveness;
+import io.quorate.internal.liveness.TcpLiveness;
+import io.quorate.internal.sockets.AddressResolver;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.security.Keyring;
-import io.quorate.sockets.AddressResolver;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;

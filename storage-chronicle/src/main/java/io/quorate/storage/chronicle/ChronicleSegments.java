@@ -1,8 +1,8 @@
 package io.quorate.storage.chronicle;
 
+import io.quorate.internal.disk.DiskReserve;
 import io.quorate.port.Durability;
 import io.quorate.port.StorageFactory;
-import io.quorate.storage.DiskReserve;
 import io.quorate.storage.segment.OpenSegment;
 import io.quorate.storage.segment.SealedSegment;
 import io.quorate.storage.segment.Segments;

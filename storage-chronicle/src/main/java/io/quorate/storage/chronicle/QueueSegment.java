@@ -1,9 +1,9 @@
 package io.quorate.storage.chronicle;
 
-import io.quorate.DurableFiles;
-import io.quorate.FileErrorMessages;
+import io.quorate.internal.disk.DiskReserve;
+import io.quorate.internal.files.DurableFiles;
+import io.quorate.internal.files.FileErrorMessages;
 import io.quorate.port.Durability;
-import io.quorate.storage.DiskReserve;
 import io.quorate.storage.segment.Batch;
 import io.quorate.storage.segment.OpenSegment;
 import java.io.IOException;

@@ -1,6 +1,6 @@
 package io.quorate.storage.chronicle;
 
-import io.quorate.storage.Disk;
+import io.quorate.internal.disk.Disk;
 import io.quorate.storage.segment.SealedFile;
 import java.io.IOException;
 import org.agrona.MutableDirectBuffer;

@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
-import io.quorate.DurableFiles;
+import io.quorate.internal.files.DurableFiles;
+import io.quorate.internal.frames.EntryType;
 import io.quorate.port.Durability;
 import io.quorate.port.LogStorage;
 import io.quorate.port.Storage;
@@ -15,7 +16,6 @@ import io.quorate.port.StorageFactory.Settings;
 import io.quorate.storage.segment.Batch;
 import io.quorate.storage.segment.SimulatedHostRestart;
 import io.quorate.wire.EntryFrame;
-import io.quorate.wire.EntryType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

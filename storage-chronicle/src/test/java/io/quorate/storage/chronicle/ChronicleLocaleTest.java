@@ -1,7 +1,7 @@
 package io.quorate.storage.chronicle;
 
+import io.quorate.internal.disk.LocaleContract;
 import io.quorate.port.StorageFactory;
-import io.quorate.storage.LocaleContract;
 
 class ChronicleLocaleTest extends LocaleContract {
     @Override

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.JvmFlags;
+import io.quorate.internal.frames.EntryType;
 import io.quorate.port.Durability;
 import io.quorate.port.Storage;
 import io.quorate.port.StorageFactory.Settings;
-import io.quorate.wire.EntryType;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

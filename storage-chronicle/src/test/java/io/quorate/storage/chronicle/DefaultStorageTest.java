@@ -2,12 +2,12 @@ package io.quorate.storage.chronicle;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.quorate.internal.node.config.MemberDirectory;
+import io.quorate.internal.shard.ShardConfig;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeConfigBuilder;
-import io.quorate.node.config.MemberDirectory;
 import io.quorate.port.Durability;
 import io.quorate.port.StorageFactory;
-import io.quorate.shard.ShardConfig;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

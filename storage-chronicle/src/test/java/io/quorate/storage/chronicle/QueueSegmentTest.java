@@ -7,12 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
-import io.quorate.DurableFiles;
+import io.quorate.internal.files.DurableFiles;
+import io.quorate.internal.frames.Crc32c;
 import io.quorate.port.Durability;
 import io.quorate.storage.segment.Batch;
 import io.quorate.storage.segment.OpenSegment;
 import io.quorate.storage.segment.SealedSegment;
-import io.quorate.wire.Crc32c;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;

@@ -1,10 +1,10 @@
 package io.quorate.transport.aeron;
 
+import io.quorate.internal.aeron.client.ClientConnections;
+import io.quorate.internal.aeron.driver.InterruptDeferral;
 import io.quorate.port.ClientTransport;
 import io.quorate.port.Transport.FrameHandler;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.transport.aeron.client.ClientConnections;
-import io.quorate.transport.aeron.driver.InterruptDeferral;
 import io.quorate.wire.Message;
 import java.util.List;
 import org.agrona.DirectBuffer;

@@ -1,8 +1,8 @@
 package io.quorate.transport.aeron;
 
+import io.quorate.internal.aeron.driver.DriverHandle;
+import io.quorate.internal.aeron.driver.DriverSettings;
 import io.quorate.port.TransportException;
-import io.quorate.transport.aeron.driver.DriverHandle;
-import io.quorate.transport.aeron.driver.DriverSettings;
 import java.util.Objects;
 import org.agrona.concurrent.IdleStrategy;
 

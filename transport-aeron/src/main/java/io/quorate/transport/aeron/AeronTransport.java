@@ -1,7 +1,11 @@
 package io.quorate.transport.aeron;
 
 import io.quorate.Internal;
-import io.quorate.Uninterrupted;
+import io.quorate.internal.aeron.driver.InterruptDeferral;
+import io.quorate.internal.aeron.member.MemberConnections;
+import io.quorate.internal.aeron.streams.AeronErrors;
+import io.quorate.internal.sockets.WaitsInSelector;
+import io.quorate.internal.threads.Uninterrupted;
 import io.quorate.port.ClientHandler;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportCounters;
@@ -9,10 +13,6 @@ import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.security.ClearText;
 import io.quorate.security.TrustedKey;
-import io.quorate.sockets.WaitsInSelector;
-import io.quorate.transport.aeron.driver.InterruptDeferral;
-import io.quorate.transport.aeron.member.MemberConnections;
-import io.quorate.transport.aeron.streams.AeronErrors;
 import io.quorate.wire.Message;
 import java.nio.channels.Selector;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.quorate.transport.aeron;
 
-import io.quorate.Uninterrupted;
+import io.quorate.internal.aeron.streams.AeronResources;
+import io.quorate.internal.threads.Uninterrupted;
 import io.quorate.port.TransportException;
-import io.quorate.transport.aeron.streams.AeronResources;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.agrona.ErrorHandler;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.internal.aeron.streams.AeronResources;
 import io.quorate.port.TransportException;
-import io.quorate.transport.aeron.streams.AeronResources;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

@@ -1,11 +1,11 @@
 package io.quorate.transport.aeron;
 
 import io.quorate.Await;
-import io.quorate.node.FreePorts;
+import io.quorate.internal.messages.AppendEntries;
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
-import io.quorate.wire.AppendEntries;
 import java.util.List;
 import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;

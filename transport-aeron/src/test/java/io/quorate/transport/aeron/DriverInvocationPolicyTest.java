@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
-import io.quorate.node.FreePorts;
+import io.quorate.internal.aeron.streams.StreamIds;
+import io.quorate.internal.messages.AppendEntries;
+import io.quorate.internal.messages.AppendReply;
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
-import io.quorate.transport.aeron.streams.StreamIds;
-import io.quorate.wire.AppendEntries;
-import io.quorate.wire.AppendReply;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

@@ -3,7 +3,7 @@ package io.quorate.transport.aeron;
 import static io.quorate.transport.aeron.TestMessages.awaitHeard;
 
 import io.quorate.Await;
-import io.quorate.node.FreePorts;
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
-import io.quorate.node.FreePorts;
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.port.ClientTransport;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;

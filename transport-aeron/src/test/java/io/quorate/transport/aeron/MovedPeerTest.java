@@ -1,11 +1,11 @@
 package io.quorate.transport.aeron;
 
 import io.quorate.Await;
-import io.quorate.node.FreePorts;
+import io.quorate.internal.messages.AppendReply;
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
-import io.quorate.wire.AppendReply;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.quorate.transport.aeron;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.quorate.transport.aeron.streams.AeronErrors;
+import io.quorate.internal.aeron.streams.AeronErrors;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.logging.Handler;
 import java.util.logging.LogRecord;

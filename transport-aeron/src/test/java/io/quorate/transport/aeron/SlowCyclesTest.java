@@ -4,8 +4,8 @@ import static io.quorate.security.SecurityMode.REQUIRED;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.kv.KeyValueStore;
-import io.quorate.node.FreePorts;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeConfigBuilder;
 import io.quorate.node.NodeCounter;

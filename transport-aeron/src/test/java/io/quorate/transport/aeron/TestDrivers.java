@@ -1,7 +1,7 @@
 package io.quorate.transport.aeron;
 
-import io.quorate.transport.aeron.driver.AeronOptions;
-import io.quorate.transport.aeron.driver.DriverHandle;
+import io.quorate.internal.aeron.driver.AeronOptions;
+import io.quorate.internal.aeron.driver.DriverHandle;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.NanoClock;
 

@@ -1,8 +1,8 @@
 package io.quorate.transport.aeron;
 
 import io.quorate.Await;
+import io.quorate.internal.messages.AppendReply;
 import io.quorate.port.Transport;
-import io.quorate.wire.AppendReply;
 
 /** Checks that messages pass between two transports. */
 final class TestMessages {

@@ -3,14 +3,14 @@ package io.quorate.transport.aeron;
 import static io.quorate.transport.aeron.TestMessages.awaitHeard;
 
 import io.quorate.Await;
-import io.quorate.node.FreePorts;
+import io.quorate.internal.messages.AppendReply;
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
 import io.quorate.security.ClusterKeys;
 import io.quorate.security.Keyring;
 import io.quorate.security.SecurityMode;
-import io.quorate.wire.AppendReply;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;

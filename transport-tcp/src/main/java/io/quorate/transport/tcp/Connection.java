@@ -2,8 +2,8 @@ package io.quorate.transport.tcp;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.sealing.HandshakeFrameSender;
-import io.quorate.sealing.SealedFrameHeader;
+import io.quorate.internal.sealing.HandshakeFrameSender;
+import io.quorate.internal.sealing.SealedFrameHeader;
 import io.quorate.transport.tcp.BufferPool.Buffer;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,15 +1,15 @@
 package io.quorate.transport.tcp;
 
+import io.quorate.internal.sealing.SealingContext;
+import io.quorate.internal.sockets.AddressResolver;
+import io.quorate.internal.sockets.TcpSettings;
 import io.quorate.port.ClientHandler;
 import io.quorate.port.Transport.FrameHandler;
 import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
-import io.quorate.sealing.SealingContext;
 import io.quorate.security.Keyring;
-import io.quorate.sockets.AddressResolver;
-import io.quorate.sockets.TcpSettings;
 import java.lang.System.Logger.Level;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ThreadLocalRandom;

@@ -2,13 +2,13 @@ package io.quorate.transport.tcp;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.sealing.HandshakeParties;
-import io.quorate.sealing.SealedFrameHeader;
-import io.quorate.sealing.SealedStreamResponder;
-import io.quorate.sealing.SealingContext;
+import io.quorate.internal.sealing.HandshakeParties;
+import io.quorate.internal.sealing.SealedFrameHeader;
+import io.quorate.internal.sealing.SealedStreamResponder;
+import io.quorate.internal.sealing.SealingContext;
+import io.quorate.internal.sockets.AddressResolver;
 import io.quorate.security.SecurityMode;
 import io.quorate.security.TrustedKey;
-import io.quorate.sockets.AddressResolver;
 import io.quorate.transport.tcp.Connection.End;
 import io.quorate.wire.Message;
 import java.io.IOException;

@@ -1,14 +1,14 @@
 package io.quorate.transport.tcp;
 
+import io.quorate.internal.sealing.SealingContext;
+import io.quorate.internal.sockets.AddressResolver;
+import io.quorate.internal.sockets.ListenAddress;
 import io.quorate.port.ClientHandler;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
-import io.quorate.sealing.SealingContext;
 import io.quorate.security.ClearText;
 import io.quorate.security.TrustedKey;
-import io.quorate.sockets.AddressResolver;
-import io.quorate.sockets.ListenAddress;
 import io.quorate.transport.tcp.Connection.End;
 import io.quorate.wire.Message;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.quorate.transport.tcp;
 
-import io.quorate.sealing.SealedFrameHeader;
-import io.quorate.sockets.AddressResolver;
+import io.quorate.internal.sealing.SealedFrameHeader;
+import io.quorate.internal.sockets.AddressResolver;
 import io.quorate.transport.tcp.Connection.End;
 import java.io.IOException;
 import java.net.InetSocketAddress;

@@ -1,9 +1,9 @@
 package io.quorate.transport.tcp;
 
+import io.quorate.internal.sockets.PollBeforeSleep;
+import io.quorate.internal.sockets.WaitsInSelector;
 import io.quorate.port.TransportException;
 import io.quorate.port.Wakeable;
-import io.quorate.sockets.PollBeforeSleep;
-import io.quorate.sockets.WaitsInSelector;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetSocketAddress;

@@ -1,12 +1,12 @@
 package io.quorate.transport.tcp;
 
+import io.quorate.internal.sockets.AddressResolver;
 import io.quorate.port.ClientTransport;
 import io.quorate.port.Transport.FrameHandler;
 import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
-import io.quorate.sockets.AddressResolver;
 import io.quorate.transport.tcp.Connection.End;
 import io.quorate.wire.Message;
 import java.util.ArrayList;

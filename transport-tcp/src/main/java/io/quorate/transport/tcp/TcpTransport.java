@@ -1,14 +1,14 @@
 package io.quorate.transport.tcp;
 
+import io.quorate.internal.sealing.SealedFrameHeader;
+import io.quorate.internal.sockets.AddressResolver;
 import io.quorate.port.ClientHandler;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
-import io.quorate.sealing.SealedFrameHeader;
 import io.quorate.security.ClearText;
 import io.quorate.security.TrustedKey;
-import io.quorate.sockets.AddressResolver;
 import io.quorate.transport.tcp.Connection.End;
 import io.quorate.wire.Message;
 import java.util.ArrayList;

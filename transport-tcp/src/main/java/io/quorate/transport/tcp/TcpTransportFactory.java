@@ -2,12 +2,12 @@ package io.quorate.transport.tcp;
 
 import io.quorate.Internal;
 import io.quorate.JvmFlags;
+import io.quorate.internal.sockets.ListenAddress;
+import io.quorate.internal.sockets.TcpAdapter;
+import io.quorate.internal.sockets.TcpSettings;
 import io.quorate.port.ClientTransport;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportException;
-import io.quorate.sockets.ListenAddress;
-import io.quorate.sockets.TcpAdapter;
-import io.quorate.sockets.TcpSettings;
 import java.util.List;
 import java.util.function.Function;
 

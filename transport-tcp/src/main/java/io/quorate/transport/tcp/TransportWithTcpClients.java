@@ -1,5 +1,6 @@
 package io.quorate.transport.tcp;
 
+import io.quorate.internal.sockets.WaitsInSelector;
 import io.quorate.port.ClientHandler;
 import io.quorate.port.ForwardingTransport;
 import io.quorate.port.Transport;
@@ -7,7 +8,6 @@ import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
 import io.quorate.security.ClearText;
 import io.quorate.security.TrustedKey;
-import io.quorate.sockets.WaitsInSelector;
 import io.quorate.wire.Message;
 import java.util.List;
 import java.util.stream.Stream;

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.LogLines;
+import io.quorate.internal.messages.AppendReply;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.transport.tcp.EchoNetwork.Client;
 import io.quorate.transport.tcp.EchoNetwork.Member;
-import io.quorate.wire.AppendReply;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;

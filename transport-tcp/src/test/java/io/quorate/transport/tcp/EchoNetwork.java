@@ -1,12 +1,12 @@
 package io.quorate.transport.tcp;
 
 import io.quorate.Await;
-import io.quorate.node.FreePorts;
+import io.quorate.internal.sockets.FreePorts;
+import io.quorate.internal.sockets.TcpSettings;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
 import io.quorate.security.Keyring;
 import io.quorate.security.TrustedKey;
-import io.quorate.sockets.TcpSettings;
 import io.quorate.wire.ClientRequest;
 import io.quorate.wire.Message;
 import java.io.IOException;

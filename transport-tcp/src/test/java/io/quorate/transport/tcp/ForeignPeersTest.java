@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.internal.messages.AppendReply;
+import io.quorate.internal.sockets.TcpSettings;
 import io.quorate.security.Keyring;
-import io.quorate.sockets.TcpSettings;
 import io.quorate.transport.tcp.EchoNetwork.Client;
 import io.quorate.transport.tcp.EchoNetwork.Member;
-import io.quorate.wire.AppendReply;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;

@@ -6,10 +6,10 @@ import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.Await;
+import io.quorate.internal.sockets.WaitsInSelector;
 import io.quorate.port.ForwardingTransport;
 import io.quorate.port.Transport;
 import io.quorate.security.Keyring;
-import io.quorate.sockets.WaitsInSelector;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

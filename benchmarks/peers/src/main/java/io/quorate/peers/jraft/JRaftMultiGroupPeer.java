@@ -6,7 +6,7 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.rpc.RaftRpcServerFactory;
 import com.alipay.sofa.jraft.rpc.RpcServer;
-import io.quorate.node.FreePorts;
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.peers.AnsweredCommandQueue;
 import io.quorate.peers.ConditionWaiter;
 import io.quorate.peers.MultiGroupPeer;

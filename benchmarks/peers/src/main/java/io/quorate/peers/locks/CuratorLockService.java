@@ -1,7 +1,7 @@
 package io.quorate.peers.locks;
 
 import io.quorate.benchmarks.process.ChildProcess;
-import io.quorate.node.FreePorts;
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.peers.ConditionWaiter;
 import io.quorate.peers.locks.LockService.LockClient;
 import io.quorate.peers.zookeeper.ZooKeeperSettings;

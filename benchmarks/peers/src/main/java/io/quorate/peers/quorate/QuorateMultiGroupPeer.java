@@ -1,9 +1,9 @@
 package io.quorate.peers.quorate;
 
 import io.quorate.Idle;
+import io.quorate.internal.sockets.FreePorts;
 import io.quorate.node.Answer;
 import io.quorate.node.AnswerHandler;
-import io.quorate.node.FreePorts;
 import io.quorate.node.Link;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeConfigBuilder;

@@ -1,0 +1,2 @@
+/** Benchmarks of package-private types. */
+package io.quorate.internal.raft;

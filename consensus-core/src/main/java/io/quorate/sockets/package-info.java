@@ -1,8 +1,0 @@
-/**
- * Internal: what the transports and the liveness links share about sockets. It finds addresses,
- * reads the settings of TCP, and lets two transports wait together.
- */
-@Internal
-package io.quorate.sockets;
-
-import io.quorate.Internal;

@@ -1,8 +1,0 @@
-/**
- * Classes that all kinds of storage share. Internal: for the storages of this project, not for
- * programs that use it.
- */
-@Internal
-package io.quorate.storage;
-
-import io.quorate.Internal;

@@ -1,5 +1,0 @@
-/** Finds waits that cannot end, because the waiting thread is the one that would answer. */
-@Internal
-package io.quorate.waits;
-
-import io.quorate.Internal;

@@ -1,0 +1,9 @@
+/**
+ * The replicated state behind {@code Coordinator}: sessions, locks, keys with a lifetime, and the
+ * changes that watchers may still ask for. The node's thread owns all of it, but for
+ * {@link io.quorate.internal.locks.state.SessionOwnerMonitor}.
+ */
+@Internal
+package io.quorate.internal.locks.state;
+
+import io.quorate.Internal;

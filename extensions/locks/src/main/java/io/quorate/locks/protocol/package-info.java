@@ -1,5 +1,0 @@
-/** The bytes that the clients of {@code io.quorate.locks} and its state machine exchange. */
-@Internal
-package io.quorate.locks.protocol;
-
-import io.quorate.Internal;

@@ -1,9 +1,0 @@
-/**
- * The replicated state behind {@code Coordinator}: sessions, locks, keys with a lifetime, and the
- * changes that watchers may still ask for. The node's thread owns all of it, but for
- * {@link io.quorate.locks.state.SessionOwnerMonitor}.
- */
-@Internal
-package io.quorate.locks.state;
-
-import io.quorate.Internal;

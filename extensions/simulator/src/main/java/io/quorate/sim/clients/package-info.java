@@ -1,7 +1,0 @@
-/**
- * Internal: the clients of a simulated cluster: commands, reads and sessions, and what they check.
- */
-@Internal
-package io.quorate.sim.clients;
-
-import io.quorate.Internal;

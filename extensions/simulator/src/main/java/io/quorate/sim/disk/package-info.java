@@ -1,8 +1,0 @@
-/**
- * Internal: the disks of the members with log, vote file and snapshots, and what a crash leaves of
- * them.
- */
-@Internal
-package io.quorate.sim.disk;
-
-import io.quorate.Internal;

@@ -1,8 +1,0 @@
-/**
- * Internal: the end of a run, which heals the cluster and checks that it makes progress. These
- * checkers inject faults and submit commands themselves.
- */
-@Internal
-package io.quorate.sim.liveness;
-
-import io.quorate.Internal;

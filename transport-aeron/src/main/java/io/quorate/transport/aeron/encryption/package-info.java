@@ -1,7 +1,0 @@
-/**
- * Internal: the handshake and the keys at the two ends of one Aeron stream.
- */
-@Internal
-package io.quorate.transport.aeron.encryption;
-
-import io.quorate.Internal;

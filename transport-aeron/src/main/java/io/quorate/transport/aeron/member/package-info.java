@@ -1,7 +1,0 @@
-/**
- * Internal: a member's connections to its peers and to its clients.
- */
-@Internal
-package io.quorate.transport.aeron.member;
-
-import io.quorate.Internal;
