@@ -407,6 +407,7 @@
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <arg>-Xlint:all</arg>
+              <arg>-Xlint:-missing-explicit-ctor</arg>
               <!-- A third party's manifest may name siblings that we exclude. -->
               <arg>-Xlint:-path</arg>
               <!-- Else each process generates and compiles a hundred classes to join its strings. -->
@@ -418,6 +419,7 @@
             <execution>
               <id>default-testCompile</id>
               <configuration>
+                <useModulePath>false</useModulePath>
                 <compilerArgs combine.children="append">
                   <arg>-Xlint:-this-escape</arg>
                 </compilerArgs>
@@ -437,6 +439,8 @@
               <quorate.long>${quorate.long}</quorate.long>
               <quorate.tags>${test.tags}</quorate.tags>
             </systemPropertyVariables>
+            <!-- Tests share packages and helpers across modules. -->
+            <useModulePath>false</useModulePath>
             <trimStackTrace>false</trimStackTrace>
           </configuration>
         </plugin>
@@ -614,7 +618,7 @@
                 </goals>
                 <configuration>
                   <skip>${maven.deploy.skip}</skip>
-                  <excludePackageNames>io.quorate.checkpoint:io.quorate.linux:io.quorate.locks.*:io.quorate.node.*:io.quorate.sealing:io.quorate.server.admin:io.quorate.server.cli:io.quorate.server.client:io.quorate.server.locks:io.quorate.server.status:io.quorate.server.store:io.quorate.sim.*:io.quorate.sockets:io.quorate.storage:io.quorate.transport.aeron.*:io.quorate.waits:io.quorate.warmup</excludePackageNames>
+                  <excludePackageNames>io.quorate.internal.*:io.quorate.server.*</excludePackageNames>
                   <doclint>none</doclint>
                   <detectJavaApiLink>false</detectJavaApiLink>
                   <notimestamp>true</notimestamp>

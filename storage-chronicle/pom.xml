@@ -54,7 +54,7 @@
             <configuration>
               <archive>
                 <manifestEntries>
-                  <Automatic-Module-Name>storage.chronicle</Automatic-Module-Name>
+                  <Automatic-Module-Name>io.quorate.storage.chronicle</Automatic-Module-Name>
                 </manifestEntries>
               </archive>
             </configuration>

@@ -42,17 +42,17 @@ import org.agrona.DirectBuffer;
  * The first two flags are required, and the last four are for Chronicle storage:
  * <pre>
  *   --add-opens=java.base/jdk.internal.misc=org.agrona
- *   --add-opens=java.base/java.util.zip=consensus.core
- *   --add-opens=java.base/sun.nio.ch=org.agrona,consensus.core,transport.aeron
- *   --enable-native-access=consensus.core
+ *   --add-opens=java.base/java.util.zip=io.quorate.core
+ *   --add-opens=java.base/sun.nio.ch=org.agrona,io.quorate.core,io.quorate.transport.aeron
+ *   --enable-native-access=io.quorate.core
  *   --add-modules=org.slf4j,jdk.unsupported
  *   --add-opens=java.base/sun.nio.ch=chronicle.core
  *   --add-opens=java.base/java.lang.reflect=chronicle.core
  *   --add-opens=java.base/jdk.internal.ref=chronicle.core
  * </pre>
  *
- * <p>Your module requires {@code consensus.core} and {@code org.agrona}. It must open the packages
- * of its typed commands to {@code consensus.core}, which reads them by reflection.
+ * <p>Your module requires {@code io.quorate.core} and {@code org.agrona}. It must open the packages
+ * of its typed commands to {@code io.quorate.core}, which reads them by reflection.
  */
 public final class JvmFlags {
     private static final String OPENING = "--add-opens=java.base/";

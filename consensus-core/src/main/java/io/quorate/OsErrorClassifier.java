@@ -24,7 +24,6 @@ public final class OsErrorClassifier {
     private static volatile String noSpaceText;          // null until it is known
 
     /** A write has failed for lack of room, whatever the text of its cause says. */
-    @Internal
     public static final class NoRoomException extends IOException {
         private static final long serialVersionUID = 1L;
 

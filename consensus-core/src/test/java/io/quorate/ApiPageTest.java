@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import java.io.IOException;
+import java.lang.module.ModuleDescriptor;
+import java.lang.module.ModuleFinder;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
-/** Compares {@code consensus-core/API.md} with the public types of this module and their marks. */
+/** Compares {@code consensus-core/API.md} with what this module exports. */
 class ApiPageTest {
     private static final Pattern ROW = Pattern.compile("\\|[^|]*\\| `([a-z.]+)` \\|([^|]*)\\|");
     private static final Pattern NAME = Pattern.compile("`(\\w+)`");
@@ -33,28 +33,31 @@ class ApiPageTest {
                 }
             }
         }
+        types.removeIf(type -> type.matches("io.quorate.(sim|check)\\..*"));     // the simulator
         return types;
     }
 
-    private static List<JavaClass> publicTypes() {
-        return new ClassFileImporter().withImportOption(new ImportOption.DoNotIncludeTests())
-                .importPackages("io.quorate")
+    @Test
+    void everyPublicTypeIsEitherOnThePageOrInAnInternalPackage() throws IOException {
+        final Set<String> meantForOthers = new ClassFileImporter().importPath("target/classes")
                 .stream().filter(type -> type.getModifiers().contains(JavaModifier.PUBLIC))
-                .filter(type -> type.isTopLevelClass() && !type.isEquivalentTo(Internal.class))
-                .toList();
-    }
+                .filter(JavaClass::isTopLevelClass).map(JavaClass::getName)
+                .filter(name -> !name.startsWith("io.quorate.internal."))
+                .collect(Collectors.toCollection(TreeSet::new));
 
-    private static boolean isInternal(final JavaClass type) {
-        return type.isAnnotatedWith(Internal.class)
-                || type.getPackage().isAnnotatedWith(Internal.class);
+        assertEquals(String.join("\n", listed()), String.join("\n", meantForOthers),
+                "consensus-core/API.md on the left; the public types on the right");
     }
 
     @Test
-    void everyPublicTypeIsEitherOnThePageOrMarkedAsInternal() throws IOException {
-        final Set<String> meantForOthers = publicTypes().stream().filter(type -> !isInternal(type))
-                .map(JavaClass::getName).collect(Collectors.toCollection(TreeSet::new));
+    void theModuleExportsThePackagesOfThePage() throws IOException {
+        final ModuleDescriptor module = ModuleFinder.of(Path.of("target/classes")).findAll()
+                .iterator().next().descriptor();
 
-        assertEquals(String.join("\n", listed()), String.join("\n", meantForOthers),
-                "consensus-core/API.md on the left; public types without @Internal on the right");
+        assertEquals(
+                listed().stream().map(type -> type.substring(0, type.lastIndexOf('.')))
+                        .collect(Collectors.toSet()),
+                module.exports().stream().filter(export -> !export.isQualified())
+                        .map(ModuleDescriptor.Exports::source).collect(Collectors.toSet()));
     }
 }

@@ -26,11 +26,13 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Which way dependencies point. The pure packages are told the time, the disk's progress and the
- * peers' words; they never ask. A package that is not there yet breaks no rule.
+ * peers' words; they never ask.
  */
 class DependencyTest {
-    private static final String[] PURE = packages("raft", "detector", "wire", "port");
-    private static final String[] ADAPTERS = packages("storage", "transport", "sim");
+    private static final String[] PURE = packages("raft", "detector", "frames", "wire", "messages",
+            "port", "abilities");
+    private static final String[] ADAPTERS =
+            packages("storage", "disk", "memory", "transport", "loopback");
 
     private static final JavaClasses CORE = new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
@@ -78,20 +80,20 @@ class DependencyTest {
 
     @Test
     void wireKnowsOnlyItself() {
-        hold(noClasses().that().resideInAnyPackage(packages("wire"))
-                .should().dependOnClassesThat(ourOwnBut("wire")));
+        hold(noClasses().that().resideInAnyPackage(packages("frames", "wire", "messages"))
+                .should().dependOnClassesThat(ourOwnBut("frames", "wire", "messages")));
     }
 
     @Test
     void portsKnowOnlyTheWireAndKeys() {
         hold(noClasses().that().resideInAnyPackage(packages("port"))
-                .should().dependOnClassesThat(ourOwnBut("port", "wire", "security")));
+                .should().dependOnClassesThat(ourOwnBut("port", "abilities", "wire", "security")));
     }
 
     @Test
     void keysKnowNeitherPortsNorNodeNorAdapter() {
         hold(noClasses().that().resideInAnyPackage(packages("security"))
-                .should().dependOnClassesThat(ourOwnBut("security")
+                .should().dependOnClassesThat(ourOwnBut("security", "links")
                         .and(not(belongToAnyOf(FileErrorMessages.class, ThreadJoiner.class,
                                 TextFiles.class)))));
     }
@@ -99,13 +101,8 @@ class DependencyTest {
     @Test
     void raftKnowsNeitherNodeNorAdapter() {
         hold(noClasses().that().resideInAnyPackage(packages("raft", "detector"))
-                .should().dependOnClassesThat(ourOwnBut("raft", "detector", "port", "wire")));
-    }
-
-    @Test
-    void theCheckerKnowsNothingOfWhatItChecks() {
-        hold(classes().that().resideInAnyPackage(packages("check")).should()
-                .onlyDependOnClassesThat(resideInAnyPackage("java..", "io.quorate.check..")));
+                .should().dependOnClassesThat(ourOwnBut("raft", "detector", "port", "ports",
+                        "frames", "wire", "messages")));
     }
 
     @Test
@@ -115,16 +112,18 @@ class DependencyTest {
     }
 
     private static void hold(ArchRule rule) {
-        rule.allowEmptyShould(true).check(CORE);
+        rule.check(CORE);
     }
 
     private static DescribedPredicate<JavaClass> ourOwnBut(String... names) {
         return resideInAnyPackage("io.quorate..")
                 .and(not(resideInAnyPackage(packages(names))))
-                .and(not(belongToAnyOf(JvmFlags.class, Internal.class)));
+                .and(not(belongToAnyOf(JvmFlags.class)));
     }
 
     private static String[] packages(String... names) {
-        return Stream.of(names).map(name -> "io.quorate." + name + "..").toArray(String[]::new);
+        return Stream.of(names).flatMap(
+                name -> Stream.of("", "internal.").map(in -> "io.quorate." + in + name + ".."))
+                .toArray(String[]::new);
     }
 }

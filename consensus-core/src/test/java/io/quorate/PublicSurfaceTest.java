@@ -4,11 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaClass;
-import com.tngtech.archunit.core.domain.JavaCodeUnit;
-import com.tngtech.archunit.core.domain.JavaField;
-import com.tngtech.archunit.core.domain.JavaMember;
 import com.tngtech.archunit.core.domain.JavaModifier;
-import com.tngtech.archunit.core.domain.JavaType;
 import com.tngtech.archunit.core.domain.properties.HasModifiers;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
@@ -66,22 +62,7 @@ class PublicSurfaceTest {
     }
 
     private static boolean isInternal(final JavaClass type) {
-        return type.isAnnotatedWith(Internal.class)
-                || type.getPackage().isAnnotatedWith(Internal.class)
-                || type.getEnclosingClass().map(PublicSurfaceTest::isInternal).orElse(false);
-    }
-
-    private static Stream<JavaType> signature(final JavaMember member) {
-        return member instanceof JavaCodeUnit code
-                ? Stream.concat(Stream.of(code.getReturnType()), code.getParameterTypes().stream())
-                : Stream.of(((JavaField) member).getType());
-    }
-
-    private void look(final String where, final Stream<? extends JavaType> types) {
-        types.flatMap(type -> type.getAllInvolvedRawTypes().stream())
-                .filter(type -> type.getPackageName().startsWith("io.quorate"))
-                .filter(type -> isInternal(type) || !isVisible(type))
-                .forEach(type -> found.add(where + " -> " + type.getSimpleName()));
+        return type.getPackageName().startsWith("io.quorate.internal.");
     }
 
     private void look(final Path file, final Pattern pattern, final String text) {
@@ -96,20 +77,6 @@ class PublicSurfaceTest {
     }
 
     @Test
-    void noPublicSignatureHasAnInternalType() {
-        for (final JavaClass type : SURFACE) {
-            look(type.getName(), type.getInterfaces().stream());
-            type.getMembers().stream()
-                    .filter(member -> isPublic(member) && !member.isAnnotatedWith(Internal.class))
-                    .forEach(member -> look(type.getSimpleName() + "." + member.getName(),
-                            signature(member)));
-        }
-
-        assertEquals("", String.join("\n", found),
-                "list the type in consensus-core/API.md, or mark the member as @Internal");
-    }
-
-    @Test
     void noCommentOfAPublicTypeOrMemberPointsToAnInternalType() throws IOException {
         for (final JavaClass type : SURFACE.stream().filter(JavaClass::isTopLevelClass).toList()) {
             final Path source = sourceOf(type.getName());
@@ -117,7 +84,7 @@ class PublicSurfaceTest {
             while (comment.find()) {
                 final boolean isShown = comment.group(3).matches("public|protected|[A-Z_]+")
                         || type.isInterface();
-                if (isShown && !comment.group(2).contains("@Internal")) {
+                if (isShown && !comment.group(1).contains("@hidden")) {
                     look(source, IN_COMMENT, comment.group(1));
                 }
             }

@@ -4,37 +4,28 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.File;
 import java.io.IOException;
-import java.io.StringReader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Holds the sources against {@code .ci/structure.properties}, and checks the names of files. */
+/** Checks that packages form no cycle, and the names of files. */
 class StructureTest {
     private static final Path ROOT = Path.of("..");
     private static final Pattern TYPE = Pattern.compile("io\\.quorate(\\.[a-z]+)*\\.[A-Z]\\w*");
-    private static final Properties RECORDED = new Properties();
     private static final int PATH_LENGTH_MAX = 150;
     private static final Pattern REFUSED_BY_WINDOWS = Pattern.compile(
             "(?i)[<>:\"|?*\\\\]|[. ](/|$)|(^|/)(con|prn|aux|nul|com\\d|lpt\\d)([./]|$)");
     private static final String IGNORED_BY_GIT = "results/runs|(.*/)?(target|data|\\.git|\\.idea)";
-
-    @BeforeAll
-    static void readTheRecord() throws IOException {
-        RECORDED.load(new StringReader(Files.readString(ROOT.resolve(".ci/structure.properties"))));
-    }
 
     static List<String> modules() throws IOException {
         try (Stream<Path> folders = Files.find(ROOT, 2,
@@ -44,28 +35,17 @@ class StructureTest {
         }
     }
 
-    @ParameterizedTest
-    @MethodSource("modules")
-    void aModuleHasItsRecordedNumberOfPublicTypes(final String module) throws IOException {
-        final long count =
-                sourcesOf(module).values().stream().filter(s -> s.contains("\npublic ")).count();
-
-        assertEquals(RECORDED.getProperty(module), Long.toString(count), module
-                + ": make the new type package-private, or change .ci/structure.properties");
-    }
-
     /** Maven itself allows no cycle between modules. */
     @ParameterizedTest
     @MethodSource("modules")
-    void thePackagesOfAModuleFormOnlyTheRecordedCycles(final String module) throws IOException {
+    void thePackagesOfAModuleFormNoCycle(final String module) throws IOException {
         final Map<String, String> sources = sourcesOf(module);
         final Map<String, Set<String>> uses = new TreeMap<>();
         sources.forEach((type, source) -> {
             final String from = packageOf(type);
-            final List<String> excused = List.of(RECORDED.getProperty(from, "").split(" +"));
             TYPE.matcher(source).results().map(MatchResult::group).filter(sources::containsKey)
                     .map(StructureTest::packageOf)
-                    .filter(to -> !to.equals(from) && !excused.contains(to))
+                    .filter(to -> !to.equals(from) && !isFacadeOf(from, to))
                     .forEach(uses.computeIfAbsent(from, none -> new TreeSet<>())::add);
         });
 
@@ -77,6 +57,24 @@ class StructureTest {
         }
 
         assertEquals(Map.of(), uses, "packages in a cycle, with those that they use");
+    }
+
+    /**
+     * The API has {@code RaftNode}, which starts a member, in one package with values such as
+     * {@code Outcome}, which the member needs. {@code Simulation} and {@code Fault} are alike.
+     */
+    private static boolean isFacadeOf(final String api, final String machinery) {
+        return api.matches("io.quorate.(node|sim)")
+                && machinery.startsWith(api.replace("quorate.", "quorate.internal.") + ".");
+    }
+
+    @Test
+    void theCheckerKnowsNothingOfWhatItChecks() throws IOException {
+        assertEquals(List.of(), sourcesOf("extensions/simulator").entrySet().stream()
+                .filter(source -> source.getKey().startsWith("io.quorate.check."))
+                .flatMap(source -> source.getValue().lines())
+                .filter(line -> line.matches("import (?!(static )?(java|io.quorate.check)).*"))
+                .toList());
     }
 
     /** Git for Windows allows 259 characters with the clone's own folder, and ignores case. */

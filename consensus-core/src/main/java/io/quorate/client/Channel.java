@@ -1,6 +1,5 @@
 package io.quorate.client;
 
-import io.quorate.Internal;
 import io.quorate.port.Wakeable;
 import io.quorate.raft.Configuration;
 import io.quorate.wire.ClientReply;
@@ -83,18 +82,15 @@ public interface Channel extends Wakeable, AutoCloseable {
     boolean learnMembers(int from);
 
     /** Returns how many voters the cluster has; 0 if that is not known. Any thread may call it. */
-    @Internal
     int voterCount();
 
     /**
      * Returns the members in the file of a member that has no log yet; null unless one has told
      * them to a client behind a tunnel or a balancer. Any thread may call it.
      */
-    @Internal
     Configuration listOfEmptyMember();
 
     /** See {@link io.quorate.port.ClientTransport#routeTo}. */
-    @Internal
     String routeTo(String address);
 
     /** See {@link io.quorate.port.ClientTransport#arrivingNs}. */

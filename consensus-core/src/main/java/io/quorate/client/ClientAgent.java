@@ -112,7 +112,8 @@ final class ClientAgent implements Agent, ClientCalls {
     }
 
     @Override
-    public CompletableFuture<Reply> future(final CallKind kind, final int level, final byte[] body) {
+    public CompletableFuture<Reply> future(final CallKind kind, final int level,
+            final byte[] body) {
         return future(kind, level, body, null);
     }
 

@@ -1,6 +1,5 @@
 package io.quorate.client;
 
-import io.quorate.Internal;
 import io.quorate.JvmFlags;
 import io.quorate.client.MemberListPoller.Learning;
 import io.quorate.internal.node.config.Adapters;
@@ -239,8 +238,11 @@ public final class ClientBuilder {
         return this;
     }
 
-    /** Sets the client's clock, for measurements in virtual time. */
-    @Internal
+    /**
+     * Sets the client's clock, for measurements in virtual time.
+     *
+     * @hidden
+     */
     public ClientBuilder clock(final NanoClock clock) {
         ownClock = clock;
         return this;

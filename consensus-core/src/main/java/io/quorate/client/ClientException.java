@@ -1,6 +1,5 @@
 package io.quorate.client;
 
-import io.quorate.Internal;
 import io.quorate.node.Outcome;
 
 /**
@@ -35,8 +34,11 @@ public sealed class ClientException extends RuntimeException permits NoLeaderExc
         return outcome;
     }
 
-    /** Returns the message, for a refusal without who was asked, so that it can be grouped. */
-    @Internal
+    /**
+     * Returns the message, for a refusal without who was asked, so that it can be grouped.
+     *
+     * @hidden
+     */
     public String summary() {
         return summary;
     }

@@ -1,6 +1,5 @@
 package io.quorate.client;
 
-import io.quorate.Internal;
 import io.quorate.raft.Configuration;
 import java.util.Map;
 
@@ -8,7 +7,6 @@ import java.util.Map;
  * The base of a channel within one process. It has no connections, knows only the configured
  * members, hands messages over whole and at once, and is polled.
  */
-@Internal
 public abstract class InMemoryChannel implements Channel {
     @Override
     public boolean connect(final int member) {

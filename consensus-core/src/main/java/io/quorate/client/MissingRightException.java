@@ -1,6 +1,5 @@
 package io.quorate.client;
 
-import io.quorate.Internal;
 import io.quorate.node.Outcome;
 import io.quorate.security.Right;
 
@@ -13,7 +12,7 @@ public final class MissingRightException extends ClientException {
 
     private final Right right;
 
-    @Internal
+    /** @hidden */
     public MissingRightException(final Right right, final String explanation) {
         this(right, explanation, "");
     }

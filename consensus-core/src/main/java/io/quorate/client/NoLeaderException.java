@@ -1,6 +1,5 @@
 package io.quorate.client;
 
-import io.quorate.Internal;
 import io.quorate.internal.calls.CallKind;
 import io.quorate.node.Outcome;
 
@@ -17,7 +16,7 @@ public final class NoLeaderException extends ClientException {
                 + ". Check the members' status: a majority of them must be running");
     }
 
-    @Internal
+    /** @hidden */
     public NoLeaderException(final String explanation) {
         super(Outcome.NOT_LEADER, explanation);
     }

@@ -2,7 +2,6 @@ package io.quorate.client;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.Internal;
 import io.quorate.internal.calls.CallKind;
 import io.quorate.internal.calls.ClientCalls;
 import io.quorate.internal.node.status.ExtendedStatusCodec;
@@ -319,8 +318,12 @@ public final class QuorateClient implements AutoCloseable {
 
     // ---- work -----------------------------------------------------------------------------------
 
-    /** Returns the calls that only Quorate's own services make. */
-    @Internal
+    /**
+     * Returns the calls that only Quorate's own services make.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("exports")
     public ClientCalls calls() {
         return agent;
     }

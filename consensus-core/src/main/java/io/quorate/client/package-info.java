@@ -7,8 +7,6 @@
  * session, and resends what was lost, so that each command is executed once. It sends and receives
  * through a {@link io.quorate.client.Channel}, and {@code MemberTable} chooses whom it asks.
  *
- * <p>Internal: {@link io.quorate.internal.calls.LocalReply}.
- *
  * <p>A client sends all due commands in one message, and a member answers a client once per cycle:
  * at 32 bytes a command takes 40 bytes each way. An answer names the leader, and the client
  * switches to it.

@@ -1,6 +1,5 @@
 package io.quorate.detector;
 
-import io.quorate.Internal;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -45,8 +44,8 @@ public record DetectorSettings(List<DetectorKind> kinds, long checkIntervalNs, l
      * loads no class.
      *
      * @throws IllegalArgumentException whose message continues a sentence that starts with the text
+     * @hidden
      */
-    @Internal
     public DetectorSettings named(final String text) {
         final boolean isAny = text.startsWith("any(") && text.endsWith(")");
         final Map<Boolean, List<String>> names = (isAny

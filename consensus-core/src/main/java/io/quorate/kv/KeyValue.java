@@ -2,7 +2,6 @@ package io.quorate.kv;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.Internal;
 import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -208,8 +207,11 @@ public final class KeyValue {
         return REPLY_HEAD;
     }
 
-    /** Removes the value from a reply that reports a mismatch; returns the reply's length. */
-    @Internal
+    /**
+     * Removes the value from a reply that reports a mismatch; returns the reply's length.
+     *
+     * @hidden
+     */
     public static int shortenMismatch(final MutableDirectBuffer reply, final int length) {
         return reply.getByte(0) == Status.MISMATCH.code() ? answer(Status.MISMATCH, reply) : length;
     }

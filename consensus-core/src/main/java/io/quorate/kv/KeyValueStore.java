@@ -1,6 +1,5 @@
 package io.quorate.kv;
 
-import io.quorate.Internal;
 import io.quorate.internal.abilities.BuiltInServices;
 import io.quorate.kv.KeyValue.Status;
 import io.quorate.port.CloseableStateMachine;
@@ -216,8 +215,11 @@ public final class KeyValueStore
         return true;
     }
 
-    /** Returns the last key that starts with {@code text}; null if there is none. */
-    @Internal
+    /**
+     * Returns the last key that starts with {@code text}; null if there is none.
+     *
+     * @hidden
+     */
     public byte[] lastKey(final String text) {
         final byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         prefix.set(new UnsafeBuffer(bytes), 0, bytes.length);
@@ -278,8 +280,11 @@ public final class KeyValueStore
         KeyValueSnapshot.read(record, offset, length, this::restoreEntry);
     }
 
-    /** Restores one key, whose value follows it in {@code record}. The listener is not called. */
-    @Internal
+    /**
+     * Restores one key, whose value follows it in {@code record}. The listener is not called.
+     *
+     * @hidden
+     */
     public void restoreEntry(final DirectBuffer record, final int key, final int keyLength,
             final int valueLength) {
         final StoredKey found = table.find(record, key, keyLength);

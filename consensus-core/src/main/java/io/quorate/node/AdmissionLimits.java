@@ -1,6 +1,5 @@
 package io.quorate.node;
 
-import io.quorate.Internal;
 import io.quorate.internal.node.config.SettingValues;
 import java.util.Map;
 
@@ -15,8 +14,11 @@ import java.util.Map;
  */
 public record AdmissionLimits(long inFlightBytes, long uncommittedBytes, long backlogBytes,
         long totalBytes, int heapPercent) {
-    /** Turns the limit of the heap off. */
-    @Internal
+    /**
+     * Turns the limit of the heap off.
+     *
+     * @hidden
+     */
     public static final int HEAP_OFF = 100;
 
     /** Checks every range; the message of the exception names the value and its range. */

@@ -1,7 +1,5 @@
 package io.quorate.node;
 
-import io.quorate.Internal;
-
 /**
  * The state machine threw an exception as it applied a committed entry, so the member has stopped:
  * its state may differ from that of the others. The same entry stops the other members too, unless
@@ -37,8 +35,11 @@ public final class ApplyException extends IllegalStateException {
         return index;
     }
 
-    /** The exception and its message; its class alone if the message cannot be read. */
-    @Internal
+    /**
+     * The exception and its message; its class alone if the message cannot be read.
+     *
+     * @hidden
+     */
     public static String describe(final Throwable reason) {
         try {
             return reason.toString();

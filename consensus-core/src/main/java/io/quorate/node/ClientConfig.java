@@ -1,6 +1,5 @@
 package io.quorate.node;
 
-import io.quorate.Internal;
 import io.quorate.internal.node.config.Adapters;
 import io.quorate.internal.sockets.TcpSettings;
 import io.quorate.port.TransportFactory.Peer;
@@ -43,8 +42,9 @@ public record ClientConfig(long clusterId, List<Peer> members, Roles roles, Stri
     /**
      * The link by which the client watches the members. A TCP client needs none, because members
      * tell it of a new leader, and it may not even reach their own ports.
+     *
+     * @hidden
      */
-    @Internal
     public String ownLink() {
         return Adapters.isTcpClient(transport, options) ? NodeConfig.Wire.NO_LINK : link;
     }

@@ -1,6 +1,5 @@
 package io.quorate.node;
 
-import io.quorate.Internal;
 import io.quorate.internal.raft.Raft;
 
 /**
@@ -21,7 +20,8 @@ public enum ClusterHealth {
         this.sentence = sentence;
     }
 
-    @Internal
+    /** @hidden */
+    @SuppressWarnings("exports")
     public static ClusterHealth of(final Raft raft) {
         if (raft.leaderId() == 0) {
             return RED;

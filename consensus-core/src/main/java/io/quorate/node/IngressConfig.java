@@ -1,6 +1,5 @@
 package io.quorate.node;
 
-import io.quorate.Internal;
 import io.quorate.internal.frames.SessionEntry;
 import io.quorate.session.SessionLimits;
 import java.util.List;
@@ -25,11 +24,17 @@ import org.agrona.BitUtil;
 public record IngressConfig(int maxCommandLength, int maxReplyLength, int ringBytes,
         SessionLimits sessions, long stalenessNs, boolean isForwarding,
         AdmissionLimits admission, List<Long> held, int oldMaxReply) {
-    /** What a request counts for the circuit breakers beside its body, in bytes. */
-    @Internal
+    /**
+     * What a request counts for the circuit breakers beside its body, in bytes.
+     *
+     * @hidden
+     */
     public static final int OVERHEAD = 48;
-    /** The same for a read. */
-    @Internal
+    /**
+     * The same for a read.
+     *
+     * @hidden
+     */
     public static final int READ_OVERHEAD = 16;
 
     private static final int RING_BYTES_MIN = 4096;
@@ -118,8 +123,11 @@ public record IngressConfig(int maxCommandLength, int maxReplyLength, int ringBy
         return isUpgraded ? maxReplyLength : oldMaxReply;
     }
 
-    /** Returns the length in bytes of the longest entry payload that a request can produce. */
-    @Internal
+    /**
+     * Returns the length in bytes of the longest entry payload that a request can produce.
+     *
+     * @hidden
+     */
     public int entryCapacity() {
         return Math.max(maxCommandLength + SessionEntry.HEAD_LENGTH, SessionEntry.OPEN_LENGTH);
     }

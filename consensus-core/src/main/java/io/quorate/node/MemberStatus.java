@@ -2,7 +2,6 @@ package io.quorate.node;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.Internal;
 import io.quorate.internal.abilities.BuiltInServices.Support;
 import io.quorate.internal.abilities.BuiltInServices;
 import io.quorate.internal.frames.UpgradeEntry;
@@ -118,7 +117,7 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
             long snapshot, long configuration) {
     }
 
-    @Internal
+    /** @hidden */
     public static final int LENGTH = 192;
     private static final int ID = 0;
     private static final int ROLE = 4;
@@ -148,9 +147,12 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
         NodeCounter.STATE_BYTES, NodeCounter.STATE_LIMIT, NodeCounter.SNAPSHOT_LOADING_BYTES,
         NodeCounter.SNAPSHOT_RECEIVED_BYTES, NodeCounter.SNAPSHOT_RESTORED_BYTES};
 
-    /** Encodes a member's status into {@code target}. */
+    /**
+     * Encodes a member's status into {@code target}.
+     *
+     * @hidden
+     */
     @SuppressWarnings("EnumOrdinal")
-    @Internal
     public static void write(final MutableDirectBuffer target, final int id,
             final MemberRole memberRole, final NodeCounters counters, final String version) {
         putInt(target, ID, id);
@@ -169,16 +171,23 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
         target.putLong(TERM_BEFORE_LAST, counters.get(NodeCounter.TERM_BEFORE_LAST), LITTLE_ENDIAN);
     }
 
-    /** Adds what the member's state machine serves to an encoded status. */
-    @SuppressWarnings("EnumOrdinal")
-    @Internal
+    /**
+     * Adds what the member's state machine serves to an encoded status.
+     *
+     * @hidden
+     */
+    @SuppressWarnings({"EnumOrdinal", "exports"})
     public static void writeServices(final byte[] status, final BuiltInServices services) {
         status[STORE] = (byte) services.store().ordinal();
         status[LOCKS] = (byte) services.locks().ordinal();
     }
 
-    /** Reads what the member's state machine serves from an encoded status. */
-    @Internal
+    /**
+     * Reads what the member's state machine serves from an encoded status.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("exports")
     public static BuiltInServices servicesIn(final byte[] status) {
         return new BuiltInServices(supportAt(status, STORE), supportAt(status, LOCKS));
     }

@@ -1,6 +1,5 @@
 package io.quorate.node;
 
-import io.quorate.Internal;
 import java.util.Map;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
@@ -25,7 +24,7 @@ public final class Metric {
     private final DoubleSupplier value;
     private final LongSupplier count;
 
-    @Internal
+    /** @hidden */
     public Metric(final Kind kind, final String name, final String unit, final String description,
             final Map<String, String> tags, final DoubleSupplier value, final LongSupplier count) {
         this.kind = kind;

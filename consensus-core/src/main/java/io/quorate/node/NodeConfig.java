@@ -1,7 +1,6 @@
 package io.quorate.node;
 
 import io.quorate.Idle;
-import io.quorate.Internal;
 import io.quorate.detector.Detection;
 import io.quorate.internal.node.config.MemberDirectory;
 import io.quorate.internal.node.config.Settings;
@@ -199,8 +198,12 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
                 shards, keyring);
     }
 
-    /** The part of this configuration that the Raft core needs. */
-    @Internal
+    /**
+     * The part of this configuration that the Raft core needs.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("exports")
     public RaftConfig raft() {
         return new RaftConfig(clusterId, memberId, roles.of(members, memberId), timing.heartbeatNs,
                 timing.electionTimeoutNsMin, timing.electionTimeoutNsMax, timing.promiseNs,
@@ -222,7 +225,7 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
         return disk.durability != Durability.MEMORY && disk.probeNs > 0 && health.diskNs() > 0;
     }
 
-    @Internal
+    /** @hidden */
     public StorageFactory.Settings storageSettings() {
         final Path directory = disk.directory == null ? null : disk.directory.toAbsolutePath();
         return new StorageFactory.Settings(directory, clusterId, memberId, disk.durability,
@@ -233,7 +236,7 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
         return Math.max(ingress().entryCapacity(), Configuration.LENGTH_MAX);
     }
 
-    @Internal
+    /** @hidden */
     public TransportFactory.Settings transportSettings() {
         return new TransportFactory.Settings(wire.transport, clusterId, memberId, members,
                 wire.options, Math.max(EntryFrame.frameLength(longestPayload()),

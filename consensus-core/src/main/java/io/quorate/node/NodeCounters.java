@@ -1,6 +1,5 @@
 package io.quorate.node;
 
-import io.quorate.Internal;
 import io.quorate.internal.node.status.CounterValues;
 import io.quorate.raft.Role;
 import java.nio.file.Path;
@@ -43,8 +42,8 @@ public final class NodeCounters implements AutoCloseable {
      * directory themselves, which is needed if the storage is in memory.
      *
      * @throws io.quorate.port.StorageException if another member uses the directory
+     * @hidden
      */
-    @Internal
     public static NodeCounters of(final Path directory, final boolean isLockNeeded) {
         final NodeCounters counters = inMemory();
         if (directory != null) {
@@ -95,14 +94,21 @@ public final class NodeCounters implements AutoCloseable {
         return ROLES[(int) get(NodeCounter.ROLE)];
     }
 
-    /** The values that the node's thread writes. */
-    @Internal
+    /**
+     * The values that the node's thread writes.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("exports")
     public CounterValues values() {
         return values;
     }
 
-    /** Makes the changed values visible to all threads. The node's thread calls it once a cycle. */
-    @Internal
+    /**
+     * Makes the changed values visible to all threads. The node's thread calls it once a cycle.
+     *
+     * @hidden
+     */
     public void publish() {
         values.publish();
     }

@@ -1,6 +1,5 @@
 package io.quorate.node;
 
-import io.quorate.Internal;
 import io.quorate.internal.node.config.Adapters;
 import io.quorate.port.LivenessFactory;
 import io.quorate.port.StorageFactory;
@@ -81,37 +80,38 @@ public final class NodeParts {
         return new NodeParts(transport, storage, liveness, clocks, threads, name);
     }
 
-    @Internal
+    /** @hidden */
     public String groupOf(final NodeConfig config) {
         return group != null ? group : "cluster " + config.clusterId();
     }
 
-    @Internal
+    /** @hidden */
     public TransportFactory transportOf(final NodeConfig config) {
         return Adapters.withTcpPort(
                 transport != null ? transport : Adapters.transport(config.wire().transport()));
     }
 
-    @Internal
+    /** @hidden */
     public StorageFactory storageOf(final NodeConfig config) {
         return storage != null ? storage : Adapters.storage(config.disk().storage());
     }
 
     /**
      * Returns the factory of the links that watch other processes; null if the node watches none.
+     *
+     * @hidden
      */
-    @Internal
     public LivenessFactory livenessOf(final NodeConfig config) {
         return liveness != null ? liveness
                 : config.wire().hasLinks() ? Adapters.liveness(config.wire().link()) : null;
     }
 
-    @Internal
+    /** @hidden */
     public Clocks clocks() {
         return clocks;
     }
 
-    @Internal
+    /** @hidden */
     public ThreadFactory threads() {
         return threads;
     }

@@ -2,7 +2,6 @@ package io.quorate.node;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.Internal;
 import io.quorate.internal.node.config.Settings;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -25,8 +24,11 @@ import org.agrona.MutableDirectBuffer;
 public record Overload(Breaker breaker, long used, long asked, long limit) {
     /** Bytes of the body. */
     public static final int LENGTH = 32;
-    /** How long the commands that wait may take to execute. */
-    @Internal
+    /**
+     * How long the commands that wait may take to execute.
+     *
+     * @hidden
+     */
     public static final int BACKLOG_SECONDS = 2;
     private static final int BREAKER = 0;
     private static final int USED = 8;

@@ -2,8 +2,6 @@ package io.quorate.node;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.quorate.Internal;
-
 /**
  * What a bug report needs of a member's process. All parts are empty if the member is too old to
  * tell. Settings and log are those of {@code quorate node}; other programs keep their own.
@@ -20,20 +18,29 @@ public record ProcessReport(String platform, String settings, String log) {
     private static volatile String keptSettings = "";
     private static volatile String keptLog = "";
 
-    /** Stores the lines of the process's configuration file, which must contain no secret. */
-    @Internal
+    /**
+     * Stores the lines of the process's configuration file, which must contain no secret.
+     *
+     * @hidden
+     */
     public static void keepSettings(final String lines) {
         keptSettings = lastLines(lines, SETTINGS_BYTES_MAX);
     }
 
-    /** Keeps a line of the log, and forgets the oldest ones if need be. */
-    @Internal
+    /**
+     * Keeps a line of the log, and forgets the oldest ones if need be.
+     *
+     * @hidden
+     */
     public static synchronized void keepLogLine(final String line) {
         keptLog = lastLines(keptLog + line + "\n", LOG_BYTES_MAX);
     }
 
-    /** Reports the platform and what was kept. Any thread may call it, and it takes no lock. */
-    @Internal
+    /**
+     * Reports the platform and what was kept. Any thread may call it, and it takes no lock.
+     *
+     * @hidden
+     */
     public static ProcessReport ofThisProcess() {
         final Runtime runtime = Runtime.getRuntime();
         return new ProcessReport(System.getProperty("java.vm.name") + " " + Runtime.version() + "; "

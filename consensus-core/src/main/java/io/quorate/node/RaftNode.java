@@ -2,7 +2,6 @@ package io.quorate.node;
 
 import static java.util.stream.Collectors.toSet;
 
-import io.quorate.Internal;
 import io.quorate.internal.node.member.MemberThread;
 import io.quorate.internal.node.member.NodeAgent;
 import io.quorate.internal.node.member.NodeLauncher;
@@ -173,14 +172,22 @@ public final class RaftNode implements AutoCloseable {
         return new Caller(agent.submitter(Caller.WINDOW), thread());
     }
 
-    /** Returns the record of which thread runs this node. */
-    @Internal
+    /**
+     * Returns the record of which thread runs this node.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("exports")
     public MemberThread thread() {
         return runner.thread();
     }
 
-    /** Returns what lends this node during calls of its state machine. */
-    @Internal
+    /**
+     * Returns what lends this node during calls of its state machine.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("exports")
     public Loan loan() {
         return agent.loan();
     }

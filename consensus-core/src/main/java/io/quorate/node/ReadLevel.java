@@ -1,7 +1,5 @@
 package io.quorate.node;
 
-import io.quorate.Internal;
-
 /**
  * How current the result of a read must be, from the strongest to the cheapest level. Every member
  * serves all of them.
@@ -40,8 +38,11 @@ public enum ReadLevel {
         return code;
     }
 
-    /** Whether a follower must ask the leader before it answers. */
-    @Internal
+    /**
+     * Whether a follower must ask the leader before it answers.
+     *
+     * @hidden
+     */
     public boolean needsLeader() {
         return this == LINEARIZABLE || this == LEASE;
     }

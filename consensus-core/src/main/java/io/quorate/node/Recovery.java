@@ -1,6 +1,5 @@
 package io.quorate.node;
 
-import io.quorate.Internal;
 import io.quorate.internal.node.config.Adapters;
 import io.quorate.internal.node.config.MemberDirectory;
 import io.quorate.internal.raft.LastResort;
@@ -55,8 +54,8 @@ public final class Recovery {
      * Reads a stopped member's directory for {@link #check}; null if its storage cannot do that.
      *
      * @throws StorageException if the directory belongs to another member or is in use
+     * @hidden
      */
-    @Internal
     public static Remains examine(final NodeConfig config) {
         return storageOf(config).examine(existing(config));
     }
@@ -64,8 +63,9 @@ public final class Recovery {
     /**
      * Throws what {@link #force} would throw for those survivors, or {@link #acceptLoss} if there
      * are none. Changes nothing.
+     *
+     * @hidden
      */
-    @Internal
     public static void check(final NodeConfig config, final Remains remains,
             final Set<Integer> survivors) {
         if (survivors.isEmpty()) {
@@ -149,8 +149,11 @@ public final class Recovery {
         return storageOf(config).inspect(existing(config));
     }
 
-    /** Throws if the cluster has given up this member's history, which no accepted loss repairs. */
-    @Internal
+    /**
+     * Throws if the cluster has given up this member's history, which no accepted loss repairs.
+     *
+     * @hidden
+     */
     public static void requireCurrentHistory(final NodeConfig config) {
         try {
             MemberDirectory.requireNoLostHistory(config.disk().directory());

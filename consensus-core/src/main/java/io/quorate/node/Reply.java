@@ -1,6 +1,5 @@
 package io.quorate.node;
 
-import io.quorate.Internal;
 import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -28,14 +27,17 @@ public final class Reply {
         return wrap(outcome, index, leaderId, bytes == null ? null : bytes.clone());
     }
 
-    /** Creates a reply that keeps the array. */
-    @Internal
+    /**
+     * Creates a reply that keeps the array.
+     *
+     * @hidden
+     */
     public static Reply wrap(final Outcome outcome, final long index, final int leaderId,
             final byte[] bytes) {
         return new Reply(outcome, index, leaderId, bytes);
     }
 
-    @Internal
+    /** @hidden */
     public static Reply of(final Answer answer) {
         final DirectBuffer reply = answer.reply();
         final byte[] bytes = new byte[reply.capacity()];

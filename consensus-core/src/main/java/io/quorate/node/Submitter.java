@@ -1,6 +1,5 @@
 package io.quorate.node;
 
-import io.quorate.Internal;
 import io.quorate.internal.node.replies.LocalSubmitters.RequestRingLayout;
 import io.quorate.internal.node.replies.LocalSubmitters;
 import io.quorate.internal.node.replies.ReplyRing;
@@ -47,7 +46,8 @@ public final class Submitter implements AutoCloseable {
     private Throwable thrown;                   // by the handler
     private volatile boolean isClosed;
 
-    @Internal
+    /** @hidden */
+    @SuppressWarnings("exports")
     public Submitter(final LocalSubmitters submitters, final int window) {
         this.submitters = submitters;
         final ReplyRing ring = submitters.add(window, this::isAbandoned);
@@ -235,14 +235,22 @@ public final class Submitter implements AutoCloseable {
         isClosed = true;
     }
 
-    /** Returns the node's newest notice that it is busy; null before the first. */
-    @Internal
+    /**
+     * Returns the node's newest notice that it is busy; null before the first.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("exports")
     public LocalSubmitters.Busy busy() {
         return submitters.busy();
     }
 
-    /** Returns the correlation id of this submitter's query that the notice names; else 0. */
-    @Internal
+    /**
+     * Returns the correlation id of this submitter's query that the notice names; else 0.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("exports")
     public long runningIn(final LocalSubmitters.Busy notice) {
         return notice.submitter() == number && notice.slot() < isTaken.length
                 && isTaken[notice.slot()] ? correlationIds[notice.slot()] : 0;

@@ -1,6 +1,5 @@
 package io.quorate.port;
 
-import io.quorate.Internal;
 import io.quorate.wire.Message;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -30,7 +29,6 @@ public interface ClientTransport extends Wakeable, AutoCloseable {
     int breaksOf(int member);
 
     /** Whether the last attempt to connect to a member has failed at once: no process listens. */
-    @Internal
     boolean isRefusedBy(int member);
 
     /**
@@ -49,7 +47,6 @@ public interface ClientTransport extends Wakeable, AutoCloseable {
      * Describes where the requests for a member of that address really go, for error messages;
      * empty if they go to the address itself. Any thread may call it.
      */
-    @Internal
     String routeTo(String address);
 
     /** The longest message with its body that travels as one frame, in bytes. */

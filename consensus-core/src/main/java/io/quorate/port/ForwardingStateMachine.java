@@ -1,6 +1,5 @@
 package io.quorate.port;
 
-import io.quorate.Internal;
 import io.quorate.internal.abilities.BuiltInServices.Support;
 import io.quorate.internal.abilities.BuiltInServices;
 import org.agrona.DirectBuffer;
@@ -50,8 +49,11 @@ public abstract class ForwardingStateMachine implements StateMachine {
         }
     }
 
-    /** Returns the innermost state machine that commands reach unchanged. */
-    @Internal
+    /**
+     * Returns the innermost state machine that commands reach unchanged.
+     *
+     * @hidden
+     */
     public static StateMachine reachedUnchanged(final StateMachine outermost) {
         return outermost instanceof ForwardingStateMachine wrapper && !wrapper.changesCommands()
                 ? reachedUnchanged(wrapper.machine) : outermost;

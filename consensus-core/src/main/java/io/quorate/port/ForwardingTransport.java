@@ -1,6 +1,5 @@
 package io.quorate.port;
 
-import io.quorate.Internal;
 import io.quorate.security.ClearText;
 import io.quorate.security.TrustedKey;
 import io.quorate.wire.Message;
@@ -59,13 +58,11 @@ public abstract class ForwardingTransport implements Transport {
         return transport.reply(client, message, body, offset, length);
     }
 
-    @Internal
     @Override
     public boolean pauseClient(final long client, final boolean isPaused) {
         return transport.pauseClient(client, isPaused);
     }
 
-    @Internal
     @Override
     public void disconnectClient(final long client) {
         transport.disconnectClient(client);

@@ -1,7 +1,5 @@
 package io.quorate.port;
 
-import io.quorate.Internal;
-
 /** Passes every call on to another vote store. Extend it to change some of the calls. */
 public abstract class ForwardingVotes implements VoteStore {
     /** The vote store that gets the calls. */
@@ -67,37 +65,31 @@ public abstract class ForwardingVotes implements VoteStore {
         return votes.lossTerm();
     }
 
-    @Internal
     @Override
     public boolean isRepairing() {
         return votes.isRepairing();
     }
 
-    @Internal
     @Override
     public int repairedHistory() {
         return votes.repairedHistory();
     }
 
-    @Internal
     @Override
     public boolean isEndInDoubt() {
         return votes.isEndInDoubt();
     }
 
-    @Internal
     @Override
     public void endRepair() {
         votes.endRepair();
     }
 
-    @Internal
     @Override
     public void storeMembers(final Members members) {
         votes.storeMembers(members);
     }
 
-    @Internal
     @Override
     public Members members() {
         return votes.members();

@@ -1,10 +1,8 @@
 package io.quorate.port;
 
-import io.quorate.Internal;
 import java.util.List;
 
 /** The base of a client's transport within one process, like {@link InMemoryTransport}. */
-@Internal
 public abstract class InMemoryClientTransport implements ClientTransport {
     @Override
     public boolean connect(final int member) {

@@ -1,6 +1,5 @@
 package io.quorate.port;
 
-import io.quorate.Internal;
 import io.quorate.security.ClearText;
 import io.quorate.security.TrustedKey;
 import java.util.List;
@@ -9,7 +8,6 @@ import java.util.List;
  * The base of a transport within one process. It has no connections or keys, hands messages over
  * whole and at once, and is polled.
  */
-@Internal
 public abstract class InMemoryTransport implements Transport {
     @Override
     public long piecesFrom(final int memberId) {

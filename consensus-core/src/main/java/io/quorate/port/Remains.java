@@ -1,6 +1,5 @@
 package io.quorate.port;
 
-import io.quorate.Internal;
 import java.util.List;
 import org.agrona.DirectBuffer;
 
@@ -15,7 +14,6 @@ import org.agrona.DirectBuffer;
  * @param inspection     what an accepted loss would keep; null if nothing can be used
  * @param whyUnusable    why nothing can be used; null if something can
  */
-@Internal
 public record Remains(long identity, long term, int markedVersion,
         List<DirectBuffer> configurations, VoteStore.Members members, StorageInspection inspection,
         String whyUnusable) {

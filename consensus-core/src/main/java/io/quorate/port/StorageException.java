@@ -1,7 +1,5 @@
 package io.quorate.port;
 
-import io.quorate.Internal;
-
 /**
  * Storage cannot be opened, or can no longer be trusted. The message is one sentence for the user:
  * what is wrong, with which file, and what to do.
@@ -28,13 +26,11 @@ public final class StorageException extends RuntimeException {
     }
 
     /** Creates the exception for a log or snapshot that is damaged, while the votes are intact. */
-    @Internal
     public static StorageException ofDamage(final String message) {
         return new StorageException(true, message);
     }
 
     /** Whether the member has found damage that the other members may be able to repair. */
-    @Internal
     public boolean isDamage() {
         return isDamage;
     }

@@ -1,6 +1,5 @@
 package io.quorate.port;
 
-import io.quorate.Internal;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -75,7 +74,6 @@ public interface StorageFactory {
      * @return null if this kind of storage cannot do that, and so cannot be repaired
      * @throws StorageException if the hard state cannot be used
      */
-    @Internal
     default Remains examine(final Settings settings) {
         return null;
     }
@@ -86,7 +84,6 @@ public interface StorageFactory {
      *
      * @param history how often the cluster was recovered, which the cut may take from the log
      */
-    @Internal
     default Storage openForRepair(final Settings settings, final int history) {
         throw new StorageException("storage = " + name() + " cannot repair " + settings.directory()
                 + "; replace this member's disk");

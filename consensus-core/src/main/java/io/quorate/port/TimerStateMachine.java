@@ -1,7 +1,5 @@
 package io.quorate.port;
 
-import io.quorate.Internal;
-
 /**
  * Optional: a {@link StateMachine} that implements this has timers, for deadlines or a time to
  * live. A timer expires once, at the same place between the same commands on all members, no matter
@@ -27,8 +25,9 @@ public interface TimerStateMachine {
      * Whether an operator's skip of an entry's timers drops this one. The timers of locks are not
      * what has failed, and their locks would never be released. The answer may depend only on the
      * replicated state.
+     *
+     * @hidden
      */
-    @Internal
     default boolean isTimerSkippable(final long id) {
         return true;
     }

@@ -1,6 +1,5 @@
 package io.quorate.port;
 
-import io.quorate.Internal;
 import io.quorate.security.ClearText;
 import io.quorate.security.TrustedKey;
 import io.quorate.wire.Message;
@@ -62,14 +61,12 @@ public interface Transport extends Outbound, Wakeable, AutoCloseable {
      *
      * @return false if this transport cannot do that; the member then refuses the requests
      */
-    @Internal
     boolean pauseClient(long client, boolean isPaused);
 
     /**
      * Ends a client's connection behind the replies that were accepted, because one of its requests
      * will get none. If it cannot, the client asks again only after its timeout.
      */
-    @Internal
     void disconnectClient(long client);
 
     /**

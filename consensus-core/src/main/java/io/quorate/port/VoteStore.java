@@ -1,6 +1,5 @@
 package io.quorate.port;
 
-import io.quorate.Internal;
 import org.agrona.DirectBuffer;
 
 /**
@@ -72,22 +71,18 @@ public interface VoteStore extends AutoCloseable {
      * Whether {@link StorageFactory#openForRepair} has cut off data, and {@link #endRepair} was not
      * called since. The member may then lack entries that it has acknowledged.
      */
-    @Internal
     boolean isRepairing();
 
     /** The count of recoveries that {@link StorageFactory#openForRepair} was given. */
-    @Internal
     int repairedHistory();
 
     /**
      * Whether this storage cannot prove that its log still has its last entries, as after a power
      * failure, and {@link #endRepair} was not called since. Nothing shows that one is missing.
      */
-    @Internal
     boolean isEndInDoubt();
 
     /** Ends a repair or a doubt, because the log has what it may have lacked. */
-    @Internal
     void endRepair();
 
     /**
@@ -96,7 +91,6 @@ public interface VoteStore extends AutoCloseable {
      * @param index         the index of its entry, or of a snapshot that holds it
      * @param configuration the payload of that entry
      */
-    @Internal
     record Members(long index, DirectBuffer configuration) {
     }
 
@@ -104,11 +98,9 @@ public interface VoteStore extends AutoCloseable {
      * Keeps a copy of the newest committed configuration, so that damage to the log cannot hide who
      * the members are. Never waits for the disk.
      */
-    @Internal
     void storeMembers(Members members);
 
     /** What {@link #storeMembers} has stored last; null if there is nothing. */
-    @Internal
     Members members();
 
     /** Whether everything stored so far is durable at the configured durability level. */

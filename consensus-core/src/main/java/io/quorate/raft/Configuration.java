@@ -2,7 +2,6 @@ package io.quorate.raft;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.Internal;
 import io.quorate.internal.frames.UpgradeEntry;
 import io.quorate.wire.Message;
 import java.nio.charset.StandardCharsets;
@@ -45,8 +44,11 @@ import org.agrona.concurrent.UnsafeBuffer;
  * whatever it is.
  */
 public final class Configuration {
-    /** The {@link #clusterIdentity} of a log that has none yet. */
-    @Internal
+    /**
+     * The {@link #clusterIdentity} of a log that has none yet.
+     *
+     * @hidden
+     */
     public static final long NO_IDENTITY = 0;
     /** The maximum number of voters. */
     public static final int VOTERS_MAX = 31;
@@ -61,8 +63,11 @@ public final class Configuration {
     /** The default priority. */
     public static final int DEFAULT_PRIORITY = 1;
 
-    /** The identity of a member that has not reported it yet. */
-    @Internal
+    /**
+     * The identity of a member that has not reported it yet.
+     *
+     * @hidden
+     */
     public static final long UNBOUND = 0;
     private static final int HEADER_LENGTH = 8;
     private static final int MEMBER_LENGTH = 24;
@@ -112,8 +117,11 @@ public final class Configuration {
             return new Member(id, identity, from, to, priority, address);
         }
 
-        /** The same member with another storage. */
-        @Internal
+        /**
+         * The same member with another storage.
+         *
+         * @hidden
+         */
         public Member withIdentity(final long storage) {
             return new Member(id, storage, before, after, priority, address);
         }
@@ -159,14 +167,20 @@ public final class Configuration {
         return of(ids.stream().map(id -> Member.of(id, MemberRole.VOTER, "")).toList());
     }
 
-    /** Creates a configuration that an operator forces after a quorum was lost. */
-    @Internal
+    /**
+     * Creates a configuration that an operator forces after a quorum was lost.
+     *
+     * @hidden
+     */
     public static Configuration forced(final Collection<Member> members) {
         return checked(members, true);
     }
 
-    /** The same members of the same cluster, as the beginning of a new history. */
-    @Internal
+    /**
+     * The same members of the same cluster, as the beginning of a new history.
+     *
+     * @hidden
+     */
     public Configuration asNewHistory() {
         return new Configuration(members, true, clusterIdentity, isClusterIdentityCommitted, 0,
                 history);
@@ -185,15 +199,18 @@ public final class Configuration {
         return new Configuration(members, isForced, NO_IDENTITY, false, 0, 0);
     }
 
-    /** Returns the ids of the members whose {@code role} is voter, in ascending order. */
-    @Internal
+    /**
+     * Returns the ids of the members whose {@code role} is voter, in ascending order.
+     *
+     * @hidden
+     */
     public static List<Integer> voters(final List<Member> members,
             final Function<Member, MemberRole> role) {
         return members.stream().filter(member -> role.apply(member) == MemberRole.VOTER)
                 .map(Member::id).toList();
     }
 
-    @Internal
+    /** @hidden */
     public static void require(final boolean holds, final String otherwise) {
         if (!holds) {
             throw new IllegalArgumentException(otherwise);
@@ -275,8 +292,11 @@ public final class Configuration {
         return payload;
     }
 
-    /** Marks a snapshot's encoded configuration with the wire version that is in effect there. */
-    @Internal
+    /**
+     * Marks a snapshot's encoded configuration with the wire version that is in effect there.
+     *
+     * @hidden
+     */
     public static void markVersion(final MutableDirectBuffer encoded, final int version) {
         if (version >= UpgradeEntry.FIRST_VERSION) {
             encoded.putInt(4, encoded.getInt(4, LITTLE_ENDIAN) | UPGRADED, LITTLE_ENDIAN);
@@ -284,8 +304,11 @@ public final class Configuration {
         }
     }
 
-    /** The version that {@link #markVersion} has written. */
-    @Internal
+    /**
+     * The version that {@link #markVersion} has written.
+     *
+     * @hidden
+     */
     public static int markedVersion(final DirectBuffer encoded, final int offset) {
         return (encoded.getInt(offset + 4, LITTLE_ENDIAN) & UPGRADED) == 0 ? Message.VERSION
                 : UpgradeEntry.FIRST_VERSION + Byte.toUnsignedInt(encoded.getByte(offset + 5));
@@ -296,21 +319,27 @@ public final class Configuration {
      *
      * @param identity    the cluster's random number
      * @param isCommitted whether an earlier, committed entry has it
+     * @hidden
      */
-    @Internal
     public Configuration withClusterIdentity(final long identity, final boolean isCommitted) {
         return new Configuration(members, isForced, identity, isCommitted, 0, history);
     }
 
-    /** The same members in the history of an earlier configuration. */
-    @Internal
+    /**
+     * The same members in the history of an earlier configuration.
+     *
+     * @hidden
+     */
     public Configuration inHistoryOf(final Configuration before) {
         return new Configuration(members, isForced, clusterIdentity, isClusterIdentityCommitted,
                 floorMs, before.history);
     }
 
-    /** The same members in the history that replaces that of {@code before}. */
-    @Internal
+    /**
+     * The same members in the history that replaces that of {@code before}.
+     *
+     * @hidden
+     */
     public Configuration replacing(final Configuration before) {
         return new Configuration(members, isForced, before.clusterIdentity,
                 before.isClusterIdentityCommitted, 0, ALL_COUNT
@@ -320,8 +349,9 @@ public final class Configuration {
     /**
      * How often {@code recover --members} has replaced this cluster's history. With the cluster's
      * identity it names a history, which replaces all with a lower count. It stops at 255.
+     *
+     * @hidden
      */
-    @Internal
     public int recoveries() {
         return history >> RECOVERIES_SHIFT & RECOVERIES_MAX;
     }
@@ -329,45 +359,64 @@ public final class Configuration {
     /**
      * Whether a member whose log has that count of {@link #recoveries} must not speak for the
      * cluster. If the recovery was made below wire version 7, its survivors may not know the count.
+     *
+     * @hidden
      */
-    @Internal
     public boolean overrules(final int id, final int itsRecoveries) {
         return itsRecoveries < recoveries() && ((history & ALL_COUNT) != 0 || member(id) == null);
     }
 
-    /** Marks an encoded configuration for a client: all its members follow the leader. */
-    @Internal
+    /**
+     * Marks an encoded configuration for a client: all its members follow the leader.
+     *
+     * @hidden
+     */
     public static void markComplete(final MutableDirectBuffer encoded) {
         encoded.putInt(4, encoded.getInt(4, LITTLE_ENDIAN) | COMPLETE, LITTLE_ENDIAN);
     }
 
-    /** Whether this was decoded from a reply with the mark of {@link #markComplete}. */
-    @Internal
+    /**
+     * Whether this was decoded from a reply with the mark of {@link #markComplete}.
+     *
+     * @hidden
+     */
     public boolean isComplete() {
         return (history & COMPLETE) != 0;
     }
 
-    /** Returns the random number that identifies the cluster; 0 in older logs. */
-    @Internal
+    /**
+     * Returns the random number that identifies the cluster; 0 in older logs.
+     *
+     * @hidden
+     */
     public long clusterIdentity() {
         return clusterIdentity;
     }
 
-    /** The same with a {@link #floorMs}. */
-    @Internal
+    /**
+     * The same with a {@link #floorMs}.
+     *
+     * @hidden
+     */
     public Configuration withFloorMs(final long ms) {
         return new Configuration(members, isForced, clusterIdentity, isClusterIdentityCommitted,
                 ms, history);
     }
 
-    /** The millisecond from which a restored cluster's tokens start at the least; 0 for none. */
-    @Internal
+    /**
+     * The millisecond from which a restored cluster's tokens start at the least; 0 for none.
+     *
+     * @hidden
+     */
     public long floorMs() {
         return floorMs;
     }
 
-    /** Whether the cluster's identity was committed before this entry was appended. */
-    @Internal
+    /**
+     * Whether the cluster's identity was committed before this entry was appended.
+     *
+     * @hidden
+     */
     public boolean isClusterIdentityCommitted() {
         return isClusterIdentityCommitted;
     }
@@ -397,15 +446,21 @@ public final class Configuration {
         return isForced;
     }
 
-    /** The members in the order in which a leader sends to them: voters, learners, observers. */
-    @Internal
+    /**
+     * The members in the order in which a leader sends to them: voters, learners, observers.
+     *
+     * @hidden
+     */
     public Stream<Member> inReplicationOrder() {
         return members.stream().sorted(Comparator.comparingInt(member ->
                 member.isVoter() ? 0 : member.before == MemberRole.LEARNER ? 1 : 2));
     }
 
-    /** Returns the configuration that results when the current membership change completes. */
-    @Internal
+    /**
+     * Returns the configuration that results when the current membership change completes.
+     *
+     * @hidden
+     */
     public Configuration afterChange() {
         return of(members.stream().filter(member -> member.after != MemberRole.NONE)
                 .map(member -> member.withRoles(member.after, member.after)).toList());
@@ -414,16 +469,20 @@ public final class Configuration {
     /**
      * Returns a copy in which unknown storage identities are filled in from {@code reported}, by
      * member id. Known identities never change.
+     *
+     * @hidden
      */
-    @Internal
     public Configuration bindIdentities(final LongUnaryOperator reported) {
         return new Configuration(members.stream().map(m -> m.identity != UNBOUND ? m
                 : m.withIdentity(reported.applyAsLong(m.id))).toList(), false, clusterIdentity,
                 isClusterIdentityCommitted, 0, history);
     }
 
-    /** Whether a member with that id may use a storage with that identity. */
-    @Internal
+    /**
+     * Whether a member with that id may use a storage with that identity.
+     *
+     * @hidden
+     */
     public boolean acceptsIdentity(final int id, final long identity) {
         final Member member = member(id);
         return member == null || member.identity == UNBOUND || member.identity == identity;

@@ -1,7 +1,5 @@
 package io.quorate.raft;
 
-import io.quorate.Internal;
-
 /** The role of a member in a configuration. Its ordinal is its code on the wire and on disk. */
 public enum MemberRole {
     /** Not a member: to be added, or removed. */
@@ -23,7 +21,7 @@ public enum MemberRole {
         return ALL[code];
     }
 
-    @Internal
+    /** @hidden */
     @SuppressWarnings("EnumOrdinal")
     public byte code() {
         return (byte) ordinal();

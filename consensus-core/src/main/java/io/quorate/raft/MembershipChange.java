@@ -2,7 +2,6 @@ package io.quorate.raft;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -166,8 +165,11 @@ public record MembershipChange(long configurationIndex, List<Wanted> members) {
                 + members.stream().map(Wanted::id).toList()));
     }
 
-    /** The ids of future voters that are not voters yet. */
-    @Internal
+    /**
+     * The ids of future voters that are not voters yet.
+     *
+     * @hidden
+     */
     public Set<Integer> newVoters(final Configuration now) {
         return members.stream().filter(wanted -> wanted.role == MemberRole.VOTER)
                 .map(Wanted::id).filter(id -> now.member(id) == null
@@ -178,8 +180,9 @@ public record MembershipChange(long configurationIndex, List<Wanted> members) {
     /**
      * Returns the first configuration of the change: future voters join as learners, and changes
      * that do not affect voters take effect.
+     *
+     * @hidden
      */
-    @Internal
     public Configuration withLearners(final Configuration now) {
         final List<Configuration.Member> next = new ArrayList<>();
         for (final Configuration.Member member : now.members()) {
@@ -206,8 +209,9 @@ public record MembershipChange(long configurationIndex, List<Wanted> members) {
     /**
      * Returns the joint configuration, the second step of the change; {@code introduced} is the
      * configuration of the first step.
+     *
+     * @hidden
      */
-    @Internal
     public Configuration joint(final Configuration introduced) {
         return Configuration.of(introduced.members().stream()
                 .map(member -> member.withRoles(member.before(), isWanted(member.id())

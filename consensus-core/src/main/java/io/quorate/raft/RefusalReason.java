@@ -1,6 +1,5 @@
 package io.quorate.raft;
 
-import io.quorate.Internal;
 import java.util.stream.Stream;
 
 /**
@@ -41,14 +40,20 @@ public enum RefusalReason {
         this.code = code;
     }
 
-    /** Returns the reason with that number, such as a constant of {@link Refusal}. */
-    @Internal
+    /**
+     * Returns the reason with that number, such as a constant of {@link Refusal}.
+     *
+     * @hidden
+     */
     public static RefusalReason ofCode(final long code) {
         return Stream.of(values()).filter(reason -> reason.code == code).findAny().orElse(OTHER);
     }
 
-    /** Returns its number in the index field of a reply. Positive numbers are missing rights. */
-    @Internal
+    /**
+     * Returns its number in the index field of a reply. Positive numbers are missing rights.
+     *
+     * @hidden
+     */
     public long code() {
         return code;
     }

@@ -1,6 +1,5 @@
 package io.quorate.security;
 
-import io.quorate.Internal;
 import io.quorate.internal.links.LivenessLinkTokens;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -19,8 +18,11 @@ import java.util.function.BiFunction;
 public final class Keyring {
     /** No keys: {@code security = off}. */
     public static final Keyring OFF = new Keyring(SecurityMode.OFF, SecurityMode.OFF, null, null);
-    /** No keys, and no word on security either, so that a member may serve only its own host. */
-    @Internal
+    /**
+     * No keys, and no word on security either, so that a member may serve only its own host.
+     *
+     * @hidden
+     */
     public static final Keyring LOOPBACK_ONLY =
             new Keyring(SecurityMode.OFF, SecurityMode.OFF, null, null);
 
@@ -146,8 +148,8 @@ public final class Keyring {
      * and each new one, and returns why that must not be used; null if it may.
      *
      * @return an idempotent action that stops this
+     * @hidden
      */
-    @Internal
     public Runnable watch(final BiFunction<KeyList, KeyList, String> guard) {
         if (current == null) {
             return () -> {};
@@ -161,8 +163,12 @@ public final class Keyring {
         };
     }
 
-    /** Returns the random tokens that authenticate this member's or client's TCP liveness links. */
-    @Internal
+    /**
+     * Returns the random tokens that authenticate this member's or client's TCP liveness links.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("exports")
     public LivenessLinkTokens<PeerKey> linkNumbers() {
         return linkNumbers;
     }

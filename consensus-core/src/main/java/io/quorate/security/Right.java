@@ -1,6 +1,5 @@
 package io.quorate.security;
 
-import io.quorate.Internal;
 import java.util.Locale;
 
 /** What the holder of a key may do. Each right includes those before it. */
@@ -19,15 +18,21 @@ public enum Right {
         return compareTo(other) >= 0;
     }
 
-    /** Returns this right's number on the wire, counted from 1. */
-    @Internal
+    /**
+     * Returns this right's number on the wire, counted from 1.
+     *
+     * @hidden
+     */
     @SuppressWarnings("EnumOrdinal")
     public int code() {
         return ordinal() + 1;
     }
 
-    /** The right with that number; null if there is none. */
-    @Internal
+    /**
+     * The right with that number; null if there is none.
+     *
+     * @hidden
+     */
     public static Right ofCode(final long code) {
         return code >= 1 && code <= values().length ? values()[(int) code - 1] : null;
     }

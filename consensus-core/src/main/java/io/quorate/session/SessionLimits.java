@@ -1,7 +1,5 @@
 package io.quorate.session;
 
-import io.quorate.Internal;
-
 /**
  * The limits of client sessions. A leader writes its own limits into each entry that opens a
  * session; from that entry on, they are valid for every member.
@@ -16,7 +14,7 @@ import io.quorate.Internal;
  */
 public record SessionLimits(int maxSessions, int window, long timeoutMs, int replyBytes,
         long lockTimeoutMsMax) {
-    @Internal
+    /** @hidden */
     public static final long LOCK_TIMEOUT_MS_USUAL = 60_000;
     private static final int REPLY_BYTES = 64 << 20;
     private static final int REPLY_BYTES_MAX = 1 << 30;
@@ -45,7 +43,7 @@ public record SessionLimits(int maxSessions, int window, long timeoutMs, int rep
         this(maxSessions, window, timeoutMs, REPLY_BYTES, LOCK_TIMEOUT_MS_USUAL);
     }
 
-    @Internal
+    /** @hidden */
     public static boolean areSound(final int maxSessions, final int window, final long timeoutMs) {
         return maxSessions >= 1 && maxSessions <= SESSIONS_MAX
                 && window >= 1 && window <= WINDOW_MAX && timeoutMs >= 1;

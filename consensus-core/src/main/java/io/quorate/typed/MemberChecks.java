@@ -79,14 +79,15 @@ final class MemberChecks {
 
     /** Fails if the member that is asked cannot read a command. */
     CompletableFuture<Void> askOne(final EncodedCall command) {
-        return client.calls().checkCommand(ReadLevel.LOCAL, command.request.check()).thenAccept(reply -> {
-            final ResponseFormat.Check answer = read(reply);
-            if (answer.error() != null) {
-                throw new CodecException(answer.error());
-            }
-            names.claim(command.type, answer.handledClass());
-            compareTypes(command, answer);
-        });
+        return client.calls().checkCommand(ReadLevel.LOCAL, command.request.check())
+                .thenAccept(reply -> {
+                    final ResponseFormat.Check answer = read(reply);
+                    if (answer.error() != null) {
+                        throw new CodecException(answer.error());
+                    }
+                    names.claim(command.type, answer.handledClass());
+                    compareTypes(command, answer);
+                });
     }
 
     private ResponseFormat.Check read(final Reply reply) {
@@ -107,23 +108,25 @@ final class MemberChecks {
 
     /** Fails if any member that answers cannot read a command. */
     CompletableFuture<Void> askAll(final EncodedCall command) {
-        return client.calls().checkCommandEverywhere(command.request.check()).thenAccept(replies -> {
-            replies.forEach((member, reply) -> {
-                final ResponseFormat.Check answer = answerIn(reply);
-                compareTypes(command, answer);           // any of them may lead
-                if (answer.error() != null) {
-                    throw new CodecException(answer.error() + " (member " + member + ")");
-                }
-            });
-            final String digest = TypeDigest.of(command.type);
-            if (!digest.isEmpty() && replies.values().stream()
-                    .allMatch(reply -> answerIn(reply).digest().equals(digest))) {
-                sameEverywhere.add(command.type);
-            } else {
-                accepted.computeIfAbsent(command.type, absent -> ConcurrentHashMap.newKeySet())
-                        .addAll(command.features);
-            }
-        });
+        return client.calls().checkCommandEverywhere(command.request.check())
+                .thenAccept(replies -> {
+                    replies.forEach((member, reply) -> {
+                        final ResponseFormat.Check answer = answerIn(reply);
+                        compareTypes(command, answer);           // any of them may lead
+                        if (answer.error() != null) {
+                            throw new CodecException(answer.error() + " (member " + member + ")");
+                        }
+                    });
+                    final String digest = TypeDigest.of(command.type);
+                    if (!digest.isEmpty() && replies.values().stream()
+                            .allMatch(reply -> answerIn(reply).digest().equals(digest))) {
+                        sameEverywhere.add(command.type);
+                    } else {
+                        accepted.computeIfAbsent(command.type,
+                                absent -> ConcurrentHashMap.newKeySet())
+                                .addAll(command.features);
+                    }
+                });
     }
 
     private ResponseFormat.Check answerIn(final Reply reply) {

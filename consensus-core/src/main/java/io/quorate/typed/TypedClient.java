@@ -1,6 +1,5 @@
 package io.quorate.typed;
 
-import io.quorate.Internal;
 import io.quorate.client.NotAllowedException;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.ClusterConfig;
@@ -142,8 +141,11 @@ public final class TypedClient implements AutoCloseable {
         client.close();
     }
 
-    /** Encodes a command as a client does. */
-    @Internal
+    /**
+     * Encodes a command as a client does.
+     *
+     * @hidden
+     */
     public static byte[] bytesOf(final Command<?> command, final Codec codec) {
         return RequestFormat.of(command, codec, null).bytes();
     }

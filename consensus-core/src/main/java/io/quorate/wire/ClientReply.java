@@ -1,6 +1,5 @@
 package io.quorate.wire;
 
-import io.quorate.Internal;
 import io.quorate.internal.frames.Crc32c;
 import io.quorate.internal.frames.MessageType;
 import org.agrona.DirectBuffer;
@@ -98,7 +97,6 @@ public final class ClientReply extends Message {
      * Makes this a reply that a client has received, with a copy of the body and without a header.
      * Allocates only for a longer body than ever before.
      */
-    @Internal
     @SuppressWarnings("ReferenceEquality")       // identity is meant
     public ClientReply fill(final int outcome, final int leaderId, final long correlation,
             final long index, final DirectBuffer body, final int offset, final int length) {

@@ -2,7 +2,6 @@ package io.quorate.wire;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.Internal;
 import io.quorate.internal.frames.CommandRun;
 import io.quorate.internal.frames.Crc32c;
 import io.quorate.internal.frames.MessageType;
@@ -99,7 +98,6 @@ public final class ClientRequest extends Message {
     }
 
     /** Whether the body is as it was sent, so that a request which is not sound can be refused. */
-    @Internal
     public boolean isIntact() {
         return getInt(BODY_CRC) == bodyCrc();
     }

@@ -2,7 +2,6 @@ package io.quorate.wire;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.Internal;
 import io.quorate.internal.frames.Crc32c;
 import io.quorate.internal.frames.MessageType;
 import org.agrona.DirectBuffer;
@@ -231,14 +230,20 @@ public abstract class Message {
         return buffer.getByte(IDENTITY_COMMITTED) == 1;
     }
 
-    /** How often {@code recover --members} has replaced the history in the sender's log. */
-    @Internal
+    /**
+     * How often {@code recover --members} has replaced the history in the sender's log.
+     *
+     * @hidden
+     */
     public final int recoveries() {
         return Byte.toUnsignedInt(buffer.getByte(RECOVERIES));
     }
 
-    /** Sets {@link #recoveries()}. */
-    @Internal
+    /**
+     * Sets {@link #recoveries()}.
+     *
+     * @hidden
+     */
     public final void recoveries(final int count) {
         buffer.putByte(RECOVERIES, (byte) count);
     }
@@ -278,8 +283,11 @@ public abstract class Message {
         putFlags(on ? flags() | bit : flags() & ~bit);
     }
 
-    /** Returns the message, with a zeroed buffer of its own. */
-    @Internal
+    /**
+     * Returns the message, with a zeroed buffer of its own.
+     *
+     * @hidden
+     */
     public static <M extends Message> M withOwnBuffer(final M message) {
         message.allocate();
         return message;

@@ -2,7 +2,6 @@ package io.quorate.wire;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.Internal;
 import io.quorate.internal.frames.Crc32c;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -46,9 +45,9 @@ public final class SnapshotBlock {
     /** The last block: length and digest of the whole snapshot. */
     public static final int END = 5;
 
-    @Internal
+    /** @hidden */
     public static final int BEGIN_LENGTH = 40;
-    @Internal
+    /** @hidden */
     public static final int END_LENGTH = 16;
 
     private static final int LENGTH = 0;
@@ -60,8 +59,11 @@ public final class SnapshotBlock {
     private SnapshotBlock() {
     }
 
-    /** Writes the header of a block whose body is in place. */
-    @Internal
+    /**
+     * Writes the header of a block whose body is in place.
+     *
+     * @hidden
+     */
     public static void seal(final MutableDirectBuffer buffer, final int at, final int section,
             final int sequence, final int bodyLength) {
         buffer.putInt(at + LENGTH, bodyLength, LITTLE_ENDIAN);
@@ -82,24 +84,30 @@ public final class SnapshotBlock {
         return buffer.getInt(at + SECTION, LITTLE_ENDIAN);
     }
 
-    @Internal
+    /** @hidden */
     public static int sequence(final DirectBuffer buffer, final int at) {
         return buffer.getInt(at + SEQUENCE, LITTLE_ENDIAN);
     }
 
-    @Internal
+    /** @hidden */
     public static int crc(final DirectBuffer buffer, final int at) {
         return buffer.getInt(at + CRC, LITTLE_ENDIAN);
     }
 
-    /** Starts the checksum of a block with its header. */
-    @Internal
+    /**
+     * Starts the checksum of a block with its header.
+     *
+     * @hidden
+     */
     public static int beginCrc(final DirectBuffer buffer, final int at) {
         return Crc32c.of(buffer, at + SECTION, HEADER_LENGTH - SECTION);
     }
 
-    /** Adds a block's checksum to the digest of the blocks before it. */
-    @Internal
+    /**
+     * Adds a block's checksum to the digest of the blocks before it.
+     *
+     * @hidden
+     */
     public static long mix(final long digest, final int crc) {
         return (digest ^ crc) * MIX;
     }

@@ -52,7 +52,8 @@ class HeldSnapshotsTest {
     }
 
     private boolean hasAnswer(final int level, final long number, final long position) {
-        return client.calls().backupRequest(level, BackupSnapshotOffer.request(number, position)).join()
+        return client.calls().backupRequest(level, BackupSnapshotOffer.request(number, position))
+                .join()
                 .bytes().length > 0;
     }
 

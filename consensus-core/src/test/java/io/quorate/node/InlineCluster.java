@@ -17,7 +17,7 @@ import io.quorate.port.StateMachine;
 import io.quorate.port.Storage;
 import io.quorate.raft.Role;
 import io.quorate.session.SessionLimits;
-import io.quorate.storage.segment.SegmentedLog;
+import io.quorate.storage.segment.RealFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -188,7 +188,8 @@ public final class InlineCluster implements AutoCloseable {
     /** Moves the clock. A sync of real files takes no simulated time, however slow the disk is. */
     public void pass(final long ns) {
         for (int id = 1; id <= disks.size(); id++) {
-            if (log(id) instanceof SegmentedLog files && files.durableIndex() < files.lastIndex()) {
+            final LogStorage files = log(id);
+            if (RealFiles.areBehind(files)) {
                 Await.until("the sync of member " + id, () -> {
                     cycle();
                     return files.durableIndex() == files.lastIndex();

@@ -1,6 +1,5 @@
 package io.quorate.server;
 
-import io.quorate.Internal;
 import io.quorate.server.admin.BackupSaveCommand;
 import io.quorate.server.admin.FoundClusterCommand;
 import io.quorate.server.admin.MembersCommand;
@@ -91,7 +90,6 @@ public final class ClientCommand extends Verb {
     }
 
     /** Refuses a command line without FILE, as picocli does for other parameters. */
-    @Internal
     public void requireFile() {
         if (file == null) {
             throw new ParameterException(spec.commandLine(), "Missing required parameter: 'FILE'");
@@ -102,14 +100,12 @@ public final class ClientCommand extends Verb {
      * Opens access to the cluster that FILE describes. Calls time out after {@code --timeout}, or
      * after {@code unlessGiven} without that option.
      */
-    @Internal
     public ClusterAccess cluster(final Duration unlessGiven) {
         final ClusterAccess cluster = new ClusterAccess(file, timeout(unlessGiven));
         return timeout == null ? cluster.withTimeForHandshakes() : cluster;
     }
 
     /** Returns the value of {@code --timeout}, or {@code unlessGiven} without that option. */
-    @Internal
     public Duration timeout(final Duration unlessGiven) {
         if (timeout == null) {
             return unlessGiven;
@@ -122,12 +118,10 @@ public final class ClientCommand extends Verb {
         return given;
     }
 
-    @Internal
     public Path file() {
         return file;
     }
 
-    @Internal
     public boolean isJson() {
         return isJson;
     }

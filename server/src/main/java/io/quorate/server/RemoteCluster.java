@@ -1,6 +1,5 @@
 package io.quorate.server;
 
-import io.quorate.Internal;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
 import io.quorate.internal.node.config.Adapters;
@@ -62,7 +61,6 @@ public final class RemoteCluster {
      *
      * @throws io.quorate.client.ClientException if no member answers in time
      */
-    @Internal
     public RemoteCluster withMembers(final Duration timeout) {
         if (!members().isEmpty()) {
             return this;
@@ -79,26 +77,22 @@ public final class RemoteCluster {
     }
 
     /** Like {@link #withMembers(Duration)}, for callers that have no timeout of their own. */
-    @Internal
     public RemoteCluster withMembers() {
         return withMembers(Duration.ofSeconds(30));
     }
 
     /** Whether clients reach all members through {@code transport.tcp.connect}. */
-    @Internal
     public boolean hasEntrance() {
         return config.options().containsKey(TcpSettings.CONNECT);
     }
 
     /** Whether a client starts a media driver only when a member does not answer by TCP. */
-    @Internal
     public boolean mayFallBack() {
         return Adapters.clientTransportOf(transport(), config.options())
                 .equals(TcpSettings.AUTO);
     }
 
     /** Returns the member's TCP port for clients, if the file says that there is one. */
-    @Internal
     public Optional<String> tcpPortOf(final Peer member) {
         return TcpSettings.portOf(transport(), config.options(), member.address());
     }
@@ -119,7 +113,6 @@ public final class RemoteCluster {
     }
 
     /** The member as the file describes it; null if it is not listed. */
-    @Internal
     public Configuration.Member listed(final int id) {
         return members().stream().filter(member -> member.id() == id).findFirst().map(member -> {
             final MemberRole role = isObserver(member) ? MemberRole.OBSERVER : MemberRole.VOTER;
@@ -129,7 +122,6 @@ public final class RemoteCluster {
     }
 
     /** Whether the file turns security on. */
-    @Internal
     public boolean hasKeys() {
         return config.keyring().isOn();
     }
@@ -153,7 +145,6 @@ public final class RemoteCluster {
      * Returns a client builder for {@code shard}, counted from 0, without any members yet. In a
      * sharded cluster it has no liveness links, as each shard's client would need its own.
      */
-    @Internal
     public ClientBuilder client(final int shard) {
         return ShardConfig.client(config, shard)
                 .link(shards() == 1 ? config.ownLink() : NodeConfig.Wire.NO_LINK);
@@ -164,7 +155,6 @@ public final class RemoteCluster {
      *
      * @throws TransportException if the member's address cannot be used
      */
-    @Internal
     public ShardedClient connectTo(final Peer member, final Duration timeout) {
         try {
             return ShardedClient.connect(config, List.of(member),
@@ -179,7 +169,6 @@ public final class RemoteCluster {
      *
      * @throws BadInputException if the settings or an address cannot be used
      */
-    @Internal
     public ShardedClient connectToAll(final List<Peer> members, final Duration timeout) {
         try {
             return ShardedClient.connect(config, members, client -> client.callTimeout(timeout));

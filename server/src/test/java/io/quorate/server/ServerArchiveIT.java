@@ -34,7 +34,7 @@ class ServerArchiveIT {
         assertTrue(entries.containsAll(List.of("io/quorate/internal/warmup/ElectionWarmup.class",
                 "io/quorate/jvm.flags", "META-INF/services/io.quorate.port.StorageFactory")));
         assertEquals(List.of(), entries.stream()
-                .filter(name -> name.matches("io/quorate/(internal/)?(sim|check|benchmarks|results)/.*"))
+                .filter(name -> name.matches(".*/(sim|check|benchmarks|results)/.*"))
                 .toList());
     }
 

@@ -1,7 +1,5 @@
 package io.quorate.internal.abilities;
 
-import io.quorate.Internal;
-
 /**
  * Which of Quorate's own requests a state machine serves. The command line asks for that first,
  * because a command that a state machine cannot parse may stop every member. A state machine that
@@ -10,7 +8,6 @@ import io.quorate.Internal;
  * @param store the commands and queries of the key-value store
  * @param locks those of locks and watches
  */
-@Internal
 public record BuiltInServices(Support store, Support locks) {
     /** Those of a key-value store alone. */
     public static final BuiltInServices STORE = new BuiltInServices(Support.YES, Support.NO);

@@ -1,7 +1,5 @@
 package io.quorate.internal.abilities;
 
-import io.quorate.Internal;
-
 /**
  * Optional: a {@code StateMachine} that implements this can read what the node knows of the present
  * history. Locks need that to keep clear of the owners and tokens of a lost one.
@@ -9,7 +7,6 @@ import io.quorate.Internal;
  * <p>The node keeps this knowledge itself, so it is the same on all members even if their state
  * machines began to ask for it at different entries.
  */
-@Internal
 public interface HistoryAwareStateMachine {
     /** The present history, as of the entry that is being applied. For the node's thread. */
     interface History {

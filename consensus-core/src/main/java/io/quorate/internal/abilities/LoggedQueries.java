@@ -1,6 +1,5 @@
 package io.quorate.internal.abilities;
 
-import io.quorate.Internal;
 import org.agrona.DirectBuffer;
 
 /**
@@ -8,7 +7,6 @@ import org.agrona.DirectBuffer;
  * The member submits such a query as its own command, so the client needs only the right to read.
  * It must therefore change no user data and take bounded room. It may be applied more than once.
  */
-@Internal
 @FunctionalInterface
 public interface LoggedQueries {
     /** Whether to submit this query as a command. The state may be stale, or partly restored. */

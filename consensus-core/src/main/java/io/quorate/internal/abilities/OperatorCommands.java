@@ -1,10 +1,8 @@
 package io.quorate.internal.abilities;
 
-import io.quorate.Internal;
 import org.agrona.DirectBuffer;
 
 /** Optional: a {@code StateMachine} that implements this has commands for operators only. */
-@Internal
 public interface OperatorCommands {
     /**
      * Describes a command that needs the right {@code admin}, as in "end session 7". Returns null,

@@ -1,10 +1,8 @@
 package io.quorate.internal.abilities;
 
-import io.quorate.Internal;
 import org.agrona.DirectBuffer;
 
 /** Optional: a {@code StateMachine} that implements this has commands that are signs of life. */
-@Internal
 @FunctionalInterface
 public interface UrgentCommands {
     /** Whether a leader must accept this command even if many others wait to be executed. */

@@ -1,6 +1,5 @@
 package io.quorate.internal.calls;
 
-import io.quorate.Internal;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.wire.ClientReply;
@@ -9,7 +8,6 @@ import io.quorate.wire.ClientReply;
  * Tells a client of each new leader among the members of its own process. Their submitters carry
  * only answers, so it reads their counters. For one thread.
  */
-@Internal
 public final class LocalLeaderNotices {
     private final LocalReply notice = new LocalReply();
     private long term;

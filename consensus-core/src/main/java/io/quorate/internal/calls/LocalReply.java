@@ -1,6 +1,5 @@
 package io.quorate.internal.calls;
 
-import io.quorate.Internal;
 import io.quorate.internal.messages.LeaderNotice;
 import io.quorate.node.Answer;
 import io.quorate.node.Outcome;
@@ -9,7 +8,6 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Converts an answer of a member in this process to the {@link ClientReply} of a network. */
-@Internal
 public final class LocalReply {
     private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
 

@@ -1,5 +1,5 @@
 /**
- * Internal: keeps the node's tables as keyed records in the store of an
+ * Keeps the node's tables as keyed records in the store of an
  * {@link io.quorate.port.IncrementalStateMachine}, and knows which of them have changed.
  *
  * <p>A key is the kind of a record and a serial number, not the item's own id. So each key fits a
@@ -7,7 +7,4 @@
  * state depends. Each member draws its own numbers: records never leave its store, and snapshots do
  * not contain them.
  */
-@Internal
 package io.quorate.internal.checkpoint;
-
-import io.quorate.Internal;

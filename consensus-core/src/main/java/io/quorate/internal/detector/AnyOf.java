@@ -1,12 +1,9 @@
 package io.quorate.internal.detector;
 
-import io.quorate.Internal;
-
 /**
  * Suspects the peer as soon as one of several detectors does. The number of a check tells which
  * detector it belongs to.
  */
-@Internal
 public final class AnyOf extends DetectorBase {
     private final FailureDetector[] detectors;
     private int dueDetector;                                  // the one whose check is due

@@ -1,13 +1,10 @@
 package io.quorate.internal.detector;
 
-import io.quorate.Internal;
-
 /**
  * Decides how long a member waits before it starts an election, and before it starts the next one
  * if that has no result. Random delays keep members from splitting the vote. Not thread safe;
  * allocates nothing.
  */
-@Internal
 public interface ElectionSchedule {
     /**
      * Returns how long to wait between suspecting the leader and starting an election, in

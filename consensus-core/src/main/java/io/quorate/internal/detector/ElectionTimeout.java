@@ -1,13 +1,11 @@
 package io.quorate.internal.detector;
 
-import io.quorate.Internal;
 import java.util.SplittableRandom;
 
 /**
  * Raft's own detector: suspects a leader that has been silent for a random time (§5.2). The time is
  * drawn again with each message, so that members rarely start elections simultaneously.
  */
-@Internal
 public final class ElectionTimeout extends DetectorBase {
     private final long minNs;
     private final long maxNs;

@@ -1,7 +1,5 @@
 package io.quorate.internal.detector;
 
-import io.quorate.Internal;
-
 /**
  * Decides whether one peer seems to have failed. It has no thread, clock or socket. A follower
  * whose detector suspects the leader starts a pre-vote; safety never depends on a detector.
@@ -15,7 +13,6 @@ import io.quorate.Internal;
  * and when the peer reports that it is unhealthy, until it reports otherwise in reply to a check.
  * No detector suspects a peer that sends as often as agreed and answers its checks.
  */
-@Internal
 public interface FailureDetector {
     /** {@link #dueCheck}: no check is due. */
     long NO_CHECK = 0;

@@ -1,12 +1,9 @@
 package io.quorate.internal.detector;
 
-import io.quorate.Internal;
-
 /**
  * A leader's health check of one follower, as in Elasticsearch. A follower that fails is reported
  * as inactive until it answers again; it is never removed for that.
  */
-@Internal
 public final class FollowerCheck extends FailedChecksDetector {
     /**
      * Creates the check.

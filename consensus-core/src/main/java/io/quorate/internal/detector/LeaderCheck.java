@@ -1,13 +1,10 @@
 package io.quorate.internal.detector;
 
-import io.quorate.Internal;
-
 /**
  * A follower's health check of its leader, as in Elasticsearch: the leader must confirm in time
  * that it leads. Heartbeats do not count, so a leader that can send but not receive is found out,
  * too.
  */
-@Internal
 public final class LeaderCheck extends FailedChecksDetector {
     /**
      * Creates the check.

@@ -1,7 +1,5 @@
 package io.quorate.internal.detector;
 
-import io.quorate.Internal;
-
 /**
  * Suspects a peer whose silence has become too unlikely (Hayashibara et al., 2004). Intervals
  * between heartbeats are taken to be normally distributed; phi is -log10 of the probability that
@@ -14,7 +12,6 @@ import io.quorate.Internal;
  * interval, nor the deviation below a quarter of it: a burst of messages does not shorten the
  * timeout.
  */
-@Internal
 public final class PhiAccrual extends DetectorBase {
     private static final int PAUSES = 128;               // a power of two
 

@@ -1,7 +1,5 @@
 package io.quorate.internal.detector;
 
-import io.quorate.Internal;
-
 /**
  * Suspects a peer by its round-trip time, which checks measure and smooth as TCP does (RFC 6298).
  * The silence is too long when too many heartbeats are missing and a reply would have arrived, too.
@@ -10,7 +8,6 @@ import io.quorate.Internal;
  * </pre>
  * Distant peers get the time that they need, near ones no more than that.
  */
-@Internal
 public final class RttAdaptive extends DetectorBase {
     private final HealthCheckTimer timer;
     private final long silenceNsMax;

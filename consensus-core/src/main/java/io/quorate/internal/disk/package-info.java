@@ -1,8 +1,2 @@
-/**
- * Classes that all kinds of storage share. Internal: for the storages of this project, not for
- * programs that use it.
- */
-@Internal
+/** What the storages on disk share. */
 package io.quorate.internal.disk;
-
-import io.quorate.Internal;

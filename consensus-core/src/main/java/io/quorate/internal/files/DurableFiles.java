@@ -8,7 +8,6 @@ import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.quorate.Internal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -40,7 +39,6 @@ import org.agrona.UnsafeApi;
  * </ul>
  * {@code docs/operate/plan.md#platforms} cites what each system promises for a sync.
  */
-@Internal
 public final class DurableFiles {
     private static final String SCRATCH = ".quorate-scratch-";
 

@@ -1,6 +1,5 @@
 package io.quorate.internal.files;
 
-import io.quorate.Internal;
 import io.quorate.JvmFlags;
 import io.quorate.OsErrorClassifier;
 import java.io.IOException;
@@ -16,7 +15,6 @@ import java.nio.file.Path;
  * Completes the JDK's I/O errors. Those of an open file have a reason and no name, such as
  * "Input/output error". Several of those that open a file have a name and no reason.
  */
-@Internal
 public final class FileErrorMessages {
     private static final String CHECK_DISK = "check the disk";
 

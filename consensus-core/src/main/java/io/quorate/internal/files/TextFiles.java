@@ -2,7 +2,6 @@ package io.quorate.internal.files;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.quorate.Internal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.AccessDeniedException;
@@ -13,7 +12,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads the text files that users write, such as settings and lists of keys. */
-@Internal
 public final class TextFiles {
     private static final int BYTES_MAX = 1 << 20;
     /** What the decoder makes of wrong bytes, and what UTF-16 is full of. */

@@ -1,13 +1,10 @@
 package io.quorate.internal.frames;
 
-import io.quorate.Internal;
-
 /**
  * Fits the length of a sender's batches to the speed of its link. A receiver can acknowledge only a
  * whole message, so a batch that takes a slow link seconds would let the sender's timeouts pass.
  * The limit is half of what was acknowledged within the last 50 to 100 ms.
  */
-@Internal
 public final class BatchLimit {
     /** The limit after a pause and on the slowest links, in bytes. */
     public static final int SHORTEST = 8 << 10;

@@ -2,7 +2,6 @@ package io.quorate.internal.frames;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.Internal;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -18,7 +17,6 @@ import org.agrona.MutableDirectBuffer;
  *  +--------+---------------------------+--------+------------ ...
  * </pre>
  */
-@Internal
 public final class CommandRun {
     /** The length of the header before each command, in bytes. */
     public static final int HEAD_LENGTH = 4;

@@ -1,6 +1,5 @@
 package io.quorate.internal.frames;
 
-import io.quorate.Internal;
 import io.quorate.JvmFlags;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
@@ -15,7 +14,6 @@ import org.agrona.DirectBuffer;
  * This class calls the two private methods behind them, which is why {@code java.util.zip} must be
  * opened. All methods are static and thread safe.
  */
-@Internal
 public final class Crc32c {
     private static final MethodHandle OF_ARRAY = updater("updateBytes", byte[].class);
     private static final MethodHandle OF_ADDRESS =

@@ -1,9 +1,6 @@
 package io.quorate.internal.frames;
 
-import io.quorate.Internal;
-
 /** The types of log entries. */
-@Internal
 public final class EntryType {
     /**
      * The first entry of a new leader, with which entries of earlier terms can commit (§8). With a

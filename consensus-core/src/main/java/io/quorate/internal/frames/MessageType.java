@@ -1,9 +1,6 @@
 package io.quorate.internal.frames;
 
-import io.quorate.Internal;
-
 /** The types of messages, and the minimum length of each. */
-@Internal
 public final class MessageType {
     /** {@code RequestVote}. */
     public static final int REQUEST_VOTE = 1;

@@ -2,7 +2,6 @@ package io.quorate.internal.frames;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.Internal;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -26,7 +25,6 @@ import org.agrona.MutableDirectBuffer;
  * is ASCII; only a leader with keys writes it, from the upgrade on. All methods are static and
  * thread safe.
  */
-@Internal
 public final class SessionEntry {
     /** Bytes of the reply to opening a session: its timeout in milliseconds, its window. */
     public static final int OPENED_LENGTH = 12;

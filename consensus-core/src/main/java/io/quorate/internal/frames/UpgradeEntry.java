@@ -2,7 +2,6 @@ package io.quorate.internal.frames;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.Internal;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -12,7 +11,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * upgrade before it, or 0. With the second, a log whose beginning is purged still tells what was in
  * effect before the entry.
  */
-@Internal
 public final class UpgradeEntry {
     /** The length of the payload in bytes. */
     public static final int LENGTH = 2 * Short.BYTES;

@@ -2,7 +2,6 @@ package io.quorate.internal.frames;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.Internal;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 
@@ -18,7 +17,6 @@ import org.agrona.MutableDirectBuffer;
  * The first one of a new history has 8 more bytes: the leader's {@code locks.max-timeout} in
  * milliseconds. All methods are static and thread safe.
  */
-@Internal
 public final class WallClockEntry {
     /** The length of the payload in bytes. */
     public static final int LENGTH = 48;

@@ -1,6 +1,5 @@
 package io.quorate.internal.links;
 
-import io.quorate.Internal;
 import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,7 +14,6 @@ import java.util.function.BiPredicate;
  *
  * @param <K> a public key
  */
-@Internal
 public final class LivenessLinkTokens<K> {
     /** No number is this one. */
     public static final long NONE = 0;

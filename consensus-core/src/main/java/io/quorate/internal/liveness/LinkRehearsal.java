@@ -1,6 +1,5 @@
 package io.quorate.internal.liveness;
 
-import io.quorate.Internal;
 import io.quorate.internal.sockets.AddressResolver;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.security.Keyring;
@@ -21,7 +20,6 @@ import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
  * before it is needed. Each round connects a {@link PeerLink} to a listening socket of its own on
  * the loopback interface, and closes that socket: the link sees its stream end, and a refusal.
  */
-@Internal
 public final class LinkRehearsal {
     private static final int PEER = 1;
     private static final long WAIT_NS = TimeUnit.MILLISECONDS.toNanos(100);

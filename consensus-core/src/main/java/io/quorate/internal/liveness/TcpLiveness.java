@@ -1,6 +1,5 @@
 package io.quorate.internal.liveness;
 
-import io.quorate.Internal;
 import io.quorate.internal.sockets.Address;
 import io.quorate.internal.sockets.AddressResolver;
 import io.quorate.internal.threads.ThreadJoiner;
@@ -30,7 +29,6 @@ import org.agrona.concurrent.OneToOneConcurrentArrayQueue;
  * {@link Handshake} each connection is silent. One thread waits for all connections and passes
  * lost peers to the duty cycle through a queue.
  */
-@Internal
 public final class TcpLiveness implements Liveness {
     private static final System.Logger LOGGER = System.getLogger("io.quorate.node");
     private static final int QUEUE = 256;
@@ -94,8 +92,8 @@ public final class TcpLiveness implements Liveness {
                 isUnshared);
     }
 
-    public static TcpLiveness open(final Handshake self, final Keyring keyring, final String address,
-            final boolean isUnshared) {
+    public static TcpLiveness open(final Handshake self, final Keyring keyring,
+            final String address, final boolean isUnshared) {
         try {
             final Selector selector = Selector.open();
             final ServerSocketChannel listener = ServerSocketChannel.open();

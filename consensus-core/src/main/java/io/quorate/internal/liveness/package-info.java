@@ -1,6 +1,5 @@
 /**
- * TCP connections by which a process notices at once that another one has ended. Internal: users
- * choose them by {@code detector.link = tcp}.
+ * TCP connections by which a process notices at once that another one has ended.
  *
  * <p>With {@code detector.link = tcp} each member holds an otherwise silent TCP connection to each
  * other member. The kernel closes it however the process ends, and refuses new ones. An orderly end

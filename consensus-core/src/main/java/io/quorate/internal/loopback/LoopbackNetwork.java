@@ -1,6 +1,5 @@
 package io.quorate.internal.loopback;
 
-import io.quorate.Internal;
 import io.quorate.port.ClientTransport;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
@@ -16,7 +15,6 @@ import java.util.concurrent.atomic.AtomicReference;
  * <p>Members that are configured by name alone share the network of {@link #ofCluster}. One created
  * by {@code new} is private to the code that holds it.
  */
-@Internal
 public final class LoopbackNetwork {
     private static final ConcurrentMap<Long, LoopbackNetwork> OF_CLUSTER =
             new ConcurrentHashMap<>();

@@ -3,7 +3,6 @@ package io.quorate.internal.loopback;
 import static io.quorate.internal.loopback.LoopbackSender.LARGE;
 import static io.quorate.internal.loopback.LoopbackSender.SMALL;
 
-import io.quorate.Internal;
 import io.quorate.port.ClientHandler;
 import io.quorate.port.InMemoryTransport;
 import io.quorate.port.TransportCounters;
@@ -19,7 +18,6 @@ import org.agrona.collections.Int2ObjectHashMap;
  * A member's transport on a {@link LoopbackNetwork}. For one thread; each member may have its own.
  * A frame may be up to 2 MiB long; a longer one throws an {@link IllegalArgumentException}.
  */
-@Internal
 public final class LoopbackTransport extends InMemoryTransport {
     /** A longer reply takes the control link, which is large and which a client has free. */
     private static final int LONG_REPLY = SMALL / 4;

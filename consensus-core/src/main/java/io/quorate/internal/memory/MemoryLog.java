@@ -1,6 +1,5 @@
 package io.quorate.internal.memory;
 
-import io.quorate.Internal;
 import io.quorate.internal.disk.LogChunk;
 import io.quorate.internal.disk.LogChunks;
 import io.quorate.internal.ports.GatheringLog;
@@ -18,7 +17,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * <p>Entries live as long as the object. Closing the log keeps them, so a node can be started again
  * on the same {@code MemoryLog} as if only its process had ended.
  */
-@Internal
 public final class MemoryLog implements GatheringLog {
     private static final int CHUNK_BYTES = 4 << 20;
     private static final int MAX_PAYLOAD_LENGTH = 1 << 20;

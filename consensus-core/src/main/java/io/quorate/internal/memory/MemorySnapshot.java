@@ -1,6 +1,5 @@
 package io.quorate.internal.memory;
 
-import io.quorate.Internal;
 import io.quorate.internal.messages.SnapshotCheck;
 import io.quorate.port.Snapshot;
 import io.quorate.port.SnapshotWriter;
@@ -14,7 +13,6 @@ import org.agrona.MutableDirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** A snapshot in chunks of memory, both while it is written and afterwards. */
-@Internal
 public final class MemorySnapshot implements Snapshot, SnapshotWriter {
     private static final int CHUNK_BYTES = 64 << 10;
     private static final int FIRST_BYTES = 2 << 10;      // first size of a chunk

@@ -1,12 +1,10 @@
 package io.quorate.internal.memory;
 
-import io.quorate.Internal;
 import io.quorate.port.Snapshot;
 import io.quorate.port.SnapshotStore;
 import io.quorate.port.SnapshotWriter;
 
 /** Keeps snapshots in memory, as long as the object lives. */
-@Internal
 public final class MemorySnapshotStore implements SnapshotStore {
     private final long clusterId;
     private MemorySnapshot newest;

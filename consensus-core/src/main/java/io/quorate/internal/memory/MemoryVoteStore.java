@@ -1,11 +1,9 @@
 package io.quorate.internal.memory;
 
-import io.quorate.Internal;
 import io.quorate.internal.disk.TermAndVote;
 import io.quorate.port.VoteStore;
 
 /** Keeps a member's term and vote in memory, as long as the object lives. */
-@Internal
 public final class MemoryVoteStore implements VoteStore {
     private final long identity;
     private final TermAndVote termAndVote = new TermAndVote();

@@ -2,7 +2,6 @@ package io.quorate.internal.messages;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.quorate.Internal;
 import io.quorate.internal.frames.MessageType;
 import io.quorate.wire.Message;
 
@@ -19,7 +18,6 @@ import io.quorate.wire.Message;
  * </pre>
  * The term is that of the last entry in the sender's log, not the sender's own.
  */
-@Internal
 public final class AddressReport extends Message {
     /** The number of a report that answers no probe. */
     public static final long UNASKED = 0;

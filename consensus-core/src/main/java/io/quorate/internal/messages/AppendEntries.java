@@ -1,6 +1,5 @@
 package io.quorate.internal.messages;
 
-import io.quorate.Internal;
 import io.quorate.internal.frames.MessageType;
 import io.quorate.wire.Message;
 
@@ -17,7 +16,6 @@ import io.quorate.wire.Message;
  * Entries travel on the bulk lane, heartbeats on the control lane, and either may overtake the
  * other. A heartbeat therefore names an entry that the peer is known to have as {@code prevIndex}.
  */
-@Internal
 public final class AppendEntries extends Message {
     /** How many different values {@link #tagOf} has. */
     public static final int TAGS = 256;

@@ -1,6 +1,5 @@
 package io.quorate.internal.messages;
 
-import io.quorate.Internal;
 import io.quorate.internal.frames.MessageType;
 import io.quorate.wire.Message;
 
@@ -20,7 +19,6 @@ import io.quorate.wire.Message;
  * that index, at most that entry's term. An acceptance may have a reading of the follower's wall
  * clock in place of {@code hintIndex}, and its applied index in place of {@code rejectedPrev}.
  */
-@Internal
 public final class AppendReply extends Message {
     static final int LENGTH_FIXED = MessageType.fixedLength(MessageType.APPEND_REPLY);
     private static final int REJECTED = 1;

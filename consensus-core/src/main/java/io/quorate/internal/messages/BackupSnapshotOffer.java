@@ -3,7 +3,6 @@ package io.quorate.internal.messages;
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.quorate.Internal;
 import java.nio.ByteBuffer;
 
 /**
@@ -21,7 +20,6 @@ import java.nio.ByteBuffer;
  * @param pieceBytes the length of each piece but the last
  * @param version    the member's version of Quorate
  */
-@Internal
 public record BackupSnapshotOffer(long clusterId, long lastIndex, long lastTerm, long length,
         long digest, int pieceBytes, String version) {
 

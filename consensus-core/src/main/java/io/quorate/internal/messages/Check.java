@@ -1,6 +1,5 @@
 package io.quorate.internal.messages;
 
-import io.quorate.Internal;
 import io.quorate.internal.frames.MessageType;
 import io.quorate.wire.Message;
 
@@ -14,7 +13,6 @@ import io.quorate.wire.Message;
  *  +----------------+----------------+----------------+
  * </pre>
  */
-@Internal
 public final class Check extends Message {
     static final int LENGTH_FIXED = MessageType.fixedLength(MessageType.CHECK);
     private static final int OF_FOLLOWER = 1;

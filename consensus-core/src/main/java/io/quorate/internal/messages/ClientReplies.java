@@ -2,7 +2,6 @@ package io.quorate.internal.messages;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.Internal;
 import io.quorate.internal.frames.Crc32c;
 import io.quorate.internal.frames.MessageType;
 import io.quorate.wire.ClientReply;
@@ -30,7 +29,6 @@ import org.agrona.MutableDirectBuffer;
  * {@code length} is that of each reply, which is padded to a multiple of 8; {@code more} is the
  * number of replies after the first. Each is read as a {@link ClientReply}.
  */
-@Internal
 public final class ClientReplies extends Message {
     static final int LENGTH_FIXED = MessageType.fixedLength(MessageType.CLIENT_REPLIES);
     private static final int BODY_CRC = 40;

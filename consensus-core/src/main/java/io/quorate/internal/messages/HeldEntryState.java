@@ -1,12 +1,9 @@
 package io.quorate.internal.messages;
 
-import io.quorate.Internal;
-
 /**
  * What a member knows of the entry before which {@code hold-entries} makes it pause, from this run
  * and its earlier ones. It has three bits in {@link AppendReply}.
  */
-@Internal
 public enum HeldEntryState {
     /** The member runs an older build, which does not say. */
     UNKNOWN,

@@ -1,6 +1,5 @@
 package io.quorate.internal.messages;
 
-import io.quorate.Internal;
 import io.quorate.internal.frames.Crc32c;
 import io.quorate.internal.frames.MessageType;
 import io.quorate.wire.Message;
@@ -23,7 +22,6 @@ import org.agrona.DirectBuffer;
  * with the same one can continue the transfer. The checksum covers the bytes of this chunk: a
  * damaged chunk is sent again alone. Chunks travel on the bulk lane, after entries.
  */
-@Internal
 public final class InstallSnapshot extends Message {
     static final int LENGTH_FIXED = MessageType.fixedLength(MessageType.INSTALL_SNAPSHOT);
     private static final int LAST_INDEX = 48;

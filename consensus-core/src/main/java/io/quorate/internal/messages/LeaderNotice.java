@@ -1,7 +1,5 @@
 package io.quorate.internal.messages;
 
-import io.quorate.Internal;
-
 /**
  * How a member tells its clients of a new leader. A client asks for that with the correlation id
  * {@link #POLL} in its regular request for the members. The notice is a further {@code ClientReply}
@@ -12,7 +10,6 @@ import io.quorate.Internal;
  * have asked. Any member sends them to the client whose query it is running, and their index is
  * then that query's correlation id. Otherwise it is 0.
  */
-@Internal
 public final class LeaderNotice {
     /** No call has a correlation id below 0. */
     public static final long POLL = Long.MIN_VALUE + 1;

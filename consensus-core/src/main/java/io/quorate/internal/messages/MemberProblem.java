@@ -1,9 +1,6 @@
 package io.quorate.internal.messages;
 
-import io.quorate.Internal;
-
 /** Why a leader cannot count on a member. It has three bits in {@link AppendEntries}. */
-@Internal
 public enum MemberProblem {
     /** Nothing is wrong. */
     NONE,

@@ -1,6 +1,5 @@
 package io.quorate.internal.messages;
 
-import io.quorate.Internal;
 import io.quorate.internal.frames.MessageType;
 import io.quorate.wire.Message;
 
@@ -15,7 +14,6 @@ import io.quorate.wire.Message;
  * Numbers only rise, also after a restart of the follower. One reply confirms all reads that had
  * arrived before the request was first sent.
  */
-@Internal
 public final class ReadRequest extends Message {
     static final int LENGTH_FIXED = MessageType.fixedLength(MessageType.READ_REQUEST);
     private static final int BY_LEASE = 1;

@@ -1,6 +1,5 @@
 package io.quorate.internal.messages;
 
-import io.quorate.Internal;
 import io.quorate.internal.frames.MessageType;
 import io.quorate.wire.Message;
 
@@ -16,7 +15,6 @@ import io.quorate.wire.Message;
  *  +----------------+ 80
  * </pre>
  */
-@Internal
 public final class RequestVote extends Message {
     static final int LENGTH_FIXED = MessageType.fixedLength(MessageType.REQUEST_VOTE);
     private static final int PRE_VOTE = 1;

@@ -2,7 +2,6 @@ package io.quorate.internal.messages;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.Internal;
 import io.quorate.wire.SnapshotBlock;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -11,7 +10,6 @@ import org.agrona.ExpandableArrayBuffer;
  * Encodes a snapshot in slices: {@link #buffer} contains the completed blocks since the last
  * {@link #clear}. Its memory grows to the longest slice. Not thread safe.
  */
-@Internal
 public final class SnapshotBuilder {
     private static final int NONE = -1;
 

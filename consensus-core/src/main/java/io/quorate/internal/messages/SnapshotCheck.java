@@ -2,7 +2,6 @@ package io.quorate.internal.messages;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.Internal;
 import io.quorate.internal.frames.Crc32c;
 import io.quorate.wire.SnapshotBlock;
 import org.agrona.DirectBuffer;
@@ -13,7 +12,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * the expected one. Keeps only the first bytes of the current block. Never throws, whatever the
  * bytes are. Not thread safe.
  */
-@Internal
 public final class SnapshotCheck {
     private static final int KEPT = SnapshotBlock.HEADER_LENGTH + SnapshotBlock.BEGIN_LENGTH;
 

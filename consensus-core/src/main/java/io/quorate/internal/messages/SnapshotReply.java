@@ -1,6 +1,5 @@
 package io.quorate.internal.messages;
 
-import io.quorate.Internal;
 import io.quorate.internal.frames.MessageType;
 import io.quorate.wire.Message;
 
@@ -16,7 +15,6 @@ import io.quorate.wire.Message;
  * </pre>
  * An {@link AppendReply} reports that the snapshot is installed.
  */
-@Internal
 public final class SnapshotReply extends Message {
     static final int LENGTH_FIXED = MessageType.fixedLength(MessageType.SNAPSHOT_REPLY);
     private static final int GAP = 1;

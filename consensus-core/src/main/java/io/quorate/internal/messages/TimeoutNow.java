@@ -1,6 +1,5 @@
 package io.quorate.internal.messages;
 
-import io.quorate.Internal;
 import io.quorate.internal.frames.MessageType;
 import io.quorate.wire.Message;
 
@@ -15,7 +14,6 @@ import io.quorate.wire.Message;
  *  +----------------+----------------+----------------+
  * </pre>
  */
-@Internal
 public final class TimeoutNow extends Message {
     static final int LENGTH_FIXED = MessageType.fixedLength(MessageType.TIMEOUT_NOW);
     private static final int RESIGNATION = 1;

@@ -1,9 +1,6 @@
 package io.quorate.internal.messages;
 
-import io.quorate.Internal;
-
 /** Why a voter refused its vote. Only a candidate with an empty log tells the reasons apart. */
-@Internal
 public enum VoteRefusal {
     /** The vote was granted, or no reason was given. */
     NONE("does not say why"),

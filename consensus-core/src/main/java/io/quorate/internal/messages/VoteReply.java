@@ -1,6 +1,5 @@
 package io.quorate.internal.messages;
 
-import io.quorate.Internal;
 import io.quorate.internal.frames.MessageType;
 import io.quorate.wire.Message;
 
@@ -16,7 +15,6 @@ import io.quorate.wire.Message;
  * again at the right time. Otherwise a voter with an empty log puts a digest of the members that it
  * lists into that field. The digest is below 0, so builds that do not know it ignore it.
  */
-@Internal
 public final class VoteReply extends Message {
     static final int LENGTH_FIXED = MessageType.fixedLength(MessageType.VOTE_REPLY);
     private static final int PRE_VOTE = 1;

@@ -1,6 +1,5 @@
 package io.quorate.internal.operator;
 
-import io.quorate.Internal;
 import io.quorate.client.ClientException;
 import io.quorate.client.InDoubtException;
 import io.quorate.client.NoLeaderException;
@@ -36,7 +35,6 @@ import java.util.function.UnaryOperator;
  * earlier ones: see {@link #mayHaveActed}. If the addresses may be outdated, connect the client to
  * those that a {@link LeaderSearch} has found.
  */
-@Internal
 public final class AdminClient {
     private static final byte[] NOTHING = {};
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(1);

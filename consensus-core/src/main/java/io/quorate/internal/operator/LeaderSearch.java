@@ -1,6 +1,5 @@
 package io.quorate.internal.operator;
 
-import io.quorate.Internal;
 import io.quorate.client.NoLeaderException;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.ConfigException;
@@ -34,7 +33,6 @@ import org.agrona.concurrent.NanoClock;
  * cluster that most of its addresses answer for, or else the only one that answers. Of that
  * cluster it means the newest history, so it waits for the silent ones unless none is missing.
  */
-@Internal
 public final class LeaderSearch implements AutoCloseable {
     private static final long POLL_NS = TimeUnit.MILLISECONDS.toNanos(5);
     /** If one turn takes longer, its thread was paused or busy, and could not hear an answer. */

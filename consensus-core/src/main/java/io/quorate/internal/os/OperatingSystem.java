@@ -1,9 +1,6 @@
 package io.quorate.internal.os;
 
-import io.quorate.Internal;
-
 /** The kinds of operating system that Quorate tells apart. */
-@Internal
 public enum OperatingSystem {
     LINUX, MAC, WINDOWS, OTHER;
 

@@ -1,5 +1,2 @@
-/** Functions of Linux that the JDK does not offer, for JVMs that can call them. */
-@Internal
+/** Which operating system this is, and the functions of Linux that the JDK does not offer. */
 package io.quorate.internal.os;
-
-import io.quorate.Internal;

@@ -1,6 +1,5 @@
 package io.quorate.internal.ports;
 
-import io.quorate.Internal;
 import io.quorate.port.ForwardingStateMachine;
 import io.quorate.port.StateMachine;
 import java.util.function.IntSupplier;
@@ -10,7 +9,6 @@ import org.agrona.DirectBuffer;
  * Optional: a {@link StateMachine} that implements this keeps commands out of the log that it
  * could not read. Typed commands need that, because a member must stop at such an entry.
  */
-@Internal
 public interface CommandValidator {
     /**
      * Returns the validator for a node's commands; null if there is none, or if a wrapper may

@@ -3,7 +3,6 @@ package io.quorate.internal.ports;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.quorate.Internal;
 import io.quorate.internal.files.FileErrorMessages;
 import io.quorate.port.StorageException;
 import java.io.IOException;
@@ -26,7 +25,6 @@ import org.agrona.CloseHelper;
  * <p>The account is asked first. A lock of POSIX belongs to the process, which loses it as soon as
  * it closes the file once, even if that was another attempt to lock it. Any thread.
  */
-@Internal
 public final class DirectoryLock implements AutoCloseable {
     /** The name of the file that is locked; it stays when the directory is given back. */
     public static final String FILE = "lock";

@@ -1,6 +1,5 @@
 package io.quorate.internal.ports;
 
-import io.quorate.Internal;
 import io.quorate.port.LogStorage;
 import io.quorate.wire.EntryFrame;
 import org.agrona.DirectBuffer;
@@ -9,7 +8,6 @@ import org.agrona.DirectBuffer;
  * A log that takes a payload in two pieces, so that a leader writes a client's commands from the
  * network's buffer in one copy. For any other log the pieces are joined first.
  */
-@Internal
 public interface GatheringLog extends LogStorage {
     /**
      * Appends {@code count} entries as one frame, whose payload is all of {@code head}, then the

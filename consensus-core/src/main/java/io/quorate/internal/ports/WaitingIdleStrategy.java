@@ -1,6 +1,5 @@
 package io.quorate.internal.ports;
 
-import io.quorate.Internal;
 import io.quorate.port.Wakeable;
 import java.lang.invoke.VarHandle;
 import java.util.function.LongSupplier;
@@ -13,7 +12,6 @@ import org.agrona.concurrent.IdleStrategy;
  * <p>Compared with sleeping for some microseconds at a time, a datagram is handled as soon as it
  * arrives, and an idle thread needs hardly any processor time.
  */
-@Internal
 public final class WaitingIdleStrategy implements IdleStrategy {
     /** A selector waits for whole milliseconds. */
     private static final long WAIT_NS_MIN = 1_000_000;

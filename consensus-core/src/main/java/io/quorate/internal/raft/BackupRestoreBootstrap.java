@@ -1,6 +1,5 @@
 package io.quorate.internal.raft;
 
-import io.quorate.Internal;
 import io.quorate.internal.frames.EntryType;
 import io.quorate.internal.messages.SnapshotBuilder;
 import io.quorate.port.Snapshot;
@@ -19,7 +18,6 @@ import org.agrona.MutableDirectBuffer;
  * <p>Both name the new cluster's identity as committed. So no member ever follows a leader of the
  * original cluster, and none knows an address of it.
  */
-@Internal
 public final class BackupRestoreBootstrap {
     private final Configuration members;
     private final long identity;

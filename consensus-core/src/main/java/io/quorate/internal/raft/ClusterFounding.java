@@ -1,6 +1,5 @@
 package io.quorate.internal.raft;
 
-import io.quorate.Internal;
 import io.quorate.raft.Configuration;
 import java.util.Set;
 import java.util.SortedMap;
@@ -11,7 +10,6 @@ import java.util.TreeMap;
  * and the order to found the cluster. The rule itself is {@link BootstrapGuard}'s. Only the node's
  * thread may call this.
  */
-@Internal
 public final class ClusterFounding {
     /** What a listed member has lately answered to one with an empty log. */
     public enum Answer {

@@ -1,6 +1,5 @@
 package io.quorate.internal.raft;
 
-import io.quorate.Internal;
 import io.quorate.internal.frames.MessageType;
 import io.quorate.internal.messages.RequestVote;
 import io.quorate.raft.Configuration;
@@ -21,7 +20,6 @@ import java.util.List;
  * member that was left out gets no answer, so it can neither depose a leader nor learn its term.
  * Only the node's thread may call this.
  */
-@Internal
 public final class ClusterIdentity {
     /** The identity of a cluster whose log does not contain one yet. */
     public static final long UNKNOWN = Configuration.NO_IDENTITY;

@@ -1,6 +1,5 @@
 package io.quorate.internal.raft;
 
-import io.quorate.Internal;
 import io.quorate.port.Snapshot;
 import io.quorate.port.SnapshotStore;
 import io.quorate.raft.Configuration;
@@ -14,7 +13,6 @@ import org.agrona.MutableDirectBuffer;
  * snapshot, and tells the node what it needs to take a snapshot of its own and which entries it
  * may then drop. Only the node's thread may call it.
  */
-@Internal
 public final class Compaction {
     /**
      * A snapshot on its way from the leader.

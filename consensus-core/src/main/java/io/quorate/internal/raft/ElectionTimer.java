@@ -64,9 +64,10 @@ final class ElectionTimer {
         final SplittableRandom random = new SplittableRandom(config.seed());
         final long minNs = config.electionTimeoutNsMin();
         final long maxNs = config.electionTimeoutNsMax();
-        detector = Detectors.detector(config.detection(), config.heartbeatNs(), minNs, maxNs, random,
-                state.nowNs());
-        schedule = Detectors.schedule(config.detection(), config.heartbeatNs(), minNs, maxNs, random);
+        detector = Detectors.detector(config.detection(), config.heartbeatNs(), minNs, maxNs,
+                random, state.nowNs());
+        schedule = Detectors.schedule(config.detection(), config.heartbeatNs(), minNs, maxNs,
+                random);
         isRanked = config.detection().election().kind() == ElectionSettings.Kind.RANKED;
         leaderKnownNs = state.nowNs();
         waitForLeader();

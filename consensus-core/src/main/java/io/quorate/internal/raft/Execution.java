@@ -1,6 +1,5 @@
 package io.quorate.internal.raft;
 
-import io.quorate.Internal;
 import io.quorate.internal.messages.HeldEntryState;
 import io.quorate.raft.Role;
 import java.util.SortedMap;
@@ -11,7 +10,6 @@ import java.util.stream.Stream;
  * How far the state machines have come: the node reports its own, and a leader learns the others'.
  * So a leader that is slow alone can give way, and one that is as slow as all others stays.
  */
-@Internal
 public final class Execution {
     private final Raft raft;
     private final RaftState state;

@@ -1,11 +1,8 @@
 package io.quorate.internal.raft;
 
-import io.quorate.Internal;
-
 /**
  * Whether a member is healthy enough to lead, as its node judges. It has no influence on its votes.
  */
-@Internal
 public enum Fitness {
     /** Healthy. */
     FIT,

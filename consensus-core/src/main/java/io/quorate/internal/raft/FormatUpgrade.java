@@ -1,6 +1,5 @@
 package io.quorate.internal.raft;
 
-import io.quorate.Internal;
 import io.quorate.internal.frames.EntryType;
 import io.quorate.internal.frames.MessageType;
 import io.quorate.internal.frames.UpgradeEntry;
@@ -26,7 +25,6 @@ import org.agrona.collections.Int2IntHashMap;
  * </ul>
  * Only the node's thread may call this.
  */
-@Internal
 public final class FormatUpgrade {
     private final RaftLog log;
     private final VoteStore votes;

@@ -1,6 +1,5 @@
 package io.quorate.internal.raft;
 
-import io.quorate.Internal;
 import io.quorate.internal.frames.UpgradeEntry;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.Role;
@@ -14,7 +13,6 @@ import java.util.stream.Collectors;
  * request. Every member, with or without a vote, must first answer a new heartbeat round as such a
  * build. What a member said earlier does not count: it may have gone back to an old build since.
  */
-@Internal
 public final class FormatUpgradeAttempt {
     /** How far an attempt has come. */
     public enum State {

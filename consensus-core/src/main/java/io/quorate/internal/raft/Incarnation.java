@@ -1,6 +1,5 @@
 package io.quorate.internal.raft;
 
-import io.quorate.Internal;
 import io.quorate.port.VoteStore;
 import java.util.SplittableRandom;
 
@@ -9,7 +8,6 @@ import java.util.SplittableRandom;
  * this one (how far its log agrees, which of its requests they have received) is valid only for one
  * incarnation. A counter would not do: an old copy of the storage would repeat its values.
  */
-@Internal
 public final class Incarnation {
     private final SplittableRandom random;
     private final int number;

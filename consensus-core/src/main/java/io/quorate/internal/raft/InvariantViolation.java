@@ -1,9 +1,6 @@
 package io.quorate.internal.raft;
 
-import io.quorate.Internal;
-
 /** A rule of Raft was violated, by a bug or by damaged memory. The node stops. */
-@Internal
 public final class InvariantViolation extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

@@ -2,7 +2,6 @@ package io.quorate.internal.raft;
 
 import static io.quorate.raft.Configuration.require;
 
-import io.quorate.Internal;
 import io.quorate.internal.frames.EntryType;
 import io.quorate.port.Remains;
 import io.quorate.port.Snapshot;
@@ -41,7 +40,6 @@ import org.agrona.DirectBuffer;
  * against its own log, as for every vote. The forced entry keeps what the log says about the other
  * survivors' disks, because an unrecorded disk could be replaced and vote twice.
  */
-@Internal
 public final class LastResort {
     /** Terms are counted in blocks. A recovery skips some, and no leader uses those. */
     private static final long BLOCK = 1_000;

@@ -1,7 +1,5 @@
 package io.quorate.internal.raft;
 
-import io.quorate.Internal;
-
 /**
  * The end of a leadership, as one member saw it.
  *
@@ -10,6 +8,5 @@ import io.quorate.Internal;
  * @param reason   why this member stopped following it, or stepped down
  * @param silentNs how long the leader had sent nothing; 0 if this member led
  */
-@Internal
 public record LeaderLoss(int leaderId, long term, RoleChangeReason reason, long silentNs) {
 }

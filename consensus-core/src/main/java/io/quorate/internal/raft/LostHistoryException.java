@@ -1,13 +1,10 @@
 package io.quorate.internal.raft;
 
-import io.quorate.Internal;
-
 /**
  * This member has committed entries that the leader lacks, because the cluster has begun a new
  * history without them. The node stops: its state is wrong now, and may be the last copy of
  * acknowledged writes, so only an operator may give it up.
  */
-@Internal
 public final class LostHistoryException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 

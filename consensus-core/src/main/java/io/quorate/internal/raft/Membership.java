@@ -2,7 +2,6 @@ package io.quorate.internal.raft;
 
 import static io.quorate.raft.Configuration.voters;
 
-import io.quorate.Internal;
 import io.quorate.raft.Configuration.Member;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
@@ -19,7 +18,6 @@ import org.agrona.DirectBuffer;
  * The configurations in the log. The newest one is in effect, committed or not (thesis §4.1). If
  * its entry is truncated, the one before is in effect again.
  */
-@Internal
 public final class Membership {
     /** A configuration; {@code isRepetition} if it begins a new history and changes no member. */
     private record Entry(long index, Configuration configuration, boolean isRepetition) {

@@ -1,6 +1,5 @@
 package io.quorate.internal.raft;
 
-import io.quorate.Internal;
 import io.quorate.internal.messages.SnapshotCheck;
 import io.quorate.port.Snapshot;
 import io.quorate.port.StorageException;
@@ -13,7 +12,6 @@ import org.agrona.MutableDirectBuffer;
  * <p>The check needs the bytes in order, so it pauses if the receiver skips ahead. A receiver that
  * then finds damage starts again from the beginning, and the check goes on.
  */
-@Internal
 public final class OutgoingSnapshot {
     private final Snapshot snapshot;
     private final StoredDamage damage;

@@ -1,6 +1,5 @@
 package io.quorate.internal.raft;
 
-import io.quorate.Internal;
 import io.quorate.port.Outbound;
 import io.quorate.port.Storage;
 import io.quorate.raft.ChangeState;
@@ -25,7 +24,6 @@ import org.agrona.DirectBuffer;
  * One thread makes all calls. If one throws {@link InvariantViolation} or
  * {@link io.quorate.port.StorageException}, the node must stop.
  */
-@Internal
 public final class Raft {
     /** {@link #propose}: this member does not lead. */
     public static final long NOT_LEADER = Refusal.NOT_LEADER;
@@ -86,7 +84,7 @@ public final class Raft {
     /**
      * Appends a command to the log, if this member leads and has {@link #room}.
      *
-     * @param type one of the {@link io.quorate.internal.frames.EntryType}s that clients send
+     * @param type one of the {@code EntryType}s that clients send
      * @return its index, {@link #NOT_LEADER} or {@link #BACK_PRESSURED}
      */
     public long propose(final int type, final DirectBuffer payload, final int offset,

@@ -2,7 +2,6 @@ package io.quorate.internal.raft;
 
 import static io.quorate.raft.Configuration.require;
 
-import io.quorate.Internal;
 import io.quorate.detector.Detection;
 import io.quorate.raft.Configuration;
 import java.util.List;
@@ -35,7 +34,6 @@ import java.util.List;
  * @param waitsForOrder        whether an empty member neither votes nor starts elections until an
  *                             operator orders the founding; see {@link BootstrapGuard}
  */
-@Internal
 public record RaftConfig(long clusterId, int self, Configuration configuration,
         long heartbeatNs, long electionTimeoutNsMin, long electionTimeoutNsMax, long promiseNs,
         int windowMessages, int windowBytes, int maxUncommitted, long seed, int leasePercent,

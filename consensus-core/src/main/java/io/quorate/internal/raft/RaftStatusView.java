@@ -1,11 +1,9 @@
 package io.quorate.internal.raft;
 
-import io.quorate.Internal;
 import io.quorate.raft.Role;
 import java.util.List;
 
 /** Reads a member's state for counters, metrics and explanations. It changes nothing. */
-@Internal
 public final class RaftStatusView {
     private final Raft raft;
     private final RaftState state;

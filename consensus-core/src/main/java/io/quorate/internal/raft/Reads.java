@@ -1,6 +1,5 @@
 package io.quorate.internal.raft;
 
-import io.quorate.Internal;
 import io.quorate.internal.messages.ReadReply;
 import io.quorate.raft.Role;
 
@@ -12,7 +11,6 @@ import io.quorate.raft.Role;
  * <p>Numbers are valid until term, role or leader change, see {@link #epoch}: reads that still wait
  * must then be tried again. Only the node's thread may call this.
  */
-@Internal
 public final class Reads {
     final LeaderLease lease;
     final ReadIndexRequester requester;

@@ -1,12 +1,9 @@
 package io.quorate.internal.raft;
 
-import io.quorate.Internal;
-
 /**
  * Counts the damaged entries and snapshots that a member has received and dropped, and remembers
  * the last. Recording allocates nothing, because a bad link may damage many messages.
  */
-@Internal
 public final class ReceivedDamage {
     /** What was damaged. */
     enum Kind {

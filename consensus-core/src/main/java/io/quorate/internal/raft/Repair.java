@@ -1,6 +1,5 @@
 package io.quorate.internal.raft;
 
-import io.quorate.Internal;
 import io.quorate.internal.messages.RequestVote;
 import io.quorate.port.VoteStore;
 import io.quorate.raft.Configuration;
@@ -22,7 +21,6 @@ import io.quorate.wire.Message;
  * floor to be sure again. It does vote, because after a power failure all members doubt, and {@link
  * VotesAfterLoss} weighs such votes. Only the node's thread may call this.
  */
-@Internal
 public final class Repair {
     /** The wire version from which no build can open the storage that does not know these rules. */
     public static final int FIRST_VERSION = 7;

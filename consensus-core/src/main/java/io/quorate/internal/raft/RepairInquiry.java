@@ -1,6 +1,5 @@
 package io.quorate.internal.raft;
 
-import io.quorate.Internal;
 import io.quorate.internal.frames.MessageType;
 import io.quorate.internal.messages.RequestVote;
 import io.quorate.internal.messages.VoteRefusal;
@@ -18,7 +17,6 @@ import org.agrona.DirectBuffer;
  *
  * <p>A starting member asks for up to twenty election timeouts, and then refuses its directory.
  */
-@Internal
 public final class RepairInquiry implements Transport.FrameHandler {
     private final long clusterId;
     private final List<Integer> others;

@@ -1,13 +1,10 @@
 package io.quorate.internal.raft;
 
-import io.quorate.Internal;
-
 /**
  * Why a member has changed its role or its leader. The code that decides a change names it, because
  * the reason cannot be worked out afterwards. For example, a leader that was cut off and one that
  * was removed both end up as followers in the same term.
  */
-@Internal
 public enum RoleChangeReason {
     /** The member has opened its storage. It always begins as a follower. */
     STARTED,

@@ -2,7 +2,6 @@ package io.quorate.internal.raft;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.Internal;
 import io.quorate.port.Snapshot;
 import io.quorate.port.StorageException;
 import io.quorate.raft.Configuration;
@@ -11,7 +10,6 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Reads a snapshot block by block, and checks each block's checksum again. Not thread safe. */
-@Internal
 public final class SnapshotBlockReader {
     private static final int CONFIGURATION_INDEX = 4 * Long.BYTES;
 

@@ -1,7 +1,5 @@
 package io.quorate.internal.raft;
 
-import io.quorate.Internal;
-
 /**
  * Makes a leader give way if no quorum receives its entries, as when its link drops long datagrams.
  * It has the longest log and would win again, so it then counts as unfit for a while: it starts an
@@ -10,7 +8,6 @@ import io.quorate.Internal;
  * <p>The leader gives way after eight times the shortest election timeout. It is then unfit for 30
  * times the longest one. The doubling ends at 64 times that length.
  */
-@Internal
 public final class StalledLeadership {
     private static final int STALL_TIMEOUTS = 8;         // shortest election timeouts
     private static final int UNFIT_TIMEOUTS = 30;        // longest election timeouts

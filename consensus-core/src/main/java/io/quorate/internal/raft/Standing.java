@@ -1,6 +1,5 @@
 package io.quorate.internal.raft;
 
-import io.quorate.Internal;
 import io.quorate.internal.messages.VoteRefusal;
 import io.quorate.raft.ChangeState;
 import io.quorate.raft.Configuration;
@@ -24,7 +23,6 @@ import java.util.List;
  * @param isSettled     whether that configuration is committed
  * @param change        the progress of a leader's change of members
  */
-@Internal
 public record Standing(int id, Role role, long term, int leaderId, Positions log, Member member,
         List<Ballot> ballots, List<Peer> peers, Rounds rounds, Configuration configuration,
         boolean isSettled, ChangeState change) {

@@ -1,6 +1,5 @@
 package io.quorate.internal.raft;
 
-import io.quorate.Internal;
 import io.quorate.raft.Configuration;
 import org.agrona.collections.Long2LongHashMap;
 
@@ -9,7 +8,6 @@ import org.agrona.collections.Long2LongHashMap;
  * acknowledgement. A leader keeps the last report of a member that is down, and knows no limit of
  * one that it has never heard. Only the node's thread may call this.
  */
-@Internal
 public final class StateSizeLimits {
     /** The report of a member without a limit. */
     static final long NONE = 0;

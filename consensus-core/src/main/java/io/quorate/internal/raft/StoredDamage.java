@@ -1,6 +1,5 @@
 package io.quorate.internal.raft;
 
-import io.quorate.Internal;
 import io.quorate.port.ForwardingLog;
 import io.quorate.port.LogStorage;
 import io.quorate.port.Snapshot;
@@ -20,7 +19,6 @@ import org.agrona.DirectBuffer;
  * no other can be elected yet. A damaged snapshot makes it hand over only if that has happened
  * before, or if there is no new snapshot after a minute.
  */
-@Internal
 public final class StoredDamage {
     private static final int SUSPECT_TIMEOUTS = 3;
     private static final long REPLACE_WITHIN_NS = 60_000_000_000L;

@@ -1,6 +1,5 @@
 package io.quorate.internal.raft;
 
-import io.quorate.Internal;
 import io.quorate.internal.messages.AppendEntries;
 import io.quorate.internal.messages.MemberProblem;
 import io.quorate.raft.Role;
@@ -13,7 +12,6 @@ import java.util.TreeMap;
  * them in each heartbeat round, in turn. So followers know them too, and a member that has lost its
  * disk learns it, though it gets no entries. Only the node's thread may call this.
  */
-@Internal
 public final class UnhealthyMemberTracker {
     private final RaftState state;
     private final ProgressTracker tracker;

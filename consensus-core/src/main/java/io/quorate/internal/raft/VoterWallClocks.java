@@ -1,6 +1,5 @@
 package io.quorate.internal.raft;
 
-import io.quorate.Internal;
 import io.quorate.internal.messages.AppendReply;
 import java.util.Arrays;
 import java.util.function.LongSupplier;
@@ -11,7 +10,6 @@ import java.util.function.LongSupplier;
  * so a reading is never ahead of its clock. Nothing in Raft itself depends on wall clocks. Only the
  * node's thread may use it.
  */
-@Internal
 public final class VoterWallClocks {
     /** There is no reading, or no agreement. */
     public static final long UNKNOWN = Long.MIN_VALUE;

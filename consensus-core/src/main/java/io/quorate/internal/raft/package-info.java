@@ -2,14 +2,8 @@
  * The Raft algorithm of one member, without threads, clocks, files or sockets: the caller passes in
  * time, messages and the disk's progress. A test can therefore run a whole cluster in one thread.
  *
- * <p>Users of a node need only {@link io.quorate.raft.Configuration}, {@link
- * io.quorate.raft.MembershipChange}, {@link io.quorate.raft.MemberRole}, {@link
- * io.quorate.raft.Role}, {@link io.quorate.raft.ChangeState}, {@link
- * io.quorate.raft.TransferOutcome} and {@link io.quorate.raft.Refusal}. All other types are
- * internal.
- *
  * <p><b>Update first, then send.</b> Inputs only change the member's state. Once per duty cycle
- * {@link io.quorate.internal.raft.Raft#emit} sends every message that has become due; a message that could
+ * {@code Raft.emit} sends every message that has become due; a message that could
  * not be sent stays due. No message of a term leaves before its term and vote are durable.
  *
  * <p><b>Where each rule is implemented</b> (section of the paper; "t" marks the thesis):
@@ -35,7 +29,7 @@
  * raises {@code commitIndex}. The node applies entries up to there ({@code appliedIndex}) and then
  * replies to the client.
  *
- * <p><b>A read</b> gets a number from {@link io.quorate.internal.raft.Reads#join}. A heartbeat round that a
+ * <p><b>A read</b> gets a number from {@code Reads.join}. A heartbeat round that a
  * quorum acknowledges, or the leader's answer to a follower, confirms that number. Once the read
  * index is applied, the node queries the state machine and replies.
  *

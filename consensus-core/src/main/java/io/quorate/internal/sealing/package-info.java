@@ -1,5 +1,5 @@
 /**
- * Internal: authenticates and encrypts the frames of a transport. It knows no socket; a transport
+ * Authenticates and encrypts the frames of a transport. It knows no socket; a transport
  * carries its frames.
  * <pre>
  *   Initiator                                             Responder
@@ -11,12 +11,7 @@
  * The handshake is {@code Noise_IK_25519_AESGCM_SHA256} (noiseprotocol.org, revision 34). Anybody
  * can play a recorded HELLO again, so it carries no request and replaces nothing: only a frame
  * under the new keys proves that the initiator is there. Handshakes are computed on threads of
- * their own. {@link io.quorate.internal.sealing.FrameCipher} alone seals and opens frames. Unlike Noise's
+ * their own. {@code FrameCipher} alone seals and opens frames. Unlike Noise's
  * own messages, these may be longer than 65,535 bytes.
- *
- * <p>Not for users; any release may change it.
  */
-@Internal
 package io.quorate.internal.sealing;
-
-import io.quorate.Internal;

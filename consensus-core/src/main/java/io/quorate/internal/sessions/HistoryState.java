@@ -2,7 +2,6 @@ package io.quorate.internal.sessions;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.Internal;
 import io.quorate.internal.abilities.HistoryAwareStateMachine;
 import io.quorate.session.SessionLimits;
 import java.util.function.LongSupplier;
@@ -20,7 +19,6 @@ import org.agrona.MutableDirectBuffer;
  *  +--------+--------+----------+---------+----------+-------------+-------------+
  * </pre>
  */
-@Internal
 public final class HistoryState implements HistoryAwareStateMachine.History {
     /** The wire version from which a new history ends sessions and has an id. */
     public static final int FIRST_VERSION = 6;

@@ -1,9 +1,6 @@
 package io.quorate.internal.sessions;
 
-import io.quorate.Internal;
-
 /** What to do with a session's entry. */
-@Internal
 public enum SessionAction {
     /** A new command: execute it and keep its reply. */
     EXECUTE,

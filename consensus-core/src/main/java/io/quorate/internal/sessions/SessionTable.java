@@ -1,6 +1,5 @@
 package io.quorate.internal.sessions;
 
-import io.quorate.Internal;
 import io.quorate.internal.checkpoint.RecordOwner;
 import io.quorate.internal.frames.Crc32c;
 import io.quorate.internal.frames.EntryType;
@@ -29,7 +28,6 @@ import org.agrona.collections.LongHashSet;
  * session's next one. Unused room is returned to all sessions with a keep-alive, or every
  * {@value #COMMANDS_PER_CLEARANCE} commands. Only one thread may use it.
  */
-@Internal
 public final class SessionTable implements SnapshotPart {
     /** Kept in place of a reply that was longer than {@link #limitReplies} allows. */
     public static final int TOO_LONG = -1;

@@ -1,9 +1,6 @@
 package io.quorate.internal.sessions;
 
-import io.quorate.Internal;
-
 /** The range of the number that an operator may name as the floor of fencing tokens. */
-@Internal
 public final class TokenFloor {
     /** Leaves tokens, which count microseconds, thirty years until they reach 2^53. */
     private static final long MAX = 8_000_000_000_000_000L;

@@ -1,6 +1,6 @@
 /**
  * Client sessions: they let a cluster execute a command exactly once, even if its client sends it
- * again (thesis §6.3). Internal, except for {@link io.quorate.session.SessionLimits}.
+ * again (thesis §6.3).
  *
  * <p>All members decide alike, as only the log's entries matter: time, too, is what leaders write
  * into them. The session table is part of each snapshot, like the state machine.
@@ -16,7 +16,7 @@
  * settings agree.
  *
  * <p>A new history ends all sessions. It uses log indexes again, so it adds its own id to those of
- * its sessions ({@link io.quorate.internal.sessions.HistoryState}). Clients treat a session's id as opaque,
+ * its sessions ({@code HistoryState}). Clients treat a session's id as opaque,
  * so those of every build are told that their session has expired.
  *
  * <p>A session executes commands in the order of their numbers. After a session has expired, a

@@ -1,6 +1,5 @@
 package io.quorate.internal.shard;
 
-import io.quorate.Internal;
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
 import io.quorate.internal.node.config.HeldEntry;
@@ -21,7 +20,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Derives the configuration of one shard's group from that of the whole node. */
-@Internal
 public final class ShardConfig {
     private static final int CLUSTER_BITS = 42;
     private static final int SHARD_BITS = 10;

@@ -74,8 +74,8 @@ public final class SharedTransport implements OpensTcpPort, Wakeable {
      *
      * @param backlogBytes how much may wait for one group, of members and of clients each
      */
-    public SharedTransport(final TransportFactory source, final long clusterId, final int backlogBytes,
-            final NanoClock clock) {
+    public SharedTransport(final TransportFactory source, final long clusterId,
+            final int backlogBytes, final NanoClock clock) {
         this.backlogBytes = backlogBytes;
         this.clock = clock;
         this.source = source;

@@ -1,6 +1,5 @@
 package io.quorate.internal.sockets;
 
-import io.quorate.Internal;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -15,7 +14,6 @@ import java.util.stream.Stream;
  *
  * @param host a name or an IP address, as it was written; that of IPv6 usually in brackets
  */
-@Internal
 public record Address(String host, int port) {
     public static final int PORT_MAX = 65_535;
 

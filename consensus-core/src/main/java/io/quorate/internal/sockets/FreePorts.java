@@ -1,6 +1,5 @@
 package io.quorate.internal.sockets;
 
-import io.quorate.Internal;
 import io.quorate.port.TransportFactory.Peer;
 import java.io.IOException;
 import java.net.DatagramSocket;
@@ -17,7 +16,6 @@ import java.util.concurrent.atomic.AtomicInteger;
  * to listen. The port 1,000 above each is free too, for a member's TCP port, and is never found
  * itself. Any thread.
  */
-@Internal
 public final class FreePorts {
     private static final int FIRST = 10_000;
     private static final int COUNT = 22_000;             // Linux assigns ports from 32,768 on

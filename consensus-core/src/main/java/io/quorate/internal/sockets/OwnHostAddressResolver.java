@@ -1,6 +1,5 @@
 package io.quorate.internal.sockets;
 
-import io.quorate.Internal;
 import io.quorate.port.TransportFactory.Peer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,7 +14,6 @@ import java.util.regex.Pattern;
  * Finds the address that other hosts mean by this host's name. Debian and Ubuntu enter that name in
  * {@code /etc/hosts} as 127.0.1.1, where no other host could reach a member.
  */
-@Internal
 public final class OwnHostAddressResolver {
     private static final Pattern MEANT_AS_LOOPBACK =
             Pattern.compile("[0-9.]+|.*:.*|(.*[.-])?(localhost|loopback)\\d?(\\..*)?");

@@ -1,6 +1,5 @@
 package io.quorate.internal.text;
 
-import io.quorate.Internal;
 import java.time.ZoneId;
 
 /**
@@ -8,7 +7,6 @@ import java.time.ZoneId;
  * zones when it formats the first line. If it cannot, that line and all later ones throw an
  * {@link Error}, which would end the thread of a member or client.
  */
-@Internal
 public final class LoggingPreloader {
     private LoggingPreloader() {
     }

@@ -1,12 +1,10 @@
 package io.quorate.internal.text;
 
-import io.quorate.Internal;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Locale;
 
 /** Guesses which known word was meant by one that is not known. */
-@Internal
 public final class TypoSuggestion {
     private TypoSuggestion() {
     }

@@ -1,6 +1,5 @@
 package io.quorate.internal.threads;
 
-import io.quorate.Internal;
 import java.util.concurrent.locks.LockSupport;
 import org.agrona.concurrent.IdleStrategy;
 
@@ -14,7 +13,6 @@ import org.agrona.concurrent.IdleStrategy;
  * what decides: a lull that ended within the first sleep earns more polls for the next one, and a
  * longer one halves them. For one thread.
  */
-@Internal
 public final class AdaptiveIdleStrategy implements IdleStrategy {
     /**
      * Idle cycles in a row before a sleep. None of them yields: Linux may give a thread that did so

@@ -1,10 +1,8 @@
 package io.quorate.internal.threads;
 
-import io.quorate.Internal;
 import java.util.function.BooleanSupplier;
 
 /** Waits until a thread that was told to stop has ended. */
-@Internal
 public final class ThreadJoiner {
     private static final long LOOK_MS = 100;             // whether it is in System.exit
 

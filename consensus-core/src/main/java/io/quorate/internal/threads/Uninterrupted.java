@@ -1,6 +1,5 @@
 package io.quorate.internal.threads;
 
-import io.quorate.Internal;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.agrona.LangUtil;
@@ -9,7 +8,6 @@ import org.agrona.LangUtil;
  * Keeps a caller's interrupt away from work that it would break: an interrupt closes each channel
  * that its thread uses. The interrupt is set again when the work has ended.
  */
-@Internal
 public final class Uninterrupted {
     private Uninterrupted() {
     }

@@ -1,6 +1,5 @@
 package io.quorate.storage.mapped;
 
-import io.quorate.Internal;
 import io.quorate.port.Lendable;
 import io.quorate.port.Remains;
 import io.quorate.port.Storage;
@@ -39,13 +38,11 @@ public final class MappedStorageFactory implements StorageFactory, Lendable {
         return SegmentedStorage.inspect(settings, NAME, MappedSegmentDirectory::new);
     }
 
-    @Internal
     @Override
     public Remains examine(final Settings settings) {
         return SegmentedStorage.examine(settings, NAME, MappedSegmentDirectory::new);
     }
 
-    @Internal
     @Override
     public Storage openForRepair(final Settings settings, final int history) {
         return SegmentedStorage.openForRepair(settings, NAME, MappedSegmentDirectory::new, history);

@@ -1,5 +1,2 @@
-/**
- * Storage in plain mapped files, {@code storage = mapped}. It needs nothing but the JDK and Agrona.
- * Internal, but for {@link io.quorate.storage.mapped.MappedStorageFactory}.
- */
+/** Storage in plain mapped files, {@code storage = mapped}. It needs only the JDK and Agrona. */
 package io.quorate.storage.mapped;

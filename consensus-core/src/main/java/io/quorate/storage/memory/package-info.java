@@ -1,5 +1,2 @@
-/**
- * Storage in memory, {@code storage = memory}, for tests, simulations and members that may forget
- * everything. Internal, but for {@link io.quorate.storage.memory.MemoryStorageFactory}.
- */
+/** Storage in memory, {@code storage = memory}, for members that may forget everything. */
 package io.quorate.storage.memory;

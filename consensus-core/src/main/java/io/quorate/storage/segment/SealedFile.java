@@ -4,7 +4,6 @@ import static java.nio.file.StandardOpenOption.CREATE_NEW;
 import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
-import io.quorate.Internal;
 import io.quorate.internal.disk.Disk;
 import io.quorate.internal.files.DurableFiles;
 import io.quorate.internal.files.FileErrorMessages;
@@ -22,7 +21,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * A segment that an earlier run of the process wrote, in a file that is mapped for reading. It
  * unmaps the file before it truncates or replaces it, as {@link DurableFiles} demands.
  */
-@Internal
 public abstract class SealedFile implements SealedSegment {
     private final int number;
     private final Path file;

@@ -1,6 +1,5 @@
 package io.quorate.storage.segment;
 
-import io.quorate.Internal;
 import io.quorate.internal.disk.LogChunk;
 import io.quorate.internal.disk.LogChunks;
 import io.quorate.internal.ports.GatheringLog;
@@ -22,8 +21,7 @@ import org.agrona.DirectBuffer;
  * batch, and after a crash before that batch the old suffix is still there. Indexes rise within a
  * segment, so a truncation below the first index of the newest segment continues in a new segment.
  */
-@Internal
-public final class SegmentedLog implements GatheringLog {
+final class SegmentedLog implements GatheringLog {
     private final FailureLatch failure;
     private final int maxPayloadLength;
     private final LogChunks<IndexedSegment> segments;

@@ -1,6 +1,5 @@
 package io.quorate.storage.segment;
 
-import io.quorate.Internal;
 import io.quorate.internal.disk.Identity;
 import io.quorate.internal.files.FileErrorMessages;
 import io.quorate.internal.threads.Uninterrupted;
@@ -69,7 +68,6 @@ public final class SegmentedStorage {
     }
 
     /** See {@link io.quorate.port.StorageFactory#openForRepair}. */
-    @Internal
     public static Storage openForRepair(final Settings settings, final String name,
             final Segments.Opener opener, final int history) {
         return new SegmentedStorage(settings, name, opener, PageCacheId::of, Opening.FOR_REPAIR)
@@ -83,7 +81,6 @@ public final class SegmentedStorage {
     }
 
     /** See {@link io.quorate.port.StorageFactory#examine}. */
-    @Internal
     public static Remains examine(final Settings settings, final String name,
             final Segments.Opener opener) {
         return new SegmentedStorage(settings, name, opener, PageCacheId::of, Opening.DESPITE_LOSS)

@@ -33,7 +33,8 @@ public record Condition(String lock, long token) implements CommandWrapper {
      *         or what {@link QuorateClient#submit(byte[])} fails with
      */
     public CompletableFuture<byte[]> submit(final QuorateClient client, final byte[] command) {
-        return client.calls().submitUncopied(wrap(command)).thenApply(reply -> unwrap(reply.bytes()));
+        return client.calls().submitUncopied(wrap(command))
+                .thenApply(reply -> unwrap(reply.bytes()));
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.quorate.locks;
 
-import io.quorate.Internal;
 import io.quorate.internal.abilities.BuiltInServices;
 import io.quorate.internal.abilities.HistoryAwareStateMachine;
 import io.quorate.internal.abilities.LoggedQueries;
@@ -185,7 +184,7 @@ public final class Coordinator extends ForwardingStateMachine
         }
     }
 
-    @Internal
+    /** @hidden */
     @Override
     public boolean isTimerSkippable(final long id) {
         return !tables.ownsTimer(id);

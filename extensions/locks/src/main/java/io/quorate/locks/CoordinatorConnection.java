@@ -139,7 +139,8 @@ class CoordinatorConnection {
             case TOO_LARGE, REFUSED,
                     ANSWER_TOO_LONG -> CoordinatorResponse.refused(reasonOf(reply));
             case NOT_LEADER, INDETERMINATE ->
-                client.calls().hearsOnlyAnotherCluster() ? CoordinatorResponse.refused(REPLACED) : null;
+                client.calls().hearsOnlyAnotherCluster()
+                        ? CoordinatorResponse.refused(REPLACED) : null;
             default -> null;
         };
     }

@@ -1,6 +1,5 @@
 package io.quorate.locks;
 
-import io.quorate.Internal;
 import io.quorate.client.QuorateClient;
 import io.quorate.internal.locks.protocol.CoordinatorRequest;
 import io.quorate.internal.locks.protocol.Opcode;
@@ -110,8 +109,11 @@ public final class SessionBuilder {
         return this;
     }
 
-    /** Tells {@code handler} the id of the session and of each successor. It must not wait. */
-    @Internal
+    /**
+     * Tells {@code handler} the id of the session and of each successor. It must not wait.
+     *
+     * @hidden
+     */
     public SessionBuilder onOpened(final LongConsumer handler) {
         onOpened = handler;
         return this;

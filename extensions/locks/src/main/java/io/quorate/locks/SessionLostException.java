@@ -1,7 +1,5 @@
 package io.quorate.locks;
 
-import io.quorate.Internal;
-
 /** Thrown by the calls of a session that has ended. Close it, and open a new one. */
 public final class SessionLostException extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -13,8 +11,11 @@ public final class SessionLostException extends RuntimeException {
         this.isUnanswered = isUnanswered;
     }
 
-    /** Whether the session has ended because the cluster did not answer in time. */
-    @Internal
+    /**
+     * Whether the session has ended because the cluster did not answer in time.
+     *
+     * @hidden
+     */
     public boolean isUnanswered() {
         return isUnanswered;
     }

@@ -335,7 +335,8 @@ public final class Store {
         client.calls().guard().check();         // first, so that a refused call writes nothing
         checkCoordinator();
         return CoordinatorConnection.decode(
-                UninterruptibleWaits.forCall(client.calls().submitUncopied(command.encode())).bytes());
+                UninterruptibleWaits.forCall(client.calls().submitUncopied(command.encode()))
+                        .bytes());
     }
 
     static byte[] bodyOf(final CoordinatorResponse response) {

@@ -1,6 +1,5 @@
 package io.quorate.sim;
 
-import io.quorate.Internal;
 import io.quorate.client.Channel;
 import io.quorate.internal.sim.clients.ScriptedClientChannel;
 import io.quorate.internal.sim.clients.ScriptedCluster;
@@ -169,8 +168,12 @@ public final class Rehearsal {
         return began;
     }
 
-    /** Makes the messages of the members and of the client take longer from now on. */
-    @Internal
+    /**
+     * Makes the messages of the members and of the client take longer from now on.
+     *
+     * @hidden
+     */
+    @SuppressWarnings("exports")
     public void delay(final SimulatedNetwork.ExtraDelay by) {
         sim.network.extraDelay = by;
     }

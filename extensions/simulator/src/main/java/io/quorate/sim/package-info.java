@@ -1,8 +1,8 @@
 /**
  * Runs a whole cluster in virtual time, decided by one seed, and checks Raft's rules after every
  * event. For users: {@link io.quorate.sim.Simulation} puts their own state machine through it, and
- * {@link io.quorate.sim.Rehearsal} runs a script. The packages below this one are internal, and
- * each uses only those listed after it:
+ * {@link io.quorate.sim.Rehearsal} runs a script. Each package in {@code io.quorate.internal.sim}
+ * uses only those listed after it:
  *
  * <pre>
  *   recovery  a second cluster, which loses acknowledged writes

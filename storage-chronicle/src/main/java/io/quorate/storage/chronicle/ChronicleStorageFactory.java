@@ -1,6 +1,5 @@
 package io.quorate.storage.chronicle;
 
-import io.quorate.Internal;
 import io.quorate.JvmFlags;
 import io.quorate.port.Lendable;
 import io.quorate.port.Remains;
@@ -56,14 +55,12 @@ public final class ChronicleStorageFactory implements StorageFactory, Lendable {
         return SegmentedStorage.inspect(settings, NAME, ChronicleSegments::new);
     }
 
-    @Internal
     @Override
     public Remains examine(final Settings settings) {
         JvmFlags.requireCore(PACKAGES);
         return SegmentedStorage.examine(settings, NAME, ChronicleSegments::new);
     }
 
-    @Internal
     @Override
     public Storage openForRepair(final Settings settings, final int history) {
         JvmFlags.requireCore(PACKAGES);

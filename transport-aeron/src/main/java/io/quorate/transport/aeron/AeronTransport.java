@@ -1,6 +1,5 @@
 package io.quorate.transport.aeron;
 
-import io.quorate.Internal;
 import io.quorate.internal.aeron.driver.InterruptDeferral;
 import io.quorate.internal.aeron.member.MemberConnections;
 import io.quorate.internal.aeron.streams.AeronErrors;
@@ -29,7 +28,7 @@ import org.agrona.DirectBuffer;
  * <p>Frames that are longer than a datagram are split and reassembled on arrival. A body must not
  * be longer than the limit with which the transport was opened.
  */
-public final class AeronTransport implements Transport, WaitsInSelector {
+final class AeronTransport implements Transport, WaitsInSelector {
     private final ConnectionReopener<MemberConnections> reopener;
     private final TransportCounters counters;
     private final int frameCapacity;
@@ -81,13 +80,11 @@ public final class AeronTransport implements Transport, WaitsInSelector {
         return connections != null && !isClosed && connections.await(timeoutNs);
     }
 
-    @Internal
     @Override
     public Selector selector() {
         return connections == null || isClosed ? null : connections.driver().selectorOfWait();
     }
 
-    @Internal
     @Override
     public long waits() {
         return connections == null ? 0 : connections.driver().selector().waits();

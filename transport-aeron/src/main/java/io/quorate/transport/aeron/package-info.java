@@ -12,13 +12,13 @@
  * id tells its process incarnation. When a member receives the first message of a new incarnation,
  * it opens new publications to it at once; Aeron by itself would try only every 100 ms.
  *
- * <p>With keys, each publication makes a handshake of its own ({@code io.quorate.sealing}), and an
+ * <p>With keys, each publication makes a handshake of its own ({@code internal.sealing}), and an
  * image counts only once a frame under its keys has come. Without keys none of those classes is
  * used, and frames are the messages themselves.
  *
  * <p>For users: {@link io.quorate.transport.aeron.AeronTransportFactory}, and
- * {@link io.quorate.transport.aeron.AeronDriver} to share a media driver. The rest is internal.
- * Each package uses only those listed after it:
+ * {@link io.quorate.transport.aeron.AeronDriver} to share a media driver. Each package in
+ * {@code io.quorate.internal.aeron} uses only those listed after it:
  * <pre>
  *   member      a member's connections to its peers and clients
  *   client      a client's connections to the members

@@ -1,6 +1,5 @@
 package io.quorate.transport.tcp;
 
-import io.quorate.Internal;
 import io.quorate.JvmFlags;
 import io.quorate.internal.sockets.ListenAddress;
 import io.quorate.internal.sockets.TcpAdapter;
@@ -15,6 +14,7 @@ import java.util.function.Function;
  * Opens the transport {@code tcp}. It is found by its name, so a program only needs this module on
  * its class path. docs/operate/network.md explains its settings.
  */
+@SuppressWarnings("exports")
 public final class TcpTransportFactory implements TcpAdapter {
     @Override
     public List<String> names() {
@@ -58,14 +58,12 @@ public final class TcpTransportFactory implements TcpAdapter {
         settings.members().forEach(member -> tcp.addressOf(member.address()));
     }
 
-    @Internal
     @Override
     public Transport addClientPort(final Transport ofMembers, final Settings settings) {
         requireAddresses(settings);
         return new TransportWithTcpClients(ofMembers, settings, System::nanoTime);
     }
 
-    @Internal
     @Override
     public ClientTransport openClient(final Settings settings,
             final Function<List<Peer>, ClientTransport> fallback) {

@@ -38,8 +38,8 @@ public final class RequestAuthorizer {
     private String sender = SenderListener.UNKNOWN;      // of the request that came in last
     private long appliedIndex;
 
-    public RequestAuthorizer(final NodeDescription node, final Raft raft, final SessionTable sessions,
-            final ResponseRouter router) {
+    public RequestAuthorizer(final NodeDescription node, final Raft raft,
+            final SessionTable sessions, final ResponseRouter router) {
         this.raft = raft;
         this.sessions = sessions;
         this.router = router;
@@ -80,7 +80,8 @@ public final class RequestAuthorizer {
     }
 
     /** Checks the rights of a write that a member has forwarded in that sender's name. */
-    public boolean admitsForwarded(final IncomingRequest request, final int memberId, final String name) {
+    public boolean admitsForwarded(final IncomingRequest request, final int memberId,
+            final String name) {
         sender = name;
         return admits(request,
                 access.checkForwarded(memberId, name, request.kind, request.session));

@@ -1,5 +1,5 @@
 /**
- * Internal: the addresses of the members.
+ * The addresses of the members.
  *
  * <p><b>A member that is leaving may still be elected.</b> It starts elections until it knows that
  * the configuration without it is committed, because it may be the only one that has that entry
@@ -17,7 +17,4 @@
  * messages are dropped. The newer one would be the wrong choice: nobody sends to a clone. With
  * shards the first group chooses the addresses of the shared transport.
  */
-@Internal
 package io.quorate.internal.node.addresses;
-
-import io.quorate.Internal;

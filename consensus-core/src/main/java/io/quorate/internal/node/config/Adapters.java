@@ -1,6 +1,5 @@
 package io.quorate.internal.node.config;
 
-import io.quorate.Internal;
 import io.quorate.internal.sockets.OpensTcpPort;
 import io.quorate.internal.sockets.TcpAdapter;
 import io.quorate.internal.sockets.TcpSettings;
@@ -23,7 +22,6 @@ import java.util.TreeSet;
 import java.util.function.Function;
 
 /** Finds storages and transports by name on the class path. */
-@Internal
 public final class Adapters {
     private Adapters() {
     }

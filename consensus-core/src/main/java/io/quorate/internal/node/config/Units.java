@@ -1,12 +1,10 @@
 package io.quorate.internal.node.config;
 
-import io.quorate.Internal;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Parses and prints the durations and sizes of files and options: a whole number and its unit. */
-@Internal
 public final class Units {
     private static final Pattern QUANTITY = Pattern.compile("(\\d{1,18})\\s*([A-Za-z]+)");
     private static final List<Unit> DURATIONS = List.of(new Unit("h", 3_600_000_000_000L),

@@ -50,7 +50,8 @@ public final class MemberReporter {
     private long committedNs;            // when the commit index last moved
     private boolean isDamaged;           // as last published
 
-    public MemberReporter(final NodeDescription node, final Raft raft, final RequestPipeline pipeline,
+    public MemberReporter(final NodeDescription node, final Raft raft,
+            final RequestPipeline pipeline,
             final ApplyPipeline apply, final HealthyLeaderPolicy health,
             final PeerAddresses addresses, final long nowNs) {
         this.raft = raft;

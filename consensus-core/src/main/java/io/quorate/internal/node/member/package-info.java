@@ -1,6 +1,6 @@
 /**
- * Internal: the duty cycle and all that it calls. Begin with
- * {@link io.quorate.internal.node.member.DutyCycle}, which runs these parts in order.
+ * The duty cycle and all that it calls. Begin with
+ * {@code DutyCycle}, which runs these parts in order.
  * <pre>
  *   Ingress               takes requests and messages, and appends commands
  *   RequestPipeline       holds the requests that wait, and routes their replies
@@ -12,7 +12,4 @@
  * </pre>
  * All of it but the submitters' side belongs to the one thread that runs the cycle.
  */
-@Internal
 package io.quorate.internal.node.member;
-
-import io.quorate.Internal;

@@ -1,6 +1,5 @@
 package io.quorate.internal.node.parts;
 
-import io.quorate.Internal;
 import io.quorate.OsErrorClassifier;
 import io.quorate.internal.files.FileErrorMessages;
 import io.quorate.port.DiskProbe;
@@ -17,7 +16,6 @@ import java.util.concurrent.locks.LockSupport;
  * too, as Elasticsearch's health service does. It has a thread of its own, which a dead disk may
  * block; the duty cycle only checks how long it has waited.
  */
-@Internal
 public final class FileProbe implements DiskProbe {
     private static final String NAME = "health.probe";
     private static final long NOT_WAITING = Long.MAX_VALUE;

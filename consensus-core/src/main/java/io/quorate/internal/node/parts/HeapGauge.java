@@ -1,6 +1,5 @@
 package io.quorate.internal.node.parts;
 
-import io.quorate.Internal;
 import io.quorate.node.AdmissionLimits;
 import java.util.function.LongSupplier;
 
@@ -9,7 +8,6 @@ import java.util.function.LongSupplier;
  * requests allocates nothing, so the garbage collector would never run. A gauge above its limit
  * therefore creates some garbage at each measurement, which brings a collection closer.
  */
-@Internal
 public final class HeapGauge {
     /** Time between two measurements. */
     static final long INTERVAL_NS = 100_000_000;

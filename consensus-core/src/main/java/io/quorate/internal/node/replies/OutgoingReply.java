@@ -1,6 +1,5 @@
 package io.quorate.internal.node.replies;
 
-import io.quorate.Internal;
 import io.quorate.node.Outcome;
 import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
@@ -10,7 +9,6 @@ import org.agrona.concurrent.UnsafeBuffer;
  * A member's reply to any request, from the part that decides it to the ring or message that takes
  * it. The body is not copied, so its owner may fill it again as soon as it is sent.
  */
-@Internal
 public final class OutgoingReply {
     private static final DirectBuffer NOTHING = new UnsafeBuffer(new byte[0]);
 

@@ -43,7 +43,8 @@ public final class ApplyPipeline {
     private int toldVersion = Message.VERSION;
     private long limit = Long.MAX_VALUE;                 // of the entries that a store may contain
 
-    public ApplyPipeline(final NodeDescription node, final Raft raft, final RequestPipeline requests) {
+    public ApplyPipeline(final NodeDescription node, final Raft raft,
+            final RequestPipeline requests) {
         final RaftConfig config = node.config;
         final Storage storage = node.storage;
         final StateMachine stateMachine = node.stateMachine;

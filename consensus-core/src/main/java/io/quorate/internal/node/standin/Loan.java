@@ -1,6 +1,5 @@
 package io.quorate.internal.node.standin;
 
-import io.quorate.Internal;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -14,7 +13,6 @@ import java.util.stream.Stream;
  * timers, waiting queries and reply buffers, and committed entries. The stand-in leaves those
  * alone. Everything else may have changed after a call, such as the role and the term.
  */
-@Internal
 public final class Loan {
     /** The kinds of calls. */
     public enum Call {
@@ -230,6 +228,7 @@ public final class Loan {
 
     private static boolean isOfUser(final StackTraceElement frame) {
         return Stream.of("java.", "jdk.", "sun.", "io.quorate.internal.node.standin.Loan",
-                "io.quorate.internal.node.standin.StandIn").noneMatch(frame.getClassName()::startsWith);
+                "io.quorate.internal.node.standin.StandIn")
+                .noneMatch(frame.getClassName()::startsWith);
     }
 }

@@ -1,6 +1,5 @@
 package io.quorate.internal.node.standin;
 
-import io.quorate.Internal;
 import io.quorate.internal.threads.ThreadJoiner;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
@@ -28,7 +27,6 @@ import java.util.function.Supplier;
  * The loop's fence would cost more than a short command, so it is left out until somebody
  * {@linkplain #demandFences demands it}. A call then costs two ordered stores and one load.
  */
-@Internal
 public final class StandIn {
     private static final int NONE = 0;
     /** The bits of {@link #news}, which the loop reads after each call. */

@@ -7,7 +7,7 @@ import org.agrona.MutableDirectBuffer;
 
 /**
  * Computes the date from the log's time stamps, which measure durations: it is the stamp plus an
- * offset. Each {@link io.quorate.internal.frames.WallClockEntry} names the right offset. The date jumps
+ * offset. Each {@code WallClockEntry} names the right offset. The date jumps
  * forward to it if the entry allows that. Otherwise it drifts there, a twentieth faster or slower
  * than the stamps, so it never runs backwards. Before the first such entry the stamps are the date.
  *

@@ -104,7 +104,8 @@ public final class TimeAndTimerDispatcher {
     /**
      * Applies a {@link WallClockEntry}, which also advances the sessions' time like any time stamp.
      */
-    public void onDate(final long index, final DirectBuffer payload, final int at, final int length) {
+    public void onDate(final long index, final DirectBuffer payload, final int at,
+            final int length) {
         final boolean isFirstTime = sessions.nowMs() == UNKNOWN;
         final long aheadMs = isFirstTime ? 0
                 : Math.max(0, date.offsetAt(sessions.nowMs()) - date.targetOffsetMs());

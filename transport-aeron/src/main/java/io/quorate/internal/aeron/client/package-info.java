@@ -1,7 +1,4 @@
 /**
- * Internal: a client's connections to the members.
+ * A client's connections to the members.
  */
-@Internal
 package io.quorate.internal.aeron.client;
-
-import io.quorate.Internal;

@@ -3,7 +3,7 @@ package io.quorate.internal.aeron.driver;
 /**
  * Keeps a caller's interrupt away from Aeron, and gives it back afterwards. On an interrupted
  * thread Aeron ends its client and an invoked driver, and the JDK closes their files and sockets.
- * For the hot path, where the lambdas of {@link io.quorate.internal.threads.Uninterrupted} would allocate.
+ * For the hot path, where the lambdas of {@code Uninterrupted} would allocate.
  */
 public final class InterruptDeferral {
     private InterruptDeferral() {

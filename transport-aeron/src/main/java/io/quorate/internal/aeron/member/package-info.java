@@ -1,7 +1,4 @@
 /**
- * Internal: a member's connections to its peers and to its clients.
+ * A member's connections to its peers and to its clients.
  */
-@Internal
 package io.quorate.internal.aeron.member;
-
-import io.quorate.Internal;

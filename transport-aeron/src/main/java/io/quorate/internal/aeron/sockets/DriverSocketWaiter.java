@@ -169,7 +169,7 @@ public final class DriverSocketWaiter implements AutoCloseable {
         }
     }
 
-    /** See {@link io.quorate.internal.sockets.WaitsInSelector#selector}. */
+    /** See {@code WaitsInSelector.selector}. */
     public Selector selector() {
         try {
             if (selector == null && isOpen) {

@@ -1,9 +1,6 @@
 /**
  * The replicated state behind {@code Coordinator}: sessions, locks, keys with a lifetime, and the
  * changes that watchers may still ask for. The node's thread owns all of it, but for
- * {@link io.quorate.internal.locks.state.SessionOwnerMonitor}.
+ * {@code SessionOwnerMonitor}.
  */
-@Internal
 package io.quorate.internal.locks.state;
-
-import io.quorate.Internal;

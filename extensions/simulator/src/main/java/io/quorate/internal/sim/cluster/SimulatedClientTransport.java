@@ -1,6 +1,5 @@
 package io.quorate.internal.sim.cluster;
 
-import io.quorate.Internal;
 import io.quorate.internal.sim.settings.RunParameters;
 import io.quorate.internal.sim.settings.SeededRandom;
 import io.quorate.port.ClientTransport;
@@ -18,7 +17,6 @@ import org.agrona.DirectBuffer;
  * A client's end of the simulated network. Its connections break, stall and fill up as those of TCP
  * do, and can lose single frames as those of Aeron do. It finds members by id, not by address.
  */
-@Internal
 public final class SimulatedClientTransport extends InMemoryClientTransport
         implements
             TransportFactory {

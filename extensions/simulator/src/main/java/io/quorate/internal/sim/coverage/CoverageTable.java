@@ -1,6 +1,5 @@
 package io.quorate.internal.sim.coverage;
 
-import io.quorate.Internal;
 import io.quorate.sim.Coverage;
 import io.quorate.sim.Fault;
 import io.quorate.sim.Part;
@@ -15,7 +14,6 @@ import java.util.stream.Stream;
  * Formats a {@link Coverage} as a table: a row for each fault, and for each {@link Part} how often
  * it was struck outside a joint configuration and within one.
  */
-@Internal
 public final class CoverageTable {
     private static final long MANY = 10_000;
 

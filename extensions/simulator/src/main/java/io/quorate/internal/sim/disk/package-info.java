@@ -1,8 +1,5 @@
 /**
- * Internal: the disks of the members with log, vote file and snapshots, and what a crash leaves of
+ * The disks of the members with log, vote file and snapshots, and what a crash leaves of
  * them.
  */
-@Internal
 package io.quorate.internal.sim.disk;
-
-import io.quorate.Internal;

@@ -3,7 +3,4 @@
  * tells an operator to do after them. The other checkers rely on one committed log, so this has a
  * cluster and rules of its own.
  */
-@Internal
 package io.quorate.internal.sim.recovery;
-
-import io.quorate.Internal;

@@ -1,0 +1,2 @@
+/** The messages between members. {@code io.quorate.wire} has their common header. */
+package io.quorate.internal.messages;

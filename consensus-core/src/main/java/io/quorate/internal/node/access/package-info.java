@@ -1,0 +1,2 @@
+/** Decides who may connect, and what each caller may ask for. */
+package io.quorate.internal.node.access;

@@ -1,0 +1,2 @@
+/** Does what operators ask for. */
+package io.quorate.internal.node.admin;

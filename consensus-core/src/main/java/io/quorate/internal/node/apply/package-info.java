@@ -1,0 +1,2 @@
+/** Executes committed entries in the state machine. */
+package io.quorate.internal.node.apply;

@@ -1,0 +1,2 @@
+/** Remembers who has asked, and routes each reply there. */
+package io.quorate.internal.node.replies;

@@ -1,0 +1,2 @@
+/** What the member and the adapters share about the ports. */
+package io.quorate.internal.ports;

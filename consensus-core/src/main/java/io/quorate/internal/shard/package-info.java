@@ -1,0 +1,2 @@
+/** Runs the Raft groups of one process on shared threads and one transport. */
+package io.quorate.internal.shard;

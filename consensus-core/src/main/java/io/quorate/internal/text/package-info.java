@@ -1,0 +1,2 @@
+/** Helpers for messages to people. */
+package io.quorate.internal.text;

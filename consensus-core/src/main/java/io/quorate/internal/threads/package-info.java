@@ -1,0 +1,2 @@
+/** Idling, joining, and work that no interrupt may reach. */
+package io.quorate.internal.threads;

@@ -1,0 +1,2 @@
+/** What the simulator must know of typed calls. */
+package io.quorate.internal.typed;

@@ -1,0 +1,2 @@
+/** Prints which faults have met which parts. */
+package io.quorate.internal.sim.coverage;
