@@ -7,7 +7,7 @@ import io.quorate.server.admin.SkipEntryCommand;
 import io.quorate.server.admin.SnapshotCommand;
 import io.quorate.server.admin.TransferCommand;
 import io.quorate.server.admin.UpgradeCommand;
-import io.quorate.server.client.ClusterAccess;
+import io.quorate.server.client.ClientOptions;
 import io.quorate.server.locks.HoldersCommand;
 import io.quorate.server.locks.LockCommand;
 import io.quorate.server.locks.LockRecoveryCommand;
@@ -20,13 +20,7 @@ import io.quorate.server.status.StatusCommand;
 import io.quorate.server.store.ListKeysCommand;
 import io.quorate.server.store.SingleKeyCommand;
 import io.quorate.server.store.WatchCommand;
-import java.nio.file.Path;
-import java.time.Duration;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
-import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Parameters;
-import picocli.CommandLine.ScopeType;
 
 /** {@code quorate client}: sends commands, reads and operator requests to a running cluster. */
 @Command(name = "client", subcommands = {
@@ -65,22 +59,7 @@ import picocli.CommandLine.ScopeType;
             5 no leader or no answer, and nothing was done; 6 a member is down; 7 the value is not
             the expected one; 8 the request may or may not have taken effect; 9 a lock was not
             granted; 10 the client's key lacks the right; 11 a member refuses its list of keys.""")
-public final class ClientCommand extends Verb {
-    // Optional for picocli, which would else refuse "quorate client put --help".
-    @Parameters(index = "0", arity = "0..1", paramLabel = "FILE", hideParamSyntax = true,
-            description = "The cluster's configuration.")
-    private Path file;
-
-    @Option(names = "--timeout", paramLabel = "TIME", scope = ScopeType.INHERIT,
-            description = "How long to keep trying. Default: 1s for status; 3s for explain,"
-            + " counters and report; 1m for members, found, upgrade and backup, and for a"
-            + " snapshot to be written; otherwise 10s.")
-    private String timeout;
-
-    @Option(names = "--json", scope = ScopeType.INHERIT,
-            description = "Prints the answer as one line of JSON.")
-    private boolean isJson;
-
+public final class ClientCommand extends ClientOptions {
     @Override
     public Integer call() {
         requireFile();
@@ -89,40 +68,8 @@ public final class ClientCommand extends Verb {
                 + "; see \"quorate client --help\"");
     }
 
-    /** Refuses a command line without FILE, as picocli does for other parameters. */
-    public void requireFile() {
-        if (file == null) {
-            throw new ParameterException(spec.commandLine(), "Missing required parameter: 'FILE'");
-        }
-    }
-
-    /**
-     * Opens access to the cluster that FILE describes. Calls time out after {@code --timeout}, or
-     * after {@code unlessGiven} without that option.
-     */
-    public ClusterAccess cluster(final Duration unlessGiven) {
-        final ClusterAccess cluster = new ClusterAccess(file, timeout(unlessGiven));
-        return timeout == null ? cluster.withTimeForHandshakes() : cluster;
-    }
-
-    /** Returns the value of {@code --timeout}, or {@code unlessGiven} without that option. */
-    public Duration timeout(final Duration unlessGiven) {
-        if (timeout == null) {
-            return unlessGiven;
-        }
-        final Duration given = Durations.parse(timeout);
-        if (given.isZero()) {
-            throw new BadInputException("--timeout " + timeout + " leaves no time for an answer;"
-                    + " use at least 1s");
-        }
-        return given;
-    }
-
-    public Path file() {
-        return file;
-    }
-
-    public boolean isJson() {
-        return isJson;
+    @Override
+    public Class<?> mainClass() {
+        return Main.class;
     }
 }

@@ -1,7 +1,6 @@
 package io.quorate.server.client;
 
 import io.quorate.server.BadInputException;
-import io.quorate.server.ClientCommand;
 import io.quorate.server.CommandRunner;
 import io.quorate.server.ExitCode;
 import io.quorate.server.cli.CommandFailedException;
@@ -19,7 +18,7 @@ import picocli.CommandLine;
 
 /**
  * An action of {@code quorate client FILE}. A subclass declares its words with picocli, and is
- * listed in {@link ClientCommand}. It gets {@code --help}, {@code --timeout}, {@code --json} and
+ * listed in {@code ClientCommand}. It gets {@code --help}, {@code --timeout}, {@code --json} and
  * the exit codes from here.
  */
 @Command(mixinStandardHelpOptions = true, versionProvider = Version.class,
@@ -62,7 +61,7 @@ public abstract class ClientVerb implements Callable<Integer> {
 
     @Override
     public final Integer call() {
-        final ClientCommand client = client();
+        final ClientOptions client = client();
         client.requireFile();
         final CommandLine line = spec.commandLine();
         final CommandOutput out = new CommandOutput(line.getOut(), line.getErr(), client.isJson());
@@ -89,11 +88,11 @@ public abstract class ClientVerb implements Callable<Integer> {
     }
 
     /** Returns the parent command, which holds the cluster file and the common options. */
-    protected final ClientCommand client() {
+    protected final ClientOptions client() {
         CommandSpec parent = spec.parent();
-        while (!(parent.userObject() instanceof ClientCommand)) {
+        while (!(parent.userObject() instanceof ClientOptions)) {
             parent = parent.parent();
         }
-        return (ClientCommand) parent.userObject();
+        return (ClientOptions) parent.userObject();
     }
 }

@@ -8,7 +8,6 @@ import io.quorate.locks.Session;
 import io.quorate.locks.SessionLostException;
 import io.quorate.server.BadInputException;
 import io.quorate.server.Durations;
-import io.quorate.server.Main;
 import io.quorate.server.cli.AnyText;
 import io.quorate.server.cli.CommandFailedException;
 import io.quorate.server.cli.CommandFailureCode;
@@ -103,7 +102,8 @@ abstract class LockHoldingVerb extends ClientVerb {
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream().filter(option -> option
                 .matches("(-D(?!com.sun.management)|-Xmx|-XX:(SharedArchiveFile|AOTCache)=).*"))
                 .forEach(words::add);
-        words.addAll(List.of("-cp", System.getProperty("java.class.path"), Main.class.getName(),
+        words.addAll(List.of("-cp", System.getProperty("java.class.path"),
+                client().mainClass().getName(),
                 "client", client().file().toAbsolutePath().toString(), "sessions",
                 "--shard=" + shard.shardNumber(), "--force", "--end="));
         return words;
