@@ -24,7 +24,7 @@ import io.quorate.raft.Configuration;
 import io.quorate.results.Links;
 import io.quorate.results.network.Network;
 import io.quorate.results.run.Spellings;
-import io.quorate.server.RemoteCluster;
+import io.quorate.server.client.RemoteCluster;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;

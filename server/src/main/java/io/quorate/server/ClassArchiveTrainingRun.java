@@ -1,6 +1,7 @@
 package io.quorate.server;
 
 import io.quorate.internal.sockets.FreePorts;
+import io.quorate.server.cli.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

@@ -7,6 +7,7 @@ import io.quorate.server.admin.SkipEntryCommand;
 import io.quorate.server.admin.SnapshotCommand;
 import io.quorate.server.admin.TransferCommand;
 import io.quorate.server.admin.UpgradeCommand;
+import io.quorate.server.cli.BadInputException;
 import io.quorate.server.client.ClientOptions;
 import io.quorate.server.locks.HoldersCommand;
 import io.quorate.server.locks.LockCommand;

@@ -1,6 +1,9 @@
 package io.quorate.server;
 
 import io.quorate.JvmFlags;
+import io.quorate.server.cli.BadInputException;
+import io.quorate.server.cli.CommandRunner;
+import io.quorate.server.cli.ExitCode;
 import io.quorate.server.cli.Printable;
 import io.quorate.server.cli.StandardOutput;
 import io.quorate.server.cli.Version;

@@ -1,5 +1,6 @@
 package io.quorate.server;
 
+import io.quorate.server.cli.ExitCode;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;

@@ -10,6 +10,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.ReadLevel;
+import io.quorate.server.cli.ExitCode;
 import io.quorate.server.cli.Json;
 import io.quorate.server.cli.Printable;
 import io.quorate.server.cli.StandardOutput;

@@ -10,6 +10,7 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.RaftNode;
 import io.quorate.server.admin.BackupInfoPrinter;
 import io.quorate.server.cli.CommandOutput;
+import io.quorate.server.cli.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

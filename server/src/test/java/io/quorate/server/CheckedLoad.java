@@ -6,6 +6,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
+import io.quorate.server.client.RemoteCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

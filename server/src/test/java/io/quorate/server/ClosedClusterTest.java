@@ -19,6 +19,8 @@ import io.quorate.port.TransportFactory;
 import io.quorate.security.KeyList;
 import io.quorate.security.OwnKey;
 import io.quorate.security.TrustedKey;
+import io.quorate.server.cli.ExitCode;
+import io.quorate.server.client.RemoteCluster;
 import io.quorate.wire.ClientRequest;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.Outcome;
+import io.quorate.server.client.RemoteCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,6 +2,8 @@ package io.quorate.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.quorate.server.cli.ExitCode;
+import io.quorate.server.client.RemoteCluster;
 import io.quorate.shard.ShardedClient;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.quorate.client.QuorateClient;
 import io.quorate.node.NodeCounter;
 import io.quorate.security.OwnKey;
+import io.quorate.server.cli.ExitCode;
+import io.quorate.server.client.RemoteCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

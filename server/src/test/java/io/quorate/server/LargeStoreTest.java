@@ -12,6 +12,7 @@ import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.server.MixedBuilds.Build;
+import io.quorate.server.client.RemoteCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;

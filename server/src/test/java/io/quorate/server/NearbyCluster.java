@@ -8,6 +8,7 @@ import io.quorate.node.NodeConfigBuilder;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.RaftNode;
 import io.quorate.port.Durability;
+import io.quorate.server.client.RemoteCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -7,6 +7,7 @@ import io.quorate.internal.sockets.FreePorts;
 import io.quorate.node.ClusterHealth;
 import io.quorate.node.MemberStatus;
 import io.quorate.server.client.MemberShardStatuses;
+import io.quorate.server.client.RemoteCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;

@@ -8,6 +8,7 @@ import io.quorate.internal.frames.EntryType;
 import io.quorate.internal.node.config.Adapters;
 import io.quorate.node.NodeConfig;
 import io.quorate.port.Storage;
+import io.quorate.server.cli.ExitCode;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

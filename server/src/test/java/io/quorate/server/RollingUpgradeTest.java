@@ -11,6 +11,8 @@ import io.quorate.node.MemberStatus;
 import io.quorate.node.ReadLevel;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.server.MixedBuilds.Build;
+import io.quorate.server.cli.ExitCode;
+import io.quorate.server.client.RemoteCluster;
 import io.quorate.wire.Message;
 import java.io.IOException;
 import java.io.UncheckedIOException;

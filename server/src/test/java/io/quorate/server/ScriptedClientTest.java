@@ -10,6 +10,7 @@ import io.quorate.internal.node.config.SettingsFile;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.ProcessReport;
 import io.quorate.server.cli.RedactedSettings;
+import io.quorate.server.client.RemoteCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

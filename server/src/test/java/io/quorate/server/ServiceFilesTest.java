@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.internal.node.config.Settings;
 import io.quorate.internal.node.config.SettingsFile;
 import io.quorate.node.NodeConfig;
+import io.quorate.server.cli.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

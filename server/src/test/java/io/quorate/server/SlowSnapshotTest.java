@@ -6,6 +6,7 @@ import io.quorate.internal.sockets.FreePorts;
 import io.quorate.node.ClusterConfig;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.RaftNode;
+import io.quorate.server.cli.ExitCode;
 import io.quorate.typed.Codec;
 import io.quorate.typed.Command;
 import io.quorate.typed.TypedClient;

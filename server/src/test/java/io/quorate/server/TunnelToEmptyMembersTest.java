@@ -7,6 +7,7 @@ import io.quorate.internal.sockets.FreePorts;
 import io.quorate.locks.Coordinator;
 import io.quorate.node.ClusterConfig;
 import io.quorate.node.RaftNode;
+import io.quorate.server.cli.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

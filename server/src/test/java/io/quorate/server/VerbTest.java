@@ -2,6 +2,7 @@ package io.quorate.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.quorate.server.cli.Verb;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine.Command;

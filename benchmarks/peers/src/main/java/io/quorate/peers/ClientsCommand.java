@@ -8,7 +8,7 @@ import io.quorate.results.TextTable;
 import io.quorate.results.peers.ComparedSystems;
 import io.quorate.results.stats.FigureFormat;
 import io.quorate.results.stats.ForkEstimate;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;

@@ -19,7 +19,7 @@ import io.quorate.results.peers.FailoverTable;
 import io.quorate.results.run.InterruptedRun;
 import io.quorate.results.run.RunFolder;
 import io.quorate.results.run.RunPlan;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -6,7 +6,7 @@ import io.quorate.benchmarks.process.Host;
 import io.quorate.benchmarks.process.SshHosts.Traffic;
 import io.quorate.benchmarks.process.SshHosts;
 import io.quorate.results.Links;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;

@@ -10,7 +10,7 @@ import io.quorate.benchmarks.cli.RunRecorder;
 import io.quorate.results.AtomicFileWriter;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RunJournal;
-import io.quorate.server.ExitCode;
+import io.quorate.server.cli.ExitCode;
 import java.io.Closeable;
 import java.io.IOException;
 import java.io.PrintWriter;

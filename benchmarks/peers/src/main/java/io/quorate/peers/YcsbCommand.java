@@ -7,7 +7,7 @@ import io.quorate.results.page.WorkloadPlot;
 import io.quorate.results.peers.ComparedSystems;
 import io.quorate.results.peers.WorkloadTables.Workload;
 import io.quorate.results.peers.WorkloadTables;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

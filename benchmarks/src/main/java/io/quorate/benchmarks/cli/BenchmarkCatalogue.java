@@ -6,7 +6,7 @@ import io.quorate.results.Links;
 import io.quorate.results.compare.NetworkSetup;
 import io.quorate.results.run.Series;
 import io.quorate.results.run.Spellings;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;

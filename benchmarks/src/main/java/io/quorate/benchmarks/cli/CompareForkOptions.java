@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.results.run.Spellings;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;

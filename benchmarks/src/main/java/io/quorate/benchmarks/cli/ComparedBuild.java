@@ -12,7 +12,7 @@ import io.quorate.results.run.InterruptedRun;
 import io.quorate.results.run.RunFolder;
 import io.quorate.results.run.RunPlan;
 import io.quorate.results.run.Spellings;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.detector.ElectionSettings.Kind;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 

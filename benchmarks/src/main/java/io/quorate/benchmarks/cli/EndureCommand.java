@@ -2,9 +2,9 @@ package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.endure.EnduranceRun;
 import io.quorate.benchmarks.process.DirectoryTree;
-import io.quorate.server.BadInputException;
-import io.quorate.server.ExitCode;
-import io.quorate.server.Verb;
+import io.quorate.server.cli.BadInputException;
+import io.quorate.server.cli.ExitCode;
+import io.quorate.server.cli.Verb;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.results.host.Environment;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.Reader;

@@ -3,7 +3,7 @@ package io.quorate.benchmarks.cli;
 import io.quorate.results.run.Git;
 import io.quorate.results.run.InterruptedRun;
 import io.quorate.results.run.RunFolder;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.Collection;

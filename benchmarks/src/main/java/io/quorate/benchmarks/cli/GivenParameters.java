@@ -6,7 +6,7 @@ import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.benchmarks.input.Members;
 import io.quorate.internal.text.TypoSuggestion;
 import io.quorate.results.run.Spellings;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

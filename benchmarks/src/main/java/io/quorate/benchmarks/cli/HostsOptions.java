@@ -2,7 +2,7 @@ package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.process.SshHosts;
 import io.quorate.benchmarks.process.SshTarget;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;

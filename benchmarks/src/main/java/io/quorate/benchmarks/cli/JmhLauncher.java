@@ -10,7 +10,7 @@ import io.quorate.benchmarks.profile.ElectionPhasesProfiler;
 import io.quorate.benchmarks.profile.JfrProfiler;
 import io.quorate.results.Links;
 import io.quorate.results.run.Spellings;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.io.Closeable;
 import java.io.IOException;
 import java.util.ArrayList;

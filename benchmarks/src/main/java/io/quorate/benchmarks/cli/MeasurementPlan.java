@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -5,7 +5,7 @@ import io.quorate.internal.node.config.Settings;
 import io.quorate.internal.node.config.SettingsFile;
 import io.quorate.node.ConfigException;
 import io.quorate.results.run.Spellings;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.network.NetworkFiles;
 import io.quorate.results.network.Network;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import picocli.CommandLine.Option;
 
 /** The options by which a command is given a network. */

@@ -2,7 +2,7 @@ package io.quorate.benchmarks.cli;
 
 import io.quorate.results.Links;
 import io.quorate.results.run.Spellings;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

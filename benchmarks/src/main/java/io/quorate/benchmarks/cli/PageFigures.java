@@ -14,7 +14,7 @@ import io.quorate.results.peers.WorkloadTables;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RunInfo;
 import io.quorate.results.run.RunJournal;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import io.quorate.internal.text.TypoSuggestion;
 import io.quorate.node.ConfigException;
 import io.quorate.results.network.Network;
 import io.quorate.results.run.Spellings;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;

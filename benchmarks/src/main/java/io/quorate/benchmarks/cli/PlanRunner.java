@@ -9,7 +9,7 @@ import io.quorate.results.run.PendingFork;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RunFolder;
 import io.quorate.results.run.RunJournal;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.io.Closeable;
 import java.nio.file.Path;
 import java.time.Duration;

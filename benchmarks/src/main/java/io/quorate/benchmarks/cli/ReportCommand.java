@@ -1,9 +1,9 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.results.page.HtmlReport;
-import io.quorate.server.BadInputException;
-import io.quorate.server.ExitCode;
-import io.quorate.server.Verb;
+import io.quorate.server.cli.BadInputException;
+import io.quorate.server.cli.ExitCode;
+import io.quorate.server.cli.Verb;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -7,7 +7,7 @@ import io.quorate.results.run.InterruptedRun;
 import io.quorate.results.run.RunFolder;
 import io.quorate.results.run.RunInfo;
 import io.quorate.results.run.RunPlan;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;

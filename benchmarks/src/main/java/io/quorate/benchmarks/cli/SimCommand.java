@@ -1,9 +1,9 @@
 package io.quorate.benchmarks.cli;
 
 import io.quorate.internal.sim.coverage.CoverageTable;
-import io.quorate.server.BadInputException;
-import io.quorate.server.ExitCode;
-import io.quorate.server.Verb;
+import io.quorate.server.cli.BadInputException;
+import io.quorate.server.cli.ExitCode;
+import io.quorate.server.cli.Verb;
 import io.quorate.sim.Coverage;
 import io.quorate.sim.Fault;
 import io.quorate.sim.Simulation;

@@ -8,7 +8,7 @@ import io.quorate.benchmarks.process.SshHosts;
 import io.quorate.results.Links;
 import io.quorate.results.host.Environment;
 import io.quorate.results.run.InterruptedRun;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;

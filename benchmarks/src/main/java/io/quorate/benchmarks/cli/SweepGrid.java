@@ -4,7 +4,7 @@ import io.quorate.detector.ElectionSettings.Kind;
 import io.quorate.internal.text.TypoSuggestion;
 import io.quorate.results.election.LeaderChecks;
 import io.quorate.results.network.Network;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

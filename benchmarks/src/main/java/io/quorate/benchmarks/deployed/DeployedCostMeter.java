@@ -10,7 +10,7 @@ import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.benchmarks.remote.PutLoadTarget;
 import io.quorate.node.NodeCounter;
 import io.quorate.results.Links;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;

@@ -5,7 +5,7 @@ import io.quorate.benchmarks.process.ChildProcess;
 import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;
 import io.quorate.node.NodeCounter;
-import io.quorate.server.RemoteCluster;
+import io.quorate.server.client.RemoteCluster;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

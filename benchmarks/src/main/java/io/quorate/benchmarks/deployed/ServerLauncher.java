@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.deployed;
 
 import io.quorate.benchmarks.process.Host;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -2,7 +2,7 @@ package io.quorate.benchmarks.deployed;
 
 import io.quorate.benchmarks.process.ProcFiles;
 import io.quorate.benchmarks.process.ProgramFinder;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -6,7 +6,7 @@ import io.quorate.kv.KeyValue;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.Reply;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.server.RemoteCluster;
+import io.quorate.server.client.RemoteCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.quorate.benchmarks.input;
 
 import io.quorate.internal.node.config.Units;
 import io.quorate.internal.text.TypoSuggestion;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;

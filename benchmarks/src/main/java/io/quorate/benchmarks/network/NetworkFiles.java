@@ -6,7 +6,7 @@ import io.quorate.internal.text.TypoSuggestion;
 import io.quorate.node.ConfigException;
 import io.quorate.results.network.Link;
 import io.quorate.results.network.Network;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.HashSet;

@@ -2,7 +2,7 @@ package io.quorate.benchmarks.process;
 
 import io.quorate.internal.sockets.FreePorts;
 import io.quorate.internal.sockets.TcpSettings;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.Inet4Address;

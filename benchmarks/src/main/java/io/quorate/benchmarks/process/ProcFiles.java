@@ -1,6 +1,6 @@
 package io.quorate.benchmarks.process;
 
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

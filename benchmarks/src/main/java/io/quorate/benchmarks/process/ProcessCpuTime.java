@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.process;
 
 import io.quorate.internal.os.JitThreadDetector;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.io.IOException;
 import java.io.Serializable;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.quorate.benchmarks.process;
 
 import io.quorate.results.Json;
 import io.quorate.results.host.Environment;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,7 +3,7 @@ package io.quorate.benchmarks.process;
 import static io.quorate.benchmarks.process.SshTarget.quoted;
 
 import io.quorate.JvmFlags;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.io.ByteArrayOutputStream;
 import java.io.EOFException;
 import java.io.IOException;

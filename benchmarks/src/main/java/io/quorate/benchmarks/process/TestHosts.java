@@ -2,7 +2,7 @@ package io.quorate.benchmarks.process;
 
 import io.quorate.benchmarks.relay.Relay;
 import io.quorate.results.Links;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;

@@ -7,7 +7,7 @@ import io.quorate.kv.KeyValue;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.server.RemoteCluster;
+import io.quorate.server.client.RemoteCluster;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.function.Consumer;

@@ -4,7 +4,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.node.MemberStatus;
 import io.quorate.node.NodeCounter;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.server.RemoteCluster;
+import io.quorate.server.client.RemoteCluster;
 import java.time.Duration;
 import java.util.List;
 

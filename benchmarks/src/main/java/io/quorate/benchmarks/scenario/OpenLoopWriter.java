@@ -7,7 +7,7 @@ import io.quorate.client.ClientEffort;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

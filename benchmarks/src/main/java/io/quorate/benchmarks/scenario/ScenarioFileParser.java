@@ -7,7 +7,7 @@ import io.quorate.internal.text.TypoSuggestion;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.results.network.Network;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

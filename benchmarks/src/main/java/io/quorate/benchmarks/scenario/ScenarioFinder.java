@@ -3,7 +3,7 @@ package io.quorate.benchmarks.scenario;
 import io.quorate.benchmarks.input.TomlFiles;
 import io.quorate.internal.text.TypoSuggestion;
 import io.quorate.node.ConfigException;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;

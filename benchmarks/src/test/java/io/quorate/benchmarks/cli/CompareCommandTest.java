@@ -10,7 +10,7 @@ import io.quorate.results.run.RunFolder;
 import io.quorate.results.run.RunPlan;
 import io.quorate.results.run.Trial;
 import io.quorate.results.run.TrialsCsvFile;
-import io.quorate.server.ExitCode;
+import io.quorate.server.cli.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

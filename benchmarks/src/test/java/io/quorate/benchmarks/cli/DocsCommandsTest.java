@@ -3,7 +3,7 @@ package io.quorate.benchmarks.cli;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.server.CommandRunner;
+import io.quorate.server.cli.CommandRunner;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.Writer;

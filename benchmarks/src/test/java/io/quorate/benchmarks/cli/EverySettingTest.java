@@ -9,7 +9,7 @@ import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.node.IngressConfig;
 import io.quorate.results.run.Quantity;
 import io.quorate.results.run.Spellings;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;

@@ -11,7 +11,7 @@ import io.quorate.detector.CustomDetector;
 import io.quorate.results.TextTable;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RunJournal;
-import io.quorate.server.ExitCode;
+import io.quorate.server.cli.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

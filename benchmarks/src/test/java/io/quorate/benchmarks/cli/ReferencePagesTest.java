@@ -17,9 +17,9 @@ import io.quorate.node.NodeConfig;
 import io.quorate.node.RaftNode;
 import io.quorate.node.Threading;
 import io.quorate.port.Durability;
-import io.quorate.server.ExitCode;
 import io.quorate.server.Http;
 import io.quorate.server.cli.CommandFailureCode;
+import io.quorate.server.cli.ExitCode;
 import io.quorate.server.monitoring.MonitoringServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -197,7 +197,7 @@ class ReferencePagesTest {
     }
 
     private static String exitCodes() throws IOException {
-        final Map<String, String> meanings = comments(SERVER.resolve("ExitCode.java"),
+        final Map<String, String> meanings = comments(SERVER.resolve("cli/ExitCode.java"),
                 "public static final int \\w+ = (\\d+);");
         assertEquals(ExitCode.class.getFields().length, meanings.size(), "each code needs Javadoc");
         return table("Code | Meaning",

@@ -8,7 +8,7 @@ import io.quorate.benchmarks.OneJmhAtATime;
 import io.quorate.results.host.Environment;
 import io.quorate.results.run.RunFolder;
 import io.quorate.results.run.RunPlan;
-import io.quorate.server.ExitCode;
+import io.quorate.server.cli.ExitCode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.channels.FileChannel;

@@ -11,7 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.results.election.LeaderChecks;
 import io.quorate.results.network.Network;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;

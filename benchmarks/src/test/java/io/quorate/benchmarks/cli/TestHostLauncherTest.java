@@ -12,7 +12,7 @@ import io.quorate.results.Links;
 import io.quorate.results.TextTable;
 import io.quorate.results.page.IntervalAnswer;
 import io.quorate.results.run.RecordedRun;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -9,7 +9,7 @@ import io.quorate.benchmarks.virtual.VirtualElectionRunner;
 import io.quorate.results.election.HostPauseLog;
 import io.quorate.results.election.LeaderChecks;
 import io.quorate.results.election.PauseTolerance;
-import io.quorate.server.ExitCode;
+import io.quorate.server.cli.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

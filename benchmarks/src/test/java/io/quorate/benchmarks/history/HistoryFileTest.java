@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.benchmarks.history.HistoryLine.Outcome;
 import io.quorate.check.KeyValueCall;
 import io.quorate.check.Operation;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

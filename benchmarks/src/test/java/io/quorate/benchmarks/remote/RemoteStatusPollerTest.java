@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.NodeCounter;
 import io.quorate.server.NearbyCluster;
-import io.quorate.server.RemoteCluster;
+import io.quorate.server.client.RemoteCluster;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import io.quorate.benchmarks.network.NetworkFiles;
 import io.quorate.benchmarks.process.FakedWallClock;
 import io.quorate.results.run.Measure;
 import io.quorate.results.run.Trial;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.node.ClusterHealth;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -67,7 +67,7 @@ class VirtualScenarioTest {
     @Tag("long")
     @ParameterizedTest
     @CsvSource({"response-timeout, java.lang.IllegalStateException",
-        "call-timeout, io.quorate.server.BadInputException"})
+        "call-timeout, io.quorate.server.cli.BadInputException"})
     void aTimeoutBelowTheTimeOfAWriteIsNamedAsTheCause(final String key,
             final Class<? extends Exception> thrown) {
         final Scenario scenario = ScenarioFileParser

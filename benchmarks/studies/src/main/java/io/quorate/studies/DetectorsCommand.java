@@ -2,9 +2,9 @@ package io.quorate.studies;
 
 import io.quorate.benchmarks.detect.ComparedDetector;
 import io.quorate.benchmarks.detect.DisturbanceKind;
-import io.quorate.server.BadInputException;
-import io.quorate.server.ExitCode;
-import io.quorate.server.Verb;
+import io.quorate.server.cli.BadInputException;
+import io.quorate.server.cli.ExitCode;
+import io.quorate.server.cli.Verb;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,7 +8,7 @@ import io.quorate.results.TextTable;
 import io.quorate.results.compare.SummaryTable;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.stats.FigureFormat;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.quorate.server.admin;
 
 import io.quorate.backup.BackupInfo;
 import io.quorate.backup.BackupProgress;
-import io.quorate.server.Columns;
+import io.quorate.server.cli.Columns;
 import io.quorate.server.cli.CommandOutput;
 import io.quorate.server.cli.Json;
 import java.time.temporal.ChronoUnit;

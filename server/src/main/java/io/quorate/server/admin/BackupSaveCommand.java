@@ -4,7 +4,7 @@ import io.quorate.backup.Backup;
 import io.quorate.backup.BackupException;
 import io.quorate.backup.BackupInfo;
 import io.quorate.client.ClientException;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import io.quorate.server.cli.CommandFailedException;
 import io.quorate.server.cli.CommandFailureCode;
 import io.quorate.server.cli.CommandOutput;

@@ -3,7 +3,7 @@ package io.quorate.server.admin;
 import io.quorate.node.MembershipView;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
-import io.quorate.server.Columns;
+import io.quorate.server.cli.Columns;
 import io.quorate.server.cli.CommandOutput;
 import io.quorate.server.cli.Json;
 import io.quorate.server.client.ClientVerb;

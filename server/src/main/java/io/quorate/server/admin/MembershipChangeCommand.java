@@ -8,7 +8,7 @@ import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import io.quorate.server.cli.CommandOutput;
 import io.quorate.server.client.ClientVerb;
 import io.quorate.server.client.ClusterAccess;

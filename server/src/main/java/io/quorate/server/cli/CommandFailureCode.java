@@ -1,8 +1,5 @@
 package io.quorate.server.cli;
 
-import io.quorate.server.BadInputException;
-import io.quorate.server.ExitCode;
-
 /**
  * Why a client verb was not done. JSON has the name as {@code error}. Names and codes are stable.
  * The manual's table is generated from the comments of the constants.

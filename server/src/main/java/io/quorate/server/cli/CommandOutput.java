@@ -2,7 +2,6 @@ package io.quorate.server.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.quorate.server.Columns;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.HashMap;

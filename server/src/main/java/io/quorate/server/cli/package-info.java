@@ -1,2 +1,2 @@
-/** Arguments as they were typed, answers as text or JSON, and the codes of failures. */
+/** What all commands share: their base class, arguments, output, failures and exit codes. */
 package io.quorate.server.cli;

@@ -1,8 +1,8 @@
 package io.quorate.server.client;
 
-import io.quorate.server.BadInputException;
-import io.quorate.server.Durations;
-import io.quorate.server.Verb;
+import io.quorate.server.cli.BadInputException;
+import io.quorate.server.cli.Durations;
+import io.quorate.server.cli.Verb;
 import java.nio.file.Path;
 import java.time.Duration;
 import picocli.CommandLine.Option;

@@ -1,11 +1,11 @@
 package io.quorate.server.client;
 
-import io.quorate.server.BadInputException;
-import io.quorate.server.CommandRunner;
-import io.quorate.server.ExitCode;
+import io.quorate.server.cli.BadInputException;
 import io.quorate.server.cli.CommandFailedException;
 import io.quorate.server.cli.CommandFailureCode;
 import io.quorate.server.cli.CommandOutput;
+import io.quorate.server.cli.CommandRunner;
+import io.quorate.server.cli.ExitCode;
 import io.quorate.server.cli.StandardOutput;
 import io.quorate.server.cli.Version;
 import java.time.Duration;

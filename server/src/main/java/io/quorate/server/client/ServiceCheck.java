@@ -6,7 +6,7 @@ import io.quorate.internal.abilities.BuiltInServices.Support;
 import io.quorate.internal.abilities.BuiltInServices;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.ReadLevel;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import io.quorate.server.cli.CommandFailedException;
 import java.util.Arrays;
 

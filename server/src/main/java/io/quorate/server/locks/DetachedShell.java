@@ -1,6 +1,6 @@
 package io.quorate.server.locks;
 
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import java.io.File;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.quorate.server.locks;
 
-import io.quorate.server.ExitCode;
 import io.quorate.server.cli.CommandOutput;
+import io.quorate.server.cli.ExitCode;
 import java.io.IOException;
 import java.lang.invoke.MethodHandleProxies;
 import java.lang.invoke.MethodHandles;

@@ -1,6 +1,6 @@
 package io.quorate.server.locks;
 
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import io.quorate.server.cli.CommandFailedException;
 import io.quorate.server.cli.CommandFailureCode;
 import java.io.File;

@@ -2,7 +2,7 @@ package io.quorate.server.locks;
 
 import io.quorate.locks.LockAdmin;
 import io.quorate.locks.LockClaim;
-import io.quorate.server.Columns;
+import io.quorate.server.cli.Columns;
 import io.quorate.server.cli.CommandOutput;
 import io.quorate.server.cli.Json;
 import io.quorate.server.client.ClientVerb;

@@ -3,7 +3,7 @@ package io.quorate.server.locks;
 import io.quorate.client.ClientException;
 import io.quorate.client.QuorateClient;
 import io.quorate.locks.LockRecovery;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import io.quorate.server.cli.CommandFailedException;
 import io.quorate.server.cli.CommandOutput;
 import io.quorate.server.cli.Json;

@@ -6,7 +6,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.internal.node.config.SettingsFile;
 import io.quorate.node.ProcessReport;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import io.quorate.server.cli.CommandOutput;
 import io.quorate.server.cli.RedactedSettings;
 import io.quorate.server.cli.Version;

@@ -2,7 +2,7 @@ package io.quorate.server.status;
 
 import io.quorate.client.QuorateClient;
 import io.quorate.node.NodeCounter;
-import io.quorate.server.Columns;
+import io.quorate.server.cli.Columns;
 import io.quorate.server.cli.CommandOutput;
 import io.quorate.server.cli.Json;
 import io.quorate.server.client.ClusterAccess;

@@ -4,7 +4,7 @@ import io.quorate.node.MemberStatus;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.Role;
-import io.quorate.server.Columns;
+import io.quorate.server.cli.Columns;
 import io.quorate.server.client.MemberShardStatuses;
 import java.util.List;
 import java.util.Locale;

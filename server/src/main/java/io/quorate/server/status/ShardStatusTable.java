@@ -2,7 +2,7 @@ package io.quorate.server.status;
 
 import io.quorate.node.ClusterHealth;
 import io.quorate.node.MemberStatus;
-import io.quorate.server.Columns;
+import io.quorate.server.cli.Columns;
 import io.quorate.server.cli.CommandOutput;
 import io.quorate.server.client.MemberShardStatuses;
 import java.util.Comparator;

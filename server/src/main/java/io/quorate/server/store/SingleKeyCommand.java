@@ -6,7 +6,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import io.quorate.server.cli.CommandFailedException;
 import io.quorate.server.cli.CommandFailureCode;
 import io.quorate.server.cli.CommandOutput;

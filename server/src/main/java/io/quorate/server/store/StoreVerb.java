@@ -2,7 +2,7 @@ package io.quorate.server.store;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import io.quorate.server.cli.Printable;
 import io.quorate.server.client.ClientVerb;
 import java.util.Base64;

@@ -8,7 +8,7 @@ import io.quorate.locks.Change;
 import io.quorate.locks.State;
 import io.quorate.locks.Store;
 import io.quorate.locks.Watcher;
-import io.quorate.server.BadInputException;
+import io.quorate.server.cli.BadInputException;
 import io.quorate.server.cli.CommandFailedException;
 import io.quorate.server.cli.CommandFailureCode;
 import io.quorate.server.cli.CommandOutput;

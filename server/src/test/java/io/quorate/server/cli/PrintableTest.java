@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.quorate.server.AwkwardData;
-import io.quorate.server.Columns;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.util.List;

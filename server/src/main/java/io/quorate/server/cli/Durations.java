@@ -1,4 +1,4 @@
-package io.quorate.server;
+package io.quorate.server.cli;
 
 import io.quorate.internal.node.config.Units;
 import java.time.Duration;

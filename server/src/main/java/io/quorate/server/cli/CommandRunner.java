@@ -1,6 +1,5 @@
-package io.quorate.server;
+package io.quorate.server.cli;
 
-import io.quorate.server.cli.Printable;
 import java.io.PrintWriter;
 import java.util.HashMap;
 import java.util.Map;

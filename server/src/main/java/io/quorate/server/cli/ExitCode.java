@@ -1,4 +1,4 @@
-package io.quorate.server;
+package io.quorate.server.cli;
 
 /** The exit codes of the process. The manual's table is generated from their comments. */
 public final class ExitCode {

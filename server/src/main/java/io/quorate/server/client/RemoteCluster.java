@@ -1,4 +1,4 @@
-package io.quorate.server;
+package io.quorate.server.client;
 
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
@@ -14,6 +14,7 @@ import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
+import io.quorate.server.cli.BadInputException;
 import io.quorate.shard.ShardedClient;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.quorate.server;
+package io.quorate.server.cli;
 
 import java.io.PrintWriter;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.quorate.server;
+package io.quorate.server.cli;
 
 /** The arguments are wrong. The message is one sentence: what is wrong, and what to do. */
 public final class BadInputException extends RuntimeException {

@@ -1,4 +1,4 @@
-package io.quorate.server;
+package io.quorate.server.cli;
 
 import io.quorate.internal.sockets.Address;
 import io.quorate.internal.sockets.ListenAddress;
@@ -13,14 +13,14 @@ import java.nio.channels.DatagramChannel;
  * A member cannot listen at its address: the port is in use, or the host does not have the address.
  * Unlike a wrong file that may pass, so a supervisor should try again.
  */
-final class AddressUnavailableException extends RuntimeException {
+public final class AddressUnavailableException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    AddressUnavailableException(final String sentence, final IOException cause) {
+    public AddressUnavailableException(final String sentence, final IOException cause) {
         super(sentence, cause);
     }
 
-    AddressUnavailableException(final TransportException failure) {
+    public AddressUnavailableException(final TransportException failure) {
         super(failure.getMessage());
     }
 
@@ -28,7 +28,7 @@ final class AddressUnavailableException extends RuntimeException {
      * Whether a start failed because the member cannot listen at its address. Aeron reports that
      * only as text, so this tries the UDP address itself.
      */
-    static boolean isCauseOf(final TransportException failure, final NodeConfig config) {
+    public static boolean isCauseOf(final TransportException failure, final NodeConfig config) {
         return failure.getCause() instanceof BindException
                 || failure.getCause() != null && config.wire().transport().equals("aeron-udp")
                         && config.members().stream().anyMatch(member ->
