@@ -2,11 +2,12 @@ package io.quorate.junit;
 
 import io.quorate.JvmFlags;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /** Tells a test whose JVM lacks flags where they belong. */
 final class SurefireFlags {
-    private static final String FLAGS = "--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED"
-            + " --add-opens=java.base/java.util.zip=ALL-UNNAMED";
+    private static final Pattern FLAG = Pattern.compile("--add-opens=\\S+");
 
     private SurefireFlags() {
     }
@@ -15,12 +16,15 @@ final class SurefireFlags {
         try {
             JvmFlags.requireCore(List.of());
         } catch (final IllegalStateException e) {
-            throw new IllegalStateException("The JVM of this test lacks two flags that Quorate"
-                    + " needs. Add one of these lines:"
-                    + "\n  pom.xml, in <properties>:  <argLine>" + FLAGS + "</argLine>"
+            final List<String> flags =
+                    FLAG.matcher(e.getMessage()).results().map(MatchResult::group).toList();
+            final String line = String.join(" ", flags);
+            throw new IllegalStateException("The JVM of this test lacks flags that Quorate needs."
+                    + " Add one of these lines:"
+                    + "\n  pom.xml, in <properties>:  <argLine>" + line + "</argLine>"
                     + "\n  build.gradle:              test { jvmArgs '"
-                    + FLAGS.replace(" ", "', '") + "' }"
-                    + "\n  an IDE's VM options:       " + FLAGS, e);
+                    + String.join("', '", flags) + "' }"
+                    + "\n  an IDE's VM options:       " + line, e);
         }
     }
 }
