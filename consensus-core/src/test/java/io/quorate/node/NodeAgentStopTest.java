@@ -64,6 +64,20 @@ class NodeAgentStopTest {
         }
     }
 
+    @Test
+    void aFaultInAMappedFileIsBlamedOnTheDisk() {
+        try (InlineCluster cluster = InlineCluster.of(1)) {
+            final NodeAgent node = cluster.lead();
+            cluster.transportOf(node).duringPoll(() -> {
+                throw new InternalError("a fault occurred in an unsafe memory access operation");
+            });
+
+            assertThrows(AgentTerminationException.class, node::doWork);
+
+            assertTrue(node.failure().getMessage().contains("the disk is full or faulty"));
+        }
+    }
+
     static Stream<Throwable> disasters() {
         return Stream.of(new StorageException("the disk is gone"),
                 new TransportException("the driver is gone"),

@@ -18,6 +18,7 @@ import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Submitter;
+import io.quorate.port.StorageException;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.TransferOutcome;
 import java.util.Set;
@@ -87,10 +88,20 @@ public final class NodeAgent implements Agent, Loan.Member {
             return cycle.run();
         } catch (final Loan.Stopped duringCall) {
             throw new AgentTerminationException(failure);
-        } catch (final Throwable reason) {
+        } catch (final Throwable thrown) {
+            final Throwable reason = explained(thrown);
             fail(reason);
             throw new AgentTerminationException(reason);
         }
+    }
+
+    /** The JVM reports a fault in a mapped file late, and names neither file nor cause. */
+    private static Throwable explained(final Throwable thrown) {
+        return thrown instanceof InternalError && thrown.toString().contains("unsafe memory access")
+                ? new StorageException("cannot use a page of a mapped file, because the disk is"
+                        + " full or faulty; free some space or check the disk, and start this"
+                        + " member again", thrown)
+                : thrown;
     }
 
     /** Returns the cycle, which knows when it must run next. */

@@ -7,7 +7,7 @@ import static java.nio.file.StandardOpenOption.WRITE;
 import io.quorate.internal.files.FileErrorMessages;
 import io.quorate.internal.messages.HeldEntryState;
 import io.quorate.internal.node.status.CounterValues;
-import io.quorate.node.NodeCounter;
+import io.quorate.internal.threads.Uninterrupted;
 import io.quorate.port.LogStorage;
 import io.quorate.port.StorageException;
 import io.quorate.wire.EntryFrame;
@@ -60,12 +60,13 @@ public final class ExecutionRecord implements AutoCloseable {
      */
     public static ExecutionRecord open(final Path directory, final long currentTerm,
             final LogStorage log) {
-        final ExecutionRecord record = new ExecutionRecord(map(directory.resolve(FILE)));
+        final ExecutionRecord record = new ExecutionRecord(
+                Uninterrupted.onNewThread("quorate-open", () -> map(directory.resolve(FILE))));
         if (Long.compareUnsigned(record.get(TERM), currentTerm) > 0) {
-            record.beginTerm(1, 0);
+            record.memory.setMemory(0, LENGTH, (byte) 0);
         }
         // 53010455 keeps no record, and leaves only this counter.
-        final long applied = CounterValues.inLastRun(directory, NodeCounter.APPLIED_INDEX);
+        final long applied = CounterValues.appliedInLastRun(directory);
         if (applied > record.get(FINISHED) && applied >= log.firstIndex()
                 && applied <= log.lastIndex()) {
             final UnsafeBuffer entry = new UnsafeBuffer(0, 0);

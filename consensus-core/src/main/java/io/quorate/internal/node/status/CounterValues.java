@@ -132,9 +132,9 @@ public final class CounterValues {
         moveToFile();
     }
 
-    /** Returns the value that the last run has left in that directory; 0 if it is unknown. */
-    public static long inLastRun(final Path directory, final NodeCounter counter) {
-        return CountersFile.valueOfLastRun(directory, indexOf(counter));
+    /** Returns the applied index that the last run has left there; 0 if it is unknown. */
+    public static long appliedInLastRun(final Path directory) {
+        return CountersFile.valueOfLastRun(directory, indexOf(NodeCounter.APPLIED_INDEX));
     }
 
     private void moveToFile() {
