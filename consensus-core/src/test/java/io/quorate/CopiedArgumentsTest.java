@@ -13,6 +13,7 @@ import io.quorate.node.Explanation;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
+import io.quorate.port.Remains;
 import io.quorate.port.StorageInspection;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MembershipChange;
@@ -44,6 +45,7 @@ class CopiedArgumentsTest {
                 new Explanation("", ClusterHealth.RED, List.of()),
                 new Explanation.Finding(Explanation.Subject.LEADER, "", List.of()),
                 new StorageInspection(0, 0, 0, 0, 0, 0, 0, "", List.of()),
+                new Remains(0, 0, 0, List.of(), null, null, ""),
                 MembershipChange.of(Configuration.ofVoters(List.of(1)), 1),
                 new SecurityStatus(SecurityMode.OFF, SecurityMode.OFF, "", 0, List.of(), List.of(),
                         ""));

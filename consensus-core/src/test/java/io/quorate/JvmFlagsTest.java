@@ -8,11 +8,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.client.QuorateClient;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 import org.junit.jupiter.api.Tag;
@@ -92,16 +92,13 @@ class JvmFlagsTest {
     @Test
     @Tag("ci")
     void aModularApplicationIsToldTheModulesThatNeedAFlag(@TempDir Path folder) throws Exception {
-        final Path core = folder.resolve("quorate-core.jar");
-        final String requirer = Requirer.class.getName().replace('.', '/') + ".class";
-        final Path layer = Path.of(home(JvmFlags.class));    // a jar once it is packaged
-        final String classes = layer.resolveSibling("classes").toString();
-        assertEquals(0, ToolProvider.findFirst("jar").orElseThrow().run(System.out, System.err,
-                "--create", "--file", core.toString(), "-C", classes, ".",
-                "-C", home(Requirer.class), requirer));
+        final Path requirer = Path.of(Requirer.class.getName().replace('.', '/') + ".class");
+        Files.createDirectories(folder.resolve(requirer).getParent());
+        Files.copy(Path.of(home(Requirer.class)).resolve(requirer), folder.resolve(requirer));
         final String[] modular = {
-            "-p", core + File.pathSeparator + home(DirectBuffer.class),
-            "-m", "quorate.core/" + Requirer.class.getName(), "jdk.internal.misc", "java.util.zip"
+            "-p", home(JvmFlags.class) + File.pathSeparator + home(DirectBuffer.class),
+            "--patch-module", "io.quorate.core=" + folder, "-m",
+            "io.quorate.core/" + Requirer.class.getName(), "jdk.internal.misc", "java.util.zip"
         };
         final List<String> flags = new ArrayList<>(JvmFlags.list());
 
@@ -109,7 +106,7 @@ class JvmFlagsTest {
 
         assertEquals(Set.of("--add-opens=java.base/jdk.internal.misc=org.agrona",
                 "--add-opens=java.base/sun.nio.ch=org.agrona",
-                "--add-opens=java.base/java.util.zip=quorate.core"), Set.copyOf(told));
+                "--add-opens=java.base/java.util.zip=io.quorate.core"), Set.copyOf(told));
         flags.addAll(told);
         assertEquals("", run(flags, modular));
     }

@@ -104,7 +104,8 @@ class StructureTest {
         final Path java = ROOT.resolve(module).resolve("src/main/java");
         final Map<String, String> sources = new TreeMap<>();
         try (Stream<Path> files = Files.walk(java)) {
-            for (final Path file : files.filter(Files::isRegularFile).toList()) {
+            for (final Path file : files.filter(path -> path.toString().matches(".*[A-Z]\\w*.java"))
+                    .toList()) {
                 sources.put(java.relativize(file).toString().replace(".java", "")
                         .replace(File.separatorChar, '.'),
                         Files.readString(file).replaceAll("(?m)^ */?\\*.*", ""));

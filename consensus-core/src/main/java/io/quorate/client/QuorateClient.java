@@ -166,19 +166,13 @@ public final class QuorateClient implements AutoCloseable {
                 .thenApply(reply -> MemberStatus.of(reply.bytes()));
     }
 
-    /**
-     * Requests the result of {@link RaftNode#explain} from the member that this client talks to. A
-     * member whose build is too old returns its status and no findings.
-     */
+    /** Requests {@link RaftNode#explain} of the member that this client talks to. */
     public CompletableFuture<Explanation> explain() {
         return agent.future(CallKind.STATUS, ExtendedStatusCodec.EXPLANATION_LEVEL, NOTHING)
                 .thenApply(reply -> ExtendedStatusCodec.decodeExplanation(reply.bytes()));
     }
 
-    /**
-     * Requests the counters, by label, of the member that this client talks to. The map is empty if
-     * the member's build is too old.
-     */
+    /** Requests the counters, by label, of the member that this client talks to. */
     public CompletableFuture<Map<String, Long>> counters() {
         return agent.future(CallKind.STATUS, ExtendedStatusCodec.COUNTERS_LEVEL, NOTHING)
                 .thenApply(reply -> ExtendedStatusCodec.decodeCounters(reply.bytes()));

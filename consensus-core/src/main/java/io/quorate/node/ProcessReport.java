@@ -3,8 +3,8 @@ package io.quorate.node;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 /**
- * What a bug report needs of a member's process. All parts are empty if the member is too old to
- * tell. Settings and log are those of {@code quorate node}; other programs keep their own.
+ * What a bug report needs of a member's process. Settings and log are those of
+ * {@code quorate node}; other programs keep their own.
  *
  * @param platform its JVM, operating system, processors and heap, in one line
  * @param settings the lines of its file, without the values of keys and other secrets

@@ -17,6 +17,11 @@ import org.agrona.DirectBuffer;
 public record Remains(long identity, long term, int markedVersion,
         List<DirectBuffer> configurations, VoteStore.Members members, StorageInspection inspection,
         String whyUnusable) {
+    /** Keeps a copy of the list. */
+    public Remains {
+        configurations = List.copyOf(configurations);
+    }
+
     /**
      * Returns what an accepted loss would keep.
      *

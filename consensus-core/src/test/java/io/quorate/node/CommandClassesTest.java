@@ -29,7 +29,8 @@ import org.junit.jupiter.api.Test;
 class CommandClassesTest {
     /** The methods that are handed the commands, but for those of the formats in {@code wire}. */
     private static final String HANDLERS =
-            "io/quorate/(?!wire/|port/).*\\(.*(/DirectBuffer|/IncomingRequest);.*\\).*";
+            "io/quorate/(?!(internal/)?(frames|wire|messages|ports?)/)"
+                    + ".*\\(.*(/DirectBuffer|/IncomingRequest);.*\\).*";
 
     @Test
     void theArchitecturePageListsTheClassesFromAClientsFrameToTheLog() throws Exception {

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 
 class FailoverClassesTest {
     /** The methods of Raft that act; those that return a value mostly look. */
-    private static final String ACTIONS = "io/quorate/raft/.*\\)V";
+    private static final String ACTIONS = "io/quorate/internal/raft/.*\\)V";
 
     @Test
     void theArchitecturePageListsTheClassesFromASilentLeaderToTheNextOne() throws Exception {

@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A segment that an earlier run of the process wrote, in a file that is mapped for reading. It
- * unmaps the file before it truncates or replaces it, as {@link DurableFiles} demands.
+ * unmaps the file before it truncates or replaces it, because Windows demands that.
  */
 public abstract class SealedFile implements SealedSegment {
     private final int number;

@@ -6,7 +6,6 @@ import io.aeron.logbuffer.Header;
 import io.quorate.internal.aeron.encryption.EncryptedImage;
 import io.quorate.internal.sealing.SealedFrameHeader;
 import io.quorate.internal.sealing.SealingContext;
-import io.quorate.security.TrustedKey;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -147,12 +146,6 @@ final class EncryptedImages implements FragmentHandler {
             review();
         }
         return isBusy;
-    }
-
-    /** The key that the peer has proved on the image that is followed; null if there is none. */
-    TrustedKey key() {
-        final Incoming followed = followed();
-        return followed == null ? null : followed.responder.peer();
     }
 
     /** Why the peer sends clear text; null if it does not. */

@@ -106,58 +106,63 @@ class SimulatedTransport extends InMemoryTransport {
     }
 
     private void tell(final int to, final Message message) {
-        if (message instanceof AppendEntries entries) {
-            sim.note(Event.SEND, node, "AppendEntries term=%d prev=%d commit=%d", to,
-                    message.term(), entries.prevIndex(), entries.commitIndex());
-        } else if (message instanceof AppendReply reply) {
-            sim.note(Event.SEND, node, reply.isRejected()
-                    ? "AppendReply term=%d match=%d, refused after %d"
-                    : "AppendReply term=%d match=%d agreed=%d", to, message.term(),
-                    reply.matchIndex(),
-                    reply.isRejected() ? reply.rejectedPrev() : reply.agreedIndex());
-        } else if (message instanceof RequestVote request) {
-            sim.note(Event.SEND, node, request.isPreVote()
-                    ? "RequestVote (pre) term=%d last=%d of term %d"
-                    : "RequestVote term=%d last=%d of term %d", to, message.term(),
-                    request.lastIndex(), request.lastTerm());
-        } else if (message instanceof InstallSnapshot piece) {
-            sim.note(Event.SEND, node, "InstallSnapshot term=%d of entry %d, bytes from %d", to,
-                    message.term(), piece.lastIndex(), piece.offset());
-        } else if (message instanceof SnapshotReply reply) {
-            sim.note(Event.SEND, node, "SnapshotReply term=%d of entry %d, needs %d", to,
-                    message.term(), reply.lastIndex(), reply.needed());
-        } else if (message instanceof ReadRequest request) {
-            sim.note(Event.SEND, node, request.isByLease()
-                    ? "ReadRequest (lease) term=%d number=%d"
-                    : "ReadRequest term=%d number=%d", to, message.term(), request.number(), 0);
-        } else if (message instanceof ReadReply reply) {
-            sim.note(Event.SEND, node, "ReadReply term=%d number=%d index=%d", to,
-                    message.term(), reply.number(), reply.readIndex());
-        } else if (message instanceof ClientRequest request) {
-            sim.note(Event.SEND, node, "ClientRequest term=%d kind=%d number=%d", to,
-                    message.term(), request.kind(), request.correlation());
-        } else if (message instanceof ClientReply reply) {
-            sim.note(Event.SEND, node, "ClientReply outcome=%d index=%d number=%d", to,
-                    reply.outcome(), reply.index(), reply.correlation());
-        } else if (message instanceof TimeoutNow request) {
-            sim.note(Event.SEND, node, request.isResignation() ? "Resignation term=%d"
-                    : "TimeoutNow term=%d", to, message.term(), 0, 0);
-        } else if (message instanceof AddressReport report) {
-            sim.note(Event.SEND, node, "AddressReport host=%d asked=%d recorded=%d", to,
-                    hosts.get(to), report.number() == AddressReport.UNASKED ? 0 : 1,
-                    report.isRecorded() ? 1 : 0);
-        } else if (message instanceof Check check && check.isProbe()) {
-            sim.note(Event.SEND, node, "Check (probe) host=%d", to, hosts.get(to), 0, 0);
-        } else if (message instanceof Check check) {
-            sim.note(Event.SEND, node, check.isOfFollower() ? "Check (follower) term=%d number=%d"
-                    : "Check (leader) term=%d number=%d", to, message.term(), check.number(), 0);
-        } else if (message instanceof CheckReply reply) {
-            sim.note(Event.SEND, node, "CheckReply term=%d number=%d good=%d", to,
-                    message.term(), reply.number(), reply.isGood() ? 1 : 0);
-        } else if (message instanceof VoteReply reply) {
-            sim.note(Event.SEND, node, reply.isPreVote() ? "VoteReply (pre) term=%d granted=%d"
-                    : "VoteReply term=%d granted=%d", to, message.term(),
-                    reply.isGranted() ? 1 : 0, reply.remainingNs());
+        switch (message) {
+            case AppendEntries entries ->
+                sim.note(Event.SEND, node, "AppendEntries term=%d prev=%d commit=%d", to,
+                        message.term(), entries.prevIndex(), entries.commitIndex());
+            case AppendReply reply ->
+                sim.note(Event.SEND, node, reply.isRejected()
+                        ? "AppendReply term=%d match=%d, refused after %d"
+                        : "AppendReply term=%d match=%d agreed=%d", to, message.term(),
+                        reply.matchIndex(),
+                        reply.isRejected() ? reply.rejectedPrev() : reply.agreedIndex());
+            case RequestVote request ->
+                sim.note(Event.SEND, node, request.isPreVote()
+                        ? "RequestVote (pre) term=%d last=%d of term %d"
+                        : "RequestVote term=%d last=%d of term %d", to, message.term(),
+                        request.lastIndex(), request.lastTerm());
+            case InstallSnapshot piece ->
+                sim.note(Event.SEND, node, "InstallSnapshot term=%d of entry %d, bytes from %d", to,
+                        message.term(), piece.lastIndex(), piece.offset());
+            case SnapshotReply reply ->
+                sim.note(Event.SEND, node, "SnapshotReply term=%d of entry %d, needs %d", to,
+                        message.term(), reply.lastIndex(), reply.needed());
+            case ReadRequest request ->
+                sim.note(Event.SEND, node, request.isByLease()
+                        ? "ReadRequest (lease) term=%d number=%d"
+                        : "ReadRequest term=%d number=%d", to, message.term(), request.number(), 0);
+            case ReadReply reply ->
+                sim.note(Event.SEND, node, "ReadReply term=%d number=%d index=%d", to,
+                        message.term(), reply.number(), reply.readIndex());
+            case ClientRequest request ->
+                sim.note(Event.SEND, node, "ClientRequest term=%d kind=%d number=%d", to,
+                        message.term(), request.kind(), request.correlation());
+            case ClientReply reply ->
+                sim.note(Event.SEND, node, "ClientReply outcome=%d index=%d number=%d", to,
+                        reply.outcome(), reply.index(), reply.correlation());
+            case TimeoutNow request ->
+                sim.note(Event.SEND, node, request.isResignation() ? "Resignation term=%d"
+                        : "TimeoutNow term=%d", to, message.term(), 0, 0);
+            case AddressReport report ->
+                sim.note(Event.SEND, node, "AddressReport host=%d asked=%d recorded=%d", to,
+                        hosts.get(to), report.number() == AddressReport.UNASKED ? 0 : 1,
+                        report.isRecorded() ? 1 : 0);
+            case Check check when check.isProbe() ->
+                sim.note(Event.SEND, node, "Check (probe) host=%d", to, hosts.get(to), 0, 0);
+            case Check check ->
+                sim.note(Event.SEND, node, check.isOfFollower()
+                        ? "Check (follower) term=%d number=%d"
+                        : "Check (leader) term=%d number=%d", to, message.term(), check.number(),
+                                0);
+            case CheckReply reply ->
+                sim.note(Event.SEND, node, "CheckReply term=%d number=%d good=%d", to,
+                        message.term(), reply.number(), reply.isGood() ? 1 : 0);
+            case VoteReply reply ->
+                sim.note(Event.SEND, node, reply.isPreVote() ? "VoteReply (pre) term=%d granted=%d"
+                        : "VoteReply term=%d granted=%d", to, message.term(),
+                        reply.isGranted() ? 1 : 0, reply.remainingNs());
+            default -> {
+            }
         }
     }
 
