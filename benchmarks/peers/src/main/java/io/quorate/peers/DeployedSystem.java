@@ -6,7 +6,6 @@ import io.quorate.peers.jraft.JRaftTimeouts;
 import io.quorate.peers.quorate.QuorateMultiProcessPeer;
 import io.quorate.peers.ratis.RatisSettings;
 import io.quorate.peers.zookeeper.ZooKeeperSettings;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,7 +13,6 @@ import java.util.stream.Stream;
 
 /**
  * The systems that run as processes under the suite's control, and so can be paused and cut off.
- * Each one's timeouts follow from one {@link ElectionTiming}, and a user can replace any of them.
  */
 public enum DeployedSystem implements DeployedComparison.Contender {
     /** Quorate, with the settings of {@code examples/}. */
@@ -29,9 +27,6 @@ public enum DeployedSystem implements DeployedComparison.Contender {
     RATIS("ratis", ""),
     /** SOFAJRaft, which is a library too. */
     SOFAJRAFT("sofajraft", "");
-
-    /** Begins the names of the system properties by which a fork learns a user's timeouts. */
-    private static final String PROPERTY = "quorate.peers.timeout.";
 
     private final String label;
     private final String reads;
@@ -70,15 +65,15 @@ public enum DeployedSystem implements DeployedComparison.Contender {
         return reads;
     }
 
-    /** Returns the system's own settings for a timing, by their own names. */
-    Map<String, String> advised(final int heartbeatMs, final int timeoutMs) {
+    /** Returns the timeouts that the system's adapter advises and applies. */
+    Timeouts timeouts() {
         return switch (this) {
-            case QUORATE -> QuorateMultiProcessPeer.advisedTimeouts(heartbeatMs, timeoutMs);
-            case AERON_CLUSTER -> AeronSettings.advisedTimeouts(heartbeatMs, timeoutMs);
-            case ETCD -> EtcdPeer.advisedTimeouts(heartbeatMs, timeoutMs);
-            case ZOOKEEPER -> ZooKeeperSettings.advisedTimeouts(heartbeatMs, timeoutMs);
-            case RATIS -> RatisSettings.advisedTimeouts(timeoutMs);
-            case SOFAJRAFT -> JRaftTimeouts.advised(heartbeatMs, timeoutMs);
+            case QUORATE -> QuorateMultiProcessPeer.TIMEOUTS;
+            case AERON_CLUSTER -> AeronSettings.TIMEOUTS;
+            case ETCD -> EtcdPeer.TIMEOUTS;
+            case ZOOKEEPER -> ZooKeeperSettings.TIMEOUTS;
+            case RATIS -> RatisSettings.TIMEOUTS;
+            case SOFAJRAFT -> JRaftTimeouts.TIMEOUTS;
         };
     }
 
@@ -89,22 +84,5 @@ public enum DeployedSystem implements DeployedComparison.Contender {
         } else if (this == ETCD) {
             EtcdPeer.requireUsable(timeouts);
         }
-    }
-
-    /** Returns the timeouts with which this fork starts the system. */
-    public Map<String, String> timeouts(final PeerConfig config) {
-        final Map<String, String> timeouts =
-                new LinkedHashMap<>(advised(config.heartbeatMs(), config.electionTimeoutMs()));
-        timeouts.replaceAll((key, value) -> System.getProperty(property(key), value));
-        return timeouts;
-    }
-
-    /** Returns the JVM flag that replaces one of the {@link #timeouts} in a fork. */
-    String flag(final String key, final String value) {
-        return "-D" + property(key) + "=" + value;
-    }
-
-    private String property(final String key) {
-        return PROPERTY + label + "." + key;
     }
 }

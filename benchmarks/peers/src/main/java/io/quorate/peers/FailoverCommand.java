@@ -111,7 +111,8 @@ final class FailoverCommand extends DeployedComparison<DeployedSystem> {
                 ? LeaderFault.ALL.stream().filter(fault -> fault != Fault.ONE_WAY).toList()
                 : faultNames.stream().map(FailoverCommand::fault).distinct().toList();
         systems.forEach(system ->
-                timeouts.put(system, new LinkedHashMap<>(system.advised(heartbeatMs, timeoutMs))));
+                timeouts.put(system, new LinkedHashMap<>(
+                system.timeouts().advice().timeouts(heartbeatMs, timeoutMs))));
         flags = replacements.stream().map(this::replace).toList();
         timeouts.forEach(FailoverCommand::requireUsable);
         if (printsTimeouts) {
@@ -238,7 +239,7 @@ final class FailoverCommand extends DeployedComparison<DeployedSystem> {
             throw new BadInputException("--set " + typed + ": the value must be above zero, in the"
                     + " same form as " + advised);
         }
-        return system.flag(parts[1], parts[2]);
+        return system.timeouts().flag(parts[1], parts[2]);
     }
 
     private List<BenchmarkCase> cases(final List<Fault> faults) {

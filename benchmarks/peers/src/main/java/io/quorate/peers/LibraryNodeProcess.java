@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 
 /** Runs a node of a Raft library, which has no server of its own, as a process. */
 public final class LibraryNodeProcess extends JvmNodeProcess {
+    /** The resource in which the build records the libraries' versions. */
+    public static final String VERSIONS = "/io/quorate/peers/versions.properties";
+
     private static final List<String> FLAGS = List.of("-Xms2g", "-Xmx2g", "-XX:+UseParallelGC",
             "-XX:-UsePerfData");
     private static final long PUBLISH_NS = TimeUnit.MILLISECONDS.toNanos(5);
@@ -26,9 +29,9 @@ public final class LibraryNodeProcess extends JvmNodeProcess {
     }
 
     /** A node that does not run yet. The method {@code main} of that class calls {@link #run}. */
-    public LibraryNodeProcess(final DeployedSystem system, final PeerConfig config, final int node,
+    public LibraryNodeProcess(final Timeouts timeouts, final PeerConfig config, final int node,
             final List<String> endpoints, final String layout, final Class<?> main) {
-        super(config, node, flags(system, config, node), main, Stream.of(config.durability(),
+        super(config, node, flags(timeouts, config, node), main, Stream.of(config.durability(),
                 config.payload(), config.window(), config.heartbeatMs(),
                 config.electionTimeoutMs(), config.keepsLog(), directory(config, node), node,
                 String.join(",", endpoints), layout).map(Object::toString).toList());
@@ -38,12 +41,12 @@ public final class LibraryNodeProcess extends JvmNodeProcess {
         return config.host(node).directory(config.directory());
     }
 
-    private static List<String> flags(final DeployedSystem system, final PeerConfig config,
+    private static List<String> flags(final Timeouts timeouts, final PeerConfig config,
             final int node) {
         final List<String> flags = new ArrayList<>(FLAGS);
         // RocksDB unpacks its native library there, and a killed process cannot delete it.
         flags.add("-Djava.io.tmpdir=" + directory(config, node));
-        system.timeouts(config).forEach((key, value) -> flags.add(system.flag(key, value)));
+        timeouts.of(config).forEach((key, value) -> flags.add(timeouts.flag(key, value)));
         return flags;
     }
 
@@ -68,12 +71,12 @@ public final class LibraryNodeProcess extends JvmNodeProcess {
 
     /** Returns the line that names the version of a library, by its key in the build's record. */
     public static String describeVersion(final String library) {
-        try (InputStream in = Peer.class.getResourceAsStream(PeerForkStarter.VERSIONS)) {
+        try (InputStream in = LibraryNodeProcess.class.getResourceAsStream(VERSIONS)) {
             final Properties versions = new Properties();
             versions.load(in);
             return ComparedSystems.VERSION + versions.getProperty(library) + "\n\n";
         } catch (final IOException e) {
-            throw new UncheckedIOException("cannot read " + PeerForkStarter.VERSIONS, e);
+            throw new UncheckedIOException("cannot read " + VERSIONS, e);
         }
     }
 }

@@ -45,7 +45,6 @@ import org.openjdk.jmh.runner.format.OutputFormat;
  */
 record PeerForkStarter(Map<String, String> settings, List<String> ownFlags,
         UserSuppliedPeers external) implements ForkStarter {
-    static final String VERSIONS = "/io/quorate/peers/versions.properties";
     private static final String RELEASE = "release";
     private static final List<String> FLAGS = Stream.concat(JmhLauncher.flags().stream(),
             Stream.of(
@@ -57,7 +56,8 @@ record PeerForkStarter(Map<String, String> settings, List<String> ownFlags,
     public RunFolder newFolder(final MeasurementPlan plan, final MeasurementPlan.Side side) {
         return RunRecorder.newFolder(
                 new RunPlan(side.name(), plan.commandLine(), settings, plan.seed(), FLAGS),
-                VERSIONS, ForkJvmProbe.factsWith(FLAGS)).addHosts(SshHosts.givenFacts());
+                LibraryNodeProcess.VERSIONS, ForkJvmProbe.factsWith(FLAGS))
+                .addHosts(SshHosts.givenFacts());
     }
 
     /** Returns the settings that every comparison records. */

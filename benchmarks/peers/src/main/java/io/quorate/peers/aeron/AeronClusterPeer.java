@@ -2,7 +2,6 @@ package io.quorate.peers.aeron;
 
 import io.aeron.driver.MediaDriver;
 import io.quorate.benchmarks.process.Host;
-import io.quorate.peers.DeployedSystem;
 import io.quorate.peers.LocallyStartedPeer;
 import io.quorate.peers.NodeStatus;
 import io.quorate.peers.PeerConfig;
@@ -34,7 +33,7 @@ public final class AeronClusterPeer extends LocallyStartedPeer<AeronMember> {
         driver = MediaDriver.launch(AeronSettings.ofMembers(config, layout,
                 AeronSettings.newDriverDirectory(Host.LOOPBACK)));
         cycle = layout.isOneThread() ? new SharedAgentThread(driver, layout, "members") : null;
-        DeployedSystem.AERON_CLUSTER.timeouts(config).forEach(System::setProperty);
+        AeronSettings.TIMEOUTS.of(config).forEach(System::setProperty);
         final List<String> endpoints = endpoints(config, AeronMember.PORTS);
         for (int node = 0; node < NODES; node++) {
             start(new AeronMember(config, layout, node, driver, endpoints, NodeStatus.inMemory(),

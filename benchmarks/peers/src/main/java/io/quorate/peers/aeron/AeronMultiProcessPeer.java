@@ -2,7 +2,6 @@ package io.quorate.peers.aeron;
 
 import io.aeron.Aeron;
 import io.quorate.peers.ConditionWaiter;
-import io.quorate.peers.DeployedSystem;
 import io.quorate.peers.JvmNodeProcess;
 import io.quorate.peers.MultiProcessPeer;
 import io.quorate.peers.PeerConfig;
@@ -86,7 +85,7 @@ public final class AeronMultiProcessPeer
             final List<String> flags = new ArrayList<>(FLAGS);
             flags.add("-D" + Aeron.Configuration.PRE_TOUCH_MAPPED_MEMORY_PROP_NAME + "="
                     + AeronSettings.touchesPagesAhead(config));
-            DeployedSystem.AERON_CLUSTER.timeouts(config)
+            AeronSettings.TIMEOUTS.of(config)
                     .forEach((name, value) -> flags.add("-D" + name + "=" + value));
             return flags;
         }

@@ -9,6 +9,7 @@ import io.quorate.benchmarks.process.Host;
 import io.quorate.internal.aeron.driver.AeronDirectory;
 import io.quorate.internal.aeron.driver.DriverSettings;
 import io.quorate.peers.PeerConfig;
+import io.quorate.peers.Timeouts;
 import io.quorate.results.Links;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -17,6 +18,10 @@ import java.util.concurrent.TimeUnit;
 
 /** The cluster's timeouts, and the settings that the media drivers of members and clients have. */
 public final class AeronSettings {
+    /** The timeouts that a user can replace. */
+    public static final Timeouts TIMEOUTS =
+            new Timeouts("aeron-cluster", AeronSettings::advisedTimeouts);
+
     private static final int BALLOT_MIN_MS = 100;
     private static final long TIMER_NS = TimeUnit.MILLISECONDS.toNanos(10);
 
@@ -29,7 +34,7 @@ public final class AeronSettings {
      * as short as it can be: a new channel may need 100 ms to connect. Its status interval is a
      * tenth of that, as by default.
      */
-    public static Map<String, String> advisedTimeouts(final int heartbeatMs, final int timeoutMs) {
+    private static Map<String, String> advisedTimeouts(final int heartbeatMs, final int timeoutMs) {
         final int ballotMs = Math.max(BALLOT_MIN_MS, timeoutMs / 5);
         final Map<String, String> timeouts = new LinkedHashMap<>();
         timeouts.put(Configuration.LEADER_HEARTBEAT_INTERVAL_PROP_NAME, heartbeatMs + "ms");

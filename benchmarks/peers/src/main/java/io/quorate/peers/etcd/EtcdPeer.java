@@ -12,6 +12,7 @@ import io.quorate.peers.ConditionWaiter;
 import io.quorate.peers.KeyValueClient;
 import io.quorate.peers.MultiProcessPeer;
 import io.quorate.peers.PeerConfig;
+import io.quorate.peers.Timeouts;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -27,6 +28,9 @@ import org.agrona.DirectBuffer;
  * each member in turn, as etcd's own client does.
  */
 public final class EtcdPeer extends MultiProcessPeer<EtcdProcess> implements KeyValueClient.Source {
+    /** The timeouts that a user can replace. */
+    public static final Timeouts TIMEOUTS = new Timeouts("etcd", EtcdPeer::advisedTimeouts);
+
     static final byte[] KEY = utf8("quorate");
 
     private final AnsweredCommandQueue inbox = new AnsweredCommandQueue();
@@ -53,7 +57,7 @@ public final class EtcdPeer extends MultiProcessPeer<EtcdProcess> implements Key
      * By default etcd's timeout is ten heartbeats, and a member draws its wait from one to two
      * timeouts. Pre-vote is the default since etcd 3.5, so older versions get it too.
      */
-    public static Map<String, String> advisedTimeouts(final int heartbeatMs, final int timeoutMs) {
+    private static Map<String, String> advisedTimeouts(final int heartbeatMs, final int timeoutMs) {
         final Map<String, String> timeouts = new LinkedHashMap<>();
         timeouts.put("heartbeat-interval", Integer.toString(heartbeatMs));
         timeouts.put("election-timeout", Integer.toString(timeoutMs));

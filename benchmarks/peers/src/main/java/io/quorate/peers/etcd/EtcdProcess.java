@@ -8,7 +8,6 @@ import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.quorate.benchmarks.process.ChildProcess;
 import io.quorate.peers.ConditionWaiter;
-import io.quorate.peers.DeployedSystem;
 import io.quorate.peers.JvmNodeProcess;
 import io.quorate.peers.Peer;
 import io.quorate.peers.PeerConfig;
@@ -62,7 +61,7 @@ final class EtcdProcess extends ChildProcess implements PeerNodeProcess {
                         .collect(Collectors.joining(",")),
                 "--initial-cluster-state=new",
                 "--quota-backend-bytes=" + (8L << 30), "--logger=zap", "--log-level=fatal"));
-        DeployedSystem.ETCD.timeouts(config)
+        EtcdPeer.TIMEOUTS.of(config)
                 .forEach((key, value) -> words.add("--" + key + "=" + value));
         if (!config.isSynced()) {
             words.add("--unsafe-no-fsync");

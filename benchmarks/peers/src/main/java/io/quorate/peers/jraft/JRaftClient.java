@@ -8,7 +8,6 @@ import com.alipay.sofa.jraft.rpc.impl.cli.CliClientServiceImpl;
 import io.quorate.peers.AnswerReorderBuffer;
 import io.quorate.peers.AnsweredCommandQueue;
 import io.quorate.peers.ConditionWaiter;
-import io.quorate.peers.DeployedSystem;
 import io.quorate.peers.PeerConfig;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -45,7 +44,7 @@ final class JRaftClient implements AutoCloseable {
 
     @SuppressWarnings("FutureReturnValueIgnored")        // the task runs until it is shut down
     JRaftClient(final PeerConfig config, final Configuration members) {
-        final Map<String, String> timeouts = DeployedSystem.SOFAJRAFT.timeouts(config);
+        final Map<String, String> timeouts = JRaftTimeouts.TIMEOUTS.of(config);
         requestMs = Integer.parseInt(timeouts.get(JRaftTimeouts.REQUEST));
         refreshMs = Integer.parseInt(timeouts.get(JRaftTimeouts.REFRESH));
         expectsLoss = config.keepsLog();

@@ -16,7 +16,6 @@ import com.alipay.sofa.jraft.option.ApplyTaskMode;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.rpc.RpcServer;
-import io.quorate.peers.DeployedSystem;
 import io.quorate.peers.LibraryNodeProcess;
 import io.quorate.peers.PeerConfig;
 import io.quorate.peers.PeerNode;
@@ -90,7 +89,7 @@ final class JRaftMember implements PeerNode {
     }
 
     private NodeOptions options() {
-        final Map<String, String> timeouts = DeployedSystem.SOFAJRAFT.timeouts(config);
+        final Map<String, String> timeouts = JRaftTimeouts.TIMEOUTS.of(config);
         final NodeOptions options = new NodeOptions();
         options.setFsm(machine);
         options.setInitialConf(members);

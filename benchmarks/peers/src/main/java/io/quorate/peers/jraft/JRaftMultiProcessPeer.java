@@ -1,6 +1,5 @@
 package io.quorate.peers.jraft;
 
-import io.quorate.peers.DeployedSystem;
 import io.quorate.peers.LibraryNodeProcess;
 import io.quorate.peers.MultiProcessPeer;
 import io.quorate.peers.PeerConfig;
@@ -19,7 +18,7 @@ public final class JRaftMultiProcessPeer extends MultiProcessPeer<LibraryNodePro
     public JRaftMultiProcessPeer(final PeerConfig config) {
         final List<String> endpoints = endpoints(config, 1);
         for (int node = 0; node < NODES; node++) {
-            start(new LibraryNodeProcess(DeployedSystem.SOFAJRAFT, config, node, endpoints,
+            start(new LibraryNodeProcess(JRaftTimeouts.TIMEOUTS, config, node, endpoints,
                     PeerSeries.ONLY_LAYOUT, JRaftMember.class));
         }
         awaitLeader("SOFAJRaft's processes");

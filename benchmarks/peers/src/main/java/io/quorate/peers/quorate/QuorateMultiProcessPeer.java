@@ -14,11 +14,11 @@ import io.quorate.node.NodeCounter;
 import io.quorate.node.Outcome;
 import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
-import io.quorate.peers.DeployedSystem;
 import io.quorate.peers.KeyValueClient;
 import io.quorate.peers.MultiProcessPeer;
 import io.quorate.peers.PeerConfig;
 import io.quorate.peers.PeerNodeProcess;
+import io.quorate.peers.Timeouts;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -42,6 +42,10 @@ public final class QuorateMultiProcessPeer
             MultiProcessPeer<QuorateMultiProcessPeer.DeployedNode>
         implements
             KeyValueClient.Source {
+    /** The timeouts that a user can replace. */
+    public static final Timeouts TIMEOUTS =
+            new Timeouts("quorate", QuorateMultiProcessPeer::advisedTimeouts);
+
     private static final String TCP = "tcp";
     private static final Duration LOAD_TIMEOUT = Duration.ofSeconds(5);
 
@@ -68,7 +72,7 @@ public final class QuorateMultiProcessPeer
     }
 
     /** By default the election timeout is drawn from ten to twenty heartbeats. */
-    public static Map<String, String> advisedTimeouts(final int heartbeatMs, final int timeoutMs) {
+    private static Map<String, String> advisedTimeouts(final int heartbeatMs, final int timeoutMs) {
         final Map<String, String> timeouts = new LinkedHashMap<>();
         timeouts.put("heartbeat", heartbeatMs + "ms");
         timeouts.put("election-timeout", timeoutMs + "ms.." + 2 * timeoutMs + "ms");
@@ -94,7 +98,7 @@ public final class QuorateMultiProcessPeer
                 .security(variant.settings().getOrDefault("security", "off"))
                 .set("durability", config.durability().label())
                 .clientTransport(config.keepsLog() ? TCP : ProcessClusterPlan.SAME);
-        DeployedSystem.QUORATE.timeouts(config).forEach(plan::set);
+        TIMEOUTS.of(config).forEach(plan::set);
         variant.settings().forEach(plan::set);
         return plan;
     }

@@ -1,6 +1,5 @@
 package io.quorate.peers.ratis;
 
-import io.quorate.peers.DeployedSystem;
 import io.quorate.peers.LibraryNodeProcess;
 import io.quorate.peers.MultiProcessPeer;
 import io.quorate.peers.PeerConfig;
@@ -17,7 +16,7 @@ public final class RatisMultiProcessPeer extends MultiProcessPeer<LibraryNodePro
     public RatisMultiProcessPeer(final PeerConfig config, final String layout) {
         settings = new RatisSettings(config, endpoints(config, 1), layout);
         for (int node = 0; node < NODES; node++) {
-            start(new LibraryNodeProcess(DeployedSystem.RATIS, config, node, settings.endpoints(),
+            start(new LibraryNodeProcess(RatisSettings.TIMEOUTS, config, node, settings.endpoints(),
                     layout, RatisMember.class));
         }
         client = new RatisClient(settings, awaitLeader("Ratis's processes"), this::newestLeader);

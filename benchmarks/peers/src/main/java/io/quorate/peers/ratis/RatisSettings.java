@@ -1,8 +1,8 @@
 package io.quorate.peers.ratis;
 
-import io.quorate.peers.DeployedSystem;
 import io.quorate.peers.LibraryNodeProcess;
 import io.quorate.peers.PeerConfig;
+import io.quorate.peers.Timeouts;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +31,10 @@ import org.apache.ratis.util.TimeDuration;
  * @param layout    one of {@link #LAYOUTS}
  */
 public record RatisSettings(PeerConfig config, List<String> endpoints, String layout) {
+    /** The timeouts that a user can replace. */
+    public static final Timeouts TIMEOUTS =
+            new Timeouts("ratis", (_, timeoutMs) -> advisedTimeouts(timeoutMs));
+
     /** The first is best for one command at a time, and the second for many. */
     public static final List<String> LAYOUTS = List.of("1-client", RatisSettings.BATCHING);
 
@@ -44,7 +48,7 @@ public record RatisSettings(PeerConfig config, List<String> endpoints, String la
     private static final int STEP_DOWN_WAIT_MS = 10_000;     // the default
 
     /** Ratis has no setting for the heartbeat, which is always half of its shortest timeout. */
-    public static Map<String, String> advisedTimeouts(final int timeoutMs) {
+    private static Map<String, String> advisedTimeouts(final int timeoutMs) {
         final Map<String, String> timeouts = new LinkedHashMap<>();
         timeouts.put(Rpc.TIMEOUT_MIN_KEY, timeoutMs + "ms");
         timeouts.put(Rpc.TIMEOUT_MAX_KEY, 2 * timeoutMs + "ms");
@@ -73,7 +77,7 @@ public record RatisSettings(PeerConfig config, List<String> endpoints, String la
     /** Returns how long the clients may be silent. Under load no command may be given up. */
     long silenceNs() {
         return !config.keepsLog() ? Long.MAX_VALUE : TimeDuration
-                .valueOf(DeployedSystem.RATIS.timeouts(config).get(SILENCE), TimeUnit.MILLISECONDS)
+                .valueOf(TIMEOUTS.of(config).get(SILENCE), TimeUnit.MILLISECONDS)
                 .toLong(TimeUnit.NANOSECONDS);
     }
 
@@ -94,7 +98,7 @@ public record RatisSettings(PeerConfig config, List<String> endpoints, String la
     }
 
     private Map<String, String> values(final int node) {
-        final Map<String, String> all = new TreeMap<>(DeployedSystem.RATIS.timeouts(config));
+        final Map<String, String> all = new TreeMap<>(TIMEOUTS.of(config));
         final String endpoint = endpoints.get(node);
         final int colon = endpoint.lastIndexOf(':');
         all.put(GrpcConfigKeys.Server.HOST_KEY, endpoint.substring(0, colon));

@@ -1,8 +1,8 @@
 package io.quorate.peers.zookeeper;
 
-import io.quorate.peers.DeployedSystem;
 import io.quorate.peers.Peer;
 import io.quorate.peers.PeerConfig;
+import io.quorate.peers.Timeouts;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +17,10 @@ import org.apache.zookeeper.Version;
  * @param hasReads  whether clients also read, which the tuning for writes would delay
  */
 public record ZooKeeperSettings(PeerConfig config, List<String> endpoints, boolean hasReads) {
+    /** The timeouts that a user can replace. */
+    public static final Timeouts TIMEOUTS =
+            new Timeouts("zookeeper", ZooKeeperSettings::advisedTimeouts);
+
     /** Lines of {@code zoo.cfg} that turn off the work and the limits that no comparison needs. */
     public static final String TUNING = """
             admin.enableServer=false
@@ -40,7 +44,7 @@ public record ZooKeeperSettings(PeerConfig config, List<String> endpoints, boole
      * server after two thirds of its session's timeout, so that is the common timeout. A session
      * lasts 750 ms at least, because a client has only a third of that to connect.
      */
-    public static Map<String, String> advisedTimeouts(final int heartbeatMs, final int timeoutMs) {
+    private static Map<String, String> advisedTimeouts(final int heartbeatMs, final int timeoutMs) {
         final int tickMs = 2 * heartbeatMs;
         final int syncLimit = Math.max(2, timeoutMs / tickMs);
         final Map<String, String> timeouts = new LinkedHashMap<>();
@@ -54,7 +58,7 @@ public record ZooKeeperSettings(PeerConfig config, List<String> endpoints, boole
     }
 
     private Map<String, String> timeouts() {
-        return config.keepsLog() ? DeployedSystem.ZOOKEEPER.timeouts(config)
+        return config.keepsLog() ? TIMEOUTS.of(config)
                 : advisedTimeouts(PATIENT_HEARTBEAT_MS, PATIENT_TIMEOUT_MS);
     }
 
