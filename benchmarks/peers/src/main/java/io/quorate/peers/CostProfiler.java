@@ -35,7 +35,7 @@ public final class CostProfiler implements InternalProfiler {
     }
 
     /** Shows the costs of the commands that were completed since {@code before}. */
-    static void showLoad(final Peer peer, final ResourceUsage before, final long completed,
+    static void showLoad(final PeerCluster peer, final ResourceUsage before, final long completed,
             final Histogram latencyNs) {
         final ResourceUsage used = ResourceUsage.of(peer).since(before);
         final double commands = Math.max(1, completed);
@@ -55,7 +55,7 @@ public final class CostProfiler implements InternalProfiler {
     }
 
     /** Waits until nothing of the load is left to do, and measures what a node takes then. */
-    static void showIdle(final Peer peer) {
+    static void showIdle(final PeerCluster peer) {
         final JitWarmUpMonitor afterLoad = new JitWarmUpMonitor(peer);
         while (!afterLoad.isOver()) {
             LockSupport.parkNanos(LOOK_NS);
@@ -63,7 +63,7 @@ public final class CostProfiler implements InternalProfiler {
         final ResourceUsage before = ResourceUsage.of(peer);
         LockSupport.parkNanos(IDLE_NS);
         final ResourceUsage used = ResourceUsage.of(peer).since(before);
-        show(IDLE, (double) used.cpuNs() / used.clockNs() / Peer.NODES, "share");
+        show(IDLE, (double) used.cpuNs() / used.clockNs() / PeerCluster.NODES, "share");
     }
 
     /** Adds a secondary metric to the iteration that is ending. */

@@ -24,7 +24,7 @@ final class JitWarmUpMonitor {
     private int rested;                      // such seconds in a row
 
     /** Begins now, and lasts two minutes at most. */
-    JitWarmUpMonitor(final Peer peer) {
+    JitWarmUpMonitor(final PeerCluster peer) {
         this(System::nanoTime,
                 () -> TimeUnit.NANOSECONDS.toMillis(ResourceUsage.compilerNsOf(peer)));
     }

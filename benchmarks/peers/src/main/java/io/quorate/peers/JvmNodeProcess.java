@@ -18,7 +18,7 @@ public class JvmNodeProcess extends ChildProcess implements PeerNodeProcess {
      * A node that does not run yet. Its {@code main} gets the status file, and then
      * {@code arguments}.
      */
-    public JvmNodeProcess(final PeerConfig config, final int node, final List<String> flags,
+    public JvmNodeProcess(final PeerSetup config, final int node, final List<String> flags,
             final Class<?> main, final List<String> arguments) {
         this(config.host(node), beside(config, node, ".status"), node,
                 Stream.concat(ProcessClusterPlan.hugePageFlags(config.host(node)).stream(),
@@ -36,7 +36,7 @@ public class JvmNodeProcess extends ChildProcess implements PeerNodeProcess {
     }
 
     /** Returns the path on a node's host of its directory, or with a suffix of a file beside it. */
-    public static Path beside(final PeerConfig config, final int node, final String suffix) {
+    public static Path beside(final PeerSetup config, final int node, final String suffix) {
         return config.host(node).directory(config.directory()).resolve("node-" + node + suffix);
     }
 
@@ -51,7 +51,7 @@ public class JvmNodeProcess extends ChildProcess implements PeerNodeProcess {
         });
     }
 
-    /** Returns the flags of its JVM, for the end of {@link Peer#describeSettings}. */
+    /** Returns the flags of its JVM, for the end of {@link PeerCluster#describeSettings}. */
     public final String describeJvm() {
         return "\n\n# JVM\n" + String.join(" ", flags);
     }

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
  * One fault of one node, ready to strike.
  *
  * @param strike begins the fault, and returns at once
- * @param repair ends it; the node is back once {@link Peer#isComplete}
+ * @param repair ends it; the node is back once {@link PeerCluster#isComplete}
  * @param cancel frees what was prepared for a fault that has not struck
  */
 record LeaderFault(Runnable strike, Runnable repair, Runnable cancel) {
@@ -24,7 +24,7 @@ record LeaderFault(Runnable strike, Runnable repair, Runnable cancel) {
      *
      * @param longest after this time, a partition ends even if this JVM is gone
      */
-    static LeaderFault prepare(final Fault fault, final Peer peer, final PeerConfig config,
+    static LeaderFault prepare(final Fault fault, final PeerCluster peer, final PeerSetup config,
             final int victim, final Duration longest) {
         if (fault == Fault.KILL9) {
             return new LeaderFault(() -> peer.kill(victim), () -> peer.restart(victim), () -> {});
@@ -36,7 +36,8 @@ record LeaderFault(Runnable strike, Runnable repair, Runnable cancel) {
             return new LeaderFault(() -> processes.pause(victim), () -> processes.resume(victim),
                     () -> {});
         }
-        final List<Host> others = IntStream.range(0, Peer.NODES).filter(node -> node != victim)
+        final List<Host> others = IntStream.range(0, PeerCluster.NODES)
+                .filter(node -> node != victim)
                 .mapToObj(config::host).toList();
         final Partition partition = new Partition(config.host(victim), others, fault, longest);
         return new LeaderFault(partition::begin, () -> {

@@ -25,11 +25,11 @@ public final class LibraryNodeProcess extends JvmNodeProcess {
     /** Creates the node that a process runs. */
     public interface NodeFactory {
         /** Returns a node that does not run yet; {@code endpoints} has those of all nodes. */
-        PeerNode create(PeerConfig config, int node, List<String> endpoints, String layout);
+        PeerNode create(PeerSetup config, int node, List<String> endpoints, String layout);
     }
 
     /** A node that does not run yet. The method {@code main} of that class calls {@link #run}. */
-    public LibraryNodeProcess(final Timeouts timeouts, final PeerConfig config, final int node,
+    public LibraryNodeProcess(final Timeouts timeouts, final PeerSetup config, final int node,
             final List<String> endpoints, final String layout, final Class<?> main) {
         super(config, node, flags(timeouts, config, node), main, Stream.of(config.durability(),
                 config.payload(), config.window(), config.heartbeatMs(),
@@ -37,11 +37,11 @@ public final class LibraryNodeProcess extends JvmNodeProcess {
                 String.join(",", endpoints), layout).map(Object::toString).toList());
     }
 
-    private static Path directory(final PeerConfig config, final int node) {
+    private static Path directory(final PeerSetup config, final int node) {
         return config.host(node).directory(config.directory());
     }
 
-    private static List<String> flags(final Timeouts timeouts, final PeerConfig config,
+    private static List<String> flags(final Timeouts timeouts, final PeerSetup config,
             final int node) {
         final List<String> flags = new ArrayList<>(FLAGS);
         // RocksDB unpacks its native library there, and a killed process cannot delete it.
@@ -54,7 +54,7 @@ public final class LibraryNodeProcess extends JvmNodeProcess {
     public static void run(final String[] arguments, final NodeFactory factory) {
         haltIfMainFails();
         final NodeStatus status = NodeStatus.in(Path.of(arguments[0]));
-        final PeerConfig config = new PeerConfig(Durability.valueOf(arguments[1]),
+        final PeerSetup config = new PeerSetup(Durability.valueOf(arguments[1]),
                 Integer.parseInt(arguments[2]), Integer.parseInt(arguments[3]),
                 Integer.parseInt(arguments[4]), Integer.parseInt(arguments[5]),
                 Boolean.parseBoolean(arguments[6]), Path.of(arguments[7]));

@@ -25,7 +25,7 @@ import org.agrona.DirectBuffer;
  * A system outside the JVM. A program of the user's runs its nodes and its client, and gets orders
  * as lines of text. benchmarks/peers/examples describes them.
  */
-final class LineProtocolPeer implements Peer {
+final class LineProtocolPeer implements PeerCluster {
     private static final long END_SECONDS = 30;
     private static final String END = "the end of its output";
 
@@ -40,7 +40,7 @@ final class LineProtocolPeer implements Peer {
     private boolean hasUnsent;
 
     /** Starts the program, and waits for its first leader. */
-    LineProtocolPeer(final List<String> command, final PeerConfig config) {
+    LineProtocolPeer(final List<String> command, final PeerSetup config) {
         log = config.directory().resolve("program.log");
         try {
             Files.createDirectories(config.directory());
@@ -64,7 +64,7 @@ final class LineProtocolPeer implements Peer {
         }
     }
 
-    private void startNodes(final PeerConfig config) {
+    private void startNodes(final PeerSetup config) {
         ask("start " + NODES + " " + config.directory() + " " + config.durability().label() + " "
                 + config.heartbeatMs() + " " + config.electionTimeoutMs(), "ok");
         ConditionWaiter.await("a leader", () -> leader() >= 0);

@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 
 /** A system whose nodes this JVM starts, within itself or as processes. */
-public abstract class LocallyStartedPeer<N extends PeerNode> implements Peer {
+public abstract class LocallyStartedPeer<N extends PeerNode> implements PeerCluster {
     /** By their ids. */
     protected final List<N> nodes = new ArrayList<>();
     private int leader = -1;
@@ -24,7 +24,7 @@ public abstract class LocallyStartedPeer<N extends PeerNode> implements Peer {
     }
 
     /** Returns that many free addresses, as {@code HOST:PORT}, for each node in turn. */
-    protected static List<String> endpoints(final PeerConfig config, final int each) {
+    protected static List<String> endpoints(final PeerSetup config, final int each) {
         return IntStream.range(0, NODES).mapToObj(config::host).flatMap(host -> host.freePorts(each)
                 .stream().map(port -> host.address() + ":" + port)).toList();
     }

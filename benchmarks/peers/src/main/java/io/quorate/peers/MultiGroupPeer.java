@@ -8,7 +8,7 @@ import org.agrona.DirectBuffer;
  * Commands go to the groups in turns, and leaders are spread over the nodes. It is measured under
  * load only.
  */
-public abstract class MultiGroupPeer implements Peer {
+public abstract class MultiGroupPeer implements PeerCluster {
     /** How many groups are measured: the layouts of such a peer. */
     public static final List<String> COUNTS = List.of("1", "3", "12", "48");
     /** No burst of other work shall depose a leader; but the first election waits for it. */

@@ -35,17 +35,17 @@ public abstract class PeerBenchmarkBase {
     public String links;
 
     PeerKind kind;
-    Peer cluster;
+    PeerCluster cluster;
     private TempDataDirectory directory;
 
     /** Starts the system in a layout, with the settings for its durability and directory. */
-    final PeerConfig start(final String layout,
-            final BiFunction<Durability, Path, PeerConfig> settings) {
+    final PeerSetup start(final String layout,
+            final BiFunction<Durability, Path, PeerSetup> settings) {
         OrphanGuard.exitWithParent();
         kind = peer.equals(RedisPeer.KIND.label()) ? RedisPeer.KIND
                 : PeerKind.builtIn(peer).orElseGet(() -> UserSuppliedPeers.ofThisJvm(peer));
         directory = TempDataDirectory.in(TempDataDirectory.parent(""), "peer");
-        final PeerConfig config = settings.apply(Durability.ofLabel(durability), directory.path())
+        final PeerSetup config = settings.apply(Durability.ofLabel(durability), directory.path())
                 .on(Links.ofLabel(links));
         cluster = layout.equals(PeerSeries.ONLY_LAYOUT) ? kind.start(config)
                 : kind.start(config, layout);
@@ -54,7 +54,7 @@ public abstract class PeerBenchmarkBase {
     }
 
     /** Forks of one set-up write the same file, and differ only in ports and directories. */
-    private void recordSettings(final String layout, final PeerConfig config) {
+    private void recordSettings(final String layout, final PeerSetup config) {
         final String run = System.getProperty(RunFolder.PROPERTY);
         final String settings = cluster.describeSettings();
         if (run == null || settings.isEmpty()) {
@@ -72,9 +72,9 @@ public abstract class PeerBenchmarkBase {
     }
 
     /** Replaces what names the user or the user's hosts, because a run may be published. */
-    private static String anonymous(final String settings, final PeerConfig config) {
+    private static String anonymous(final String settings, final PeerSetup config) {
         String text = settings.replaceAll("/aeron-[^/\\s,']*", "/aeron-USER");
-        for (int node = 0; node < Peer.NODES; node++) {
+        for (int node = 0; node < PeerCluster.NODES; node++) {
             final Host host = config.host(node);
             text = text.replace(host.directory(config.directory()).toString(), "DIRECTORY");
             if (!host.isThisMachine()) {

@@ -114,7 +114,7 @@ public class PeerClientsBenchmark {
             redis = new RedisServer(firstHost(), directory.path(), false);
             return;
         }
-        cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(Peer.NODES).defaultHeap()
+        cluster = new ProcessCluster(ProcessClusterPlan.ofExamples(PeerCluster.NODES).defaultHeap()
                 .links(Links.ofLabel(links)).in(directory.path()).set("durability", durability)
                 .transport(is(ClientsCommand.Store.QUORATE) ? "aeron-udp" : "tcp"));
         cluster.awaitLeader();
@@ -213,7 +213,7 @@ public class PeerClientsBenchmark {
         showMicros(P99, all(steady).getValueAtPercentile(99));
         if (cluster != null && Durability.ofLabel(durability) == Durability.FSYNC) {
             final Path place = firstHost().directory(directory.path());
-            final int writersOfDisk = firstHost().isThisMachine() ? Peer.NODES : 1;
+            final int writersOfDisk = firstHost().isThisMachine() ? PeerCluster.NODES : 1;
             final long[] tailsNs = firstHost().call(() -> {
                 final BareDisk.Tails tails = BareDisk.measure(place, writersOfDisk,
                         Load.STEADY.payload, Load.STEADY.rate, seconds);

@@ -39,7 +39,7 @@ public class PeerCommitsBenchmark extends PeerBenchmarkBase {
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        start(layout, (level, directory) -> PeerConfig.ofLoad(level, payload,
+        start(layout, (level, directory) -> PeerSetup.ofLoad(level, payload,
                 Math.max(window, PeerLoad.CLIENT_WINDOW), directory));
         loop = new ClosedLoop(new PeerLoadTarget(cluster), window, payload);
         load = new PeerLoad(cluster, loop);

@@ -41,8 +41,8 @@ public class PeerFailoverBenchmark extends PeerBenchmarkBase {
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
         final ElectionTiming timing = new ElectionTiming(heartbeatMs, electionTimeoutMs);
-        final PeerConfig config = start(PeerSeries.ONLY_LAYOUT,
-                (level, directory) -> PeerConfig.ofFailover(level, timing, directory));
+        final PeerSetup config = start(PeerSeries.ONLY_LAYOUT,
+                (level, directory) -> PeerSetup.ofFailover(level, timing, directory));
         final long seed = ForkSeed.ofThisFork(ForkSeed.DEFAULT_RUN_SEED);
         trials = new TrialRunner(new PeerFailoverTrial(cluster, config, Fault.ofLabel(fault), seed),
                 params, seed);

@@ -33,8 +33,8 @@ final class PeerFailoverTrial implements RepeatableTrial, FailoverTimer.Load {
     private static final int MANY = 512;                 // unanswered: from there on, less often
     private static final int LESS_OFTEN = 5;
 
-    private final Peer peer;
-    private final PeerConfig config;
+    private final PeerCluster peer;
+    private final PeerSetup config;
     private final Fault fault;
     private final Duration limit;
     private final FaultSchedule schedule;
@@ -49,7 +49,7 @@ final class PeerFailoverTrial implements RepeatableTrial, FailoverTimer.Load {
     private LeaderFault prepared;
     private FailoverTimer timer;
 
-    PeerFailoverTrial(final Peer peer, final PeerConfig config, final Fault fault,
+    PeerFailoverTrial(final PeerCluster peer, final PeerSetup config, final Fault fault,
             final long seed) {
         this.peer = peer;
         this.config = config;

@@ -67,7 +67,7 @@ record PeerForkStarter(Map<String, String> settings, List<String> ownFlags,
                 .map(kind -> new NetworkSetup(links.apply(kind),
                         kind + "=" + kind.driverThreading(durability))).toList()));
         settings.putAll(Map.of("durability", durability.label(),
-                "nodes", Integer.toString(Peer.NODES),
+                "nodes", Integer.toString(PeerCluster.NODES),
                 "peers", kinds.stream().map(PeerKind::label).collect(Collectors.joining(",")),
                 "forks", Integer.toString(forks)));
         if (kinds.contains(PeerKind.of(QuorateVariant.RELEASED))) {
@@ -103,7 +103,7 @@ record PeerForkStarter(Map<String, String> settings, List<String> ownFlags,
         final List<String> command = command(of, flags, result);
         final Links links = Links.ofLabel(of.params().get(Links.KEY));
         try (TestHosts hosts = links.hasHosts() && links != Links.SSH
-                ? new TestHosts(Peer.NODES, links) : null) {
+                ? new TestHosts(PeerCluster.NODES, links) : null) {
             JmhProcess.run(hosts == null ? new ProcessBuilder(command)
                     : hosts.onClient(command), result, output);
             return List.of();

@@ -32,9 +32,9 @@ final class PeerHosts {
             }
             return OptionalInt.empty();
         }
-        if (hosts.count() != Peer.NODES) {
-            throw new BadInputException("each system has " + Peer.NODES + " nodes, so --hosts must"
-                    + " name " + Peer.NODES + " hosts, not " + hosts.count());
+        if (hosts.count() != PeerCluster.NODES) {
+            throw new BadInputException("each system has " + PeerCluster.NODES + " nodes, so"
+                    + " --hosts must name " + PeerCluster.NODES + " hosts, not " + hosts.count());
         }
         if (links != null && !isSsh) {
             throw new BadInputException("--links " + links + " runs all nodes on this machine, so"
@@ -53,6 +53,7 @@ final class PeerHosts {
     /** Returns the machines on which nodes run: the user's hosts, or else this one. */
     static List<Host> machines() {
         return !SshHosts.isOnClient() ? List.of(Host.LOOPBACK) : IntStream
-                .rangeClosed(1, Peer.NODES).mapToObj(id -> Host.ofMember(Links.SSH, id)).toList();
+                .rangeClosed(1, PeerCluster.NODES).mapToObj(id -> Host.ofMember(Links.SSH, id))
+                .toList();
     }
 }

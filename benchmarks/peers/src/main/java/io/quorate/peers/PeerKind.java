@@ -135,19 +135,19 @@ public final class PeerKind implements Comparable<PeerKind> {
     private final Function<Durability, String> hindrance;
     private final ElectionTiming lowest;
     private final List<String> layouts;
-    private final BiFunction<PeerConfig, String, Peer> starter;
+    private final BiFunction<PeerSetup, String, PeerCluster> starter;
 
     /** A peer with one layout. */
     private PeerKind(final int place, final String label, final Way way,
             final Function<Durability, String> hindrance, final ElectionTiming lowest,
-            final Function<PeerConfig, Peer> starter) {
+            final Function<PeerSetup, PeerCluster> starter) {
         this(place, label, way, hindrance, lowest, List.of(PeerSeries.ONLY_LAYOUT),
                 (config, layout) -> starter.apply(config));
     }
 
     private PeerKind(final int place, final String label, final Way way,
             final Function<Durability, String> hindrance, final ElectionTiming lowest,
-            final List<String> layouts, final BiFunction<PeerConfig, String, Peer> starter) {
+            final List<String> layouts, final BiFunction<PeerSetup, String, PeerCluster> starter) {
         this.place = place;
         this.label = label;
         this.way = way;
@@ -168,11 +168,11 @@ public final class PeerKind implements Comparable<PeerKind> {
     /** Describes a system that is not part of Quorate; tables list it after the others. */
     static PeerKind external(final String label, final Way way,
             final Function<Durability, String> hindrance, final ElectionTiming lowest,
-            final Function<PeerConfig, Peer> starter) {
+            final Function<PeerSetup, PeerCluster> starter) {
         return new PeerKind(Integer.MAX_VALUE, label, way, hindrance, lowest, starter);
     }
 
-    /** Describes a system of processes that is no {@link Peer}, and that has no elections. */
+    /** Describes a system of processes that is no {@link PeerCluster} and has no elections. */
     static PeerKind startedByBenchmark(final String label,
             final Function<Durability, String> hindrance) {
         return external(label, Way.DEPLOYED, hindrance, QUORATE.lowest, config -> {
@@ -290,12 +290,12 @@ public final class PeerKind implements Comparable<PeerKind> {
     }
 
     /** Starts three nodes of the system; returns when one leads and the client is connected. */
-    public Peer start(final PeerConfig config) {
+    public PeerCluster start(final PeerSetup config) {
         return start(config, layouts.get(0));
     }
 
     /** Starts the system in the layout of that name. */
-    Peer start(final PeerConfig config, final String layout) {
+    PeerCluster start(final PeerSetup config, final String layout) {
         return starter.apply(config, layout);
     }
 

@@ -45,7 +45,7 @@ public class PeerLatencyBenchmark extends PeerBenchmarkBase {
 
     @Setup(Level.Trial)
     public void start(final BenchmarkParams params) {
-        start(layout, (level, path) -> PeerConfig.ofLoad(level, payload, OUTSTANDING, path));
+        start(layout, (level, path) -> PeerSetup.ofLoad(level, payload, OUTSTANDING, path));
         final RecordedOpenLoop loop = new RecordedOpenLoop(PeerLoadTarget.ofOpenLoop(cluster),
                 rate, OUTSTANDING, payload);
         load = new PeerLoad(cluster, loop);

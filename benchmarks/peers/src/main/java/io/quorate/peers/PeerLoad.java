@@ -19,14 +19,14 @@ final class PeerLoad {
 
     private static final long SLICE_NS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private final Peer peer;
+    private final PeerCluster peer;
     private final TimedLoadLoop loop;
     private long answeredInWarmUp;
     private RunningMembers members;
     private ResourceUsage before;
     private long completedBefore;
 
-    PeerLoad(final Peer peer, final TimedLoadLoop loop) {
+    PeerLoad(final PeerCluster peer, final TimedLoadLoop loop) {
         this.peer = peer;
         this.loop = loop;
     }
@@ -106,7 +106,8 @@ final class PeerLoad {
     }
 
     /** Waits until the leader has applied what was answered; throws if a command is lost. */
-    static void awaitApplied(final Peer peer, final long answered, final LongConsumer onAnswer) {
+    static void awaitApplied(final PeerCluster peer, final long answered,
+            final LongConsumer onAnswer) {
         final boolean isApplied = ConditionWaiter.holdsInTime(() -> {
             peer.poll(onAnswer);
             return peer.applied() >= answered;

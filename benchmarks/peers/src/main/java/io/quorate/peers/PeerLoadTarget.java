@@ -9,14 +9,14 @@ import org.agrona.concurrent.IdleStrategy;
 
 /** A peer as a loop drives it. Answers that are out of order are a broken promise. */
 final class PeerLoadTarget implements LoadTarget {
-    private final Peer peer;
+    private final PeerCluster peer;
     private final LongConsumer onAnswer = this::onAnswer;
     private IdleStrategy shortSleeps;                    // null for a closed loop
     private boolean isRefused;
     private long offered;
     private long completed;
 
-    PeerLoadTarget(final Peer peer) {
+    PeerLoadTarget(final PeerCluster peer) {
         this.peer = peer;
     }
 
@@ -24,7 +24,7 @@ final class PeerLoadTarget implements LoadTarget {
      * Creates a target for an open loop. It idles in sleeps of microseconds, as the peer's own wait
      * could delay the next command by a millisecond.
      */
-    static PeerLoadTarget ofOpenLoop(final Peer peer) {
+    static PeerLoadTarget ofOpenLoop(final PeerCluster peer) {
         final PeerLoadTarget target = new PeerLoadTarget(peer);
         target.shortSleeps = Idle.BACKOFF.strategy();
         return target;

@@ -51,8 +51,8 @@ public class PeerLoadedElectionsBenchmark extends PeerBenchmarkBase {
     @Setup(Level.Trial)
     public void start() {
         final ElectionTiming timing = new ElectionTiming(heartbeatMs, electionTimeoutMs);
-        final PeerConfig config = start(PeerSeries.ONLY_LAYOUT,
-                (level, directory) -> PeerConfig.ofFailover(level, timing, directory));
+        final PeerSetup config = start(PeerSeries.ONLY_LAYOUT,
+                (level, directory) -> PeerSetup.ofFailover(level, timing, directory));
         processes = (MultiProcessPeer<?>) cluster;
         command = new UnsafeBuffer(ByteBuffer.allocateDirect(config.payload()));
     }

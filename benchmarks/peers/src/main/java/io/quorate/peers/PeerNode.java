@@ -22,7 +22,7 @@ public interface PeerNode {
     /** How many commands its state machine has applied. */
     long applied();
 
-    /** See {@link Peer#describeSettings}. */
+    /** See {@link PeerCluster#describeSettings}. */
     default String describeSettings() {
         return "";
     }

@@ -67,7 +67,7 @@ public class PeerWorkloadBenchmark extends PeerBenchmarkBase {
 
     @Setup(Level.Trial)
     public void start() {
-        start(KeyValueClient.Source.LAYOUT, (level, directory) -> PeerConfig.ofLoad(level,
+        start(KeyValueClient.Source.LAYOUT, (level, directory) -> PeerSetup.ofLoad(level,
                 WorkloadLoad.VALUE_BYTES, PeerLoad.CLIENT_WINDOW, directory));
         processes = (MultiProcessPeer<?>) cluster;
         for (int number = 0; number < clients; number++) {

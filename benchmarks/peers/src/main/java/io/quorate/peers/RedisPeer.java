@@ -15,7 +15,7 @@ final class RedisPeer extends MultiProcessPeer<PeerNodeProcess> implements KeyVa
 
     private final RedisServer server;
 
-    private RedisPeer(final PeerConfig config) {
+    private RedisPeer(final PeerSetup config) {
         server = new RedisServer(config.host(0), config.directory(), config.isSynced());
         nodes.add(new Node(server.process()));
     }

@@ -26,7 +26,7 @@ record ResourceUsage(long clockNs, long cpuNs, long compilerNs, long allocatedBy
     private static final long TICK_NS = 10_000_000;
     private static final List<Integer> BUSY = List.of(1, 2, 3, 6, 7, 8);     // not idle, not iowait
 
-    static ResourceUsage of(final Peer peer) {
+    static ResourceUsage of(final PeerCluster peer) {
         return new ResourceUsage(System.nanoTime(), ownCpuNs() + peer.outsideCpuNs(),
                 compilerNsOf(peer), allocated(), host());
     }
@@ -37,7 +37,7 @@ record ResourceUsage(long clockNs, long cpuNs, long compilerNs, long allocatedBy
     }
 
     /** Returns the time of the JIT compilers of this JVM and of a peer's processes. */
-    static long compilerNsOf(final Peer peer) {
+    static long compilerNsOf(final PeerCluster peer) {
         return peer.outsideCompilerNs() + TimeUnit.MILLISECONDS.toNanos(
                 ManagementFactory.getCompilationMXBean().getTotalCompilationTime());
     }

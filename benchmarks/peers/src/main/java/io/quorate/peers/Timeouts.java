@@ -16,7 +16,7 @@ public record Timeouts(String system, Advice advice) {
     }
 
     /** Returns the timeouts with which this fork starts the system. */
-    public Map<String, String> of(final PeerConfig config) {
+    public Map<String, String> of(final PeerSetup config) {
         final Map<String, String> timeouts = new LinkedHashMap<>(
                 advice.timeouts(config.heartbeatMs(), config.electionTimeoutMs()));
         timeouts.replaceAll((key, value) -> System.getProperty(property(key), value));

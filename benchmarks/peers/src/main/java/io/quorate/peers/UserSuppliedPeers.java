@@ -89,7 +89,8 @@ final class UserSuppliedPeers {
     private static PeerKind kind(final PeerProvider provider) {
         return PeerKind.external(checked(provider.name()), provider.way(), provider::hindrance,
                 new ElectionTiming(provider.lowestHeartbeatMs(),
-                        provider.lowestElectionTimeoutMs()), provider::start);
+                        provider.lowestElectionTimeoutMs()),
+                setup -> provider.start(PeerConfig.of(setup)));
     }
 
     private static PeerKind program(final String name, final String command) {

@@ -46,7 +46,7 @@ class LineProtocolPeerTest extends PeerContract {
     void aProgramThatEndsAtOnceIsNotWaitedFor(@TempDir final Path directory) {
         final IllegalStateException failure = assertThrows(IllegalStateException.class,
                 () -> new LineProtocolPeer(List.of("false"),
-                        PeerConfig.ofLoad(Durability.PAGE_CACHE, 32, 1, directory)));
+                        PeerSetup.ofLoad(Durability.PAGE_CACHE, 32, 1, directory)));
         assertFalse(failure.getMessage().contains("'null'"), failure.getMessage());
     }
 
@@ -72,7 +72,7 @@ class LineProtocolPeerTest extends PeerContract {
         final Path pid = directory.resolve("pid");
         assertThrows(IllegalStateException.class, () -> new LineProtocolPeer(
                 List.of("sh", "-c", "echo $$ > " + pid + "; echo no; exec sleep 600"),
-                PeerConfig.ofLoad(Durability.PAGE_CACHE, 32, 1, directory)));
+                PeerSetup.ofLoad(Durability.PAGE_CACHE, 32, 1, directory)));
 
         final long number = Long.parseLong(Files.readString(pid).strip());
         assertTrue(ConditionWaiter.holdsInTime(() -> ProcessHandle.of(number).isEmpty()));
@@ -83,7 +83,7 @@ class LineProtocolPeerTest extends PeerContract {
     void aLineWithoutItsNumberIsNamed(@TempDir final Path directory) {
         final String message = assertThrows(IllegalStateException.class, () -> new LineProtocolPeer(
                 List.of("sh", "-c", "echo ok; echo leader x; exec sleep 600"),
-                PeerConfig.ofLoad(Durability.PAGE_CACHE, 32, 1, directory))).getMessage();
+                PeerSetup.ofLoad(Durability.PAGE_CACHE, 32, 1, directory))).getMessage();
 
         assertTrue(message.contains("must write one number") && message.contains("\"x\""), message);
     }

@@ -23,7 +23,7 @@ class MultiGroupPeerTest {
                 .filter(each -> each.label().equals(label)).findFirst().orElseThrow();
         try (TempDataDirectory directory = TempDataDirectory.in(TempDataDirectory.parent(""),
                 "groups");
-                Peer peer = kind.start(PeerConfig.ofLoad(Durability.PAGE_CACHE, 32, 16,
+                PeerCluster peer = kind.start(PeerSetup.ofLoad(Durability.PAGE_CACHE, 32, 16,
                         directory.path()), groups)) {
             final ClosedLoop loop = new ClosedLoop(new PeerLoadTarget(peer), 16, 32);
             loop.complete(COMMANDS);

@@ -36,7 +36,7 @@ abstract class PeerContract {
         assumeTrue(kind.hindrance(durability).isEmpty(), kind.hindrance(durability));
         try (TempDataDirectory directory = TempDataDirectory.in(TempDataDirectory.parent(""),
                 "contract");
-                Peer peer = kind.start(PeerConfig.ofFailover(durability, CALM,
+                PeerCluster peer = kind.start(PeerSetup.ofFailover(durability, CALM,
                         directory.path()))) {
             answersInOrder(peer);
             final int killed = leader(peer);
@@ -52,7 +52,7 @@ abstract class PeerContract {
         }
     }
 
-    private void answersInOrder(final Peer peer) {
+    private void answersInOrder(final PeerCluster peer) {
         final long startNs = System.nanoTime();
         while (answers.size() < COMMANDS) {
             while (sent < COMMANDS && sent - answers.size() < WINDOW && send(peer)) {
@@ -70,13 +70,13 @@ abstract class PeerContract {
         ConditionWaiter.await("all commands to be applied", () -> peer.applied() == COMMANDS);
     }
 
-    private boolean send(final Peer peer) {
+    private boolean send(final PeerCluster peer) {
         command.putLong(0, sent);
         return peer.send(command, 0, command.capacity());
     }
 
     /** What was under way in the leader may be lost; what is sent to the next one is not. */
-    private void goesOn(final Peer peer) {
+    private void goesOn(final PeerCluster peer) {
         final long first = sent;
         final long startNs = System.nanoTime();
         long dueNs = startNs;
@@ -90,7 +90,7 @@ abstract class PeerContract {
         }
     }
 
-    private static int leader(final Peer peer) {
+    private static int leader(final PeerCluster peer) {
         ConditionWaiter.await("a leader", () -> peer.leader() >= 0);
         return peer.leader();
     }

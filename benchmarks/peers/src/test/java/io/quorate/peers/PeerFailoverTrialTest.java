@@ -19,7 +19,7 @@ class PeerFailoverTrialTest {
     private static final long SUCCESSION_NS = TimeUnit.MILLISECONDS.toNanos(100);
 
     /** Node 0 leads until it is killed, and answers a little longer; node 1 leads after it. */
-    private static final class Dying implements Peer {
+    private static final class Dying implements PeerCluster {
         private final Deque<Long> outstanding = new ArrayDeque<>();
         private long killedNs;
         private boolean isKilled;
@@ -75,7 +75,7 @@ class PeerFailoverTrialTest {
     /** Found with Ratis on a fast machine: its leader was missed for no longer than 3 ms. */
     @Test
     void whatTheDyingLeaderStillAnswersEndsNoFailover() {
-        final PeerConfig config = PeerConfig.ofFailover(Durability.PAGE_CACHE,
+        final PeerSetup config = PeerSetup.ofFailover(Durability.PAGE_CACHE,
                 new ElectionTiming(10, 50), Path.of("unused"));
         final PeerFailoverTrial trial = new PeerFailoverTrial(new Dying(), config, Fault.KILL9, 7);
         trial.awaitRandomMoment();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class PeerLoadTest {
     /** Answers its commands one by one. */
-    private static class Steady implements Peer {
+    private static class Steady implements PeerCluster {
         private final Deque<Long> outstanding = new ArrayDeque<>();
         private long applied;
 
@@ -62,7 +62,7 @@ class PeerLoadTest {
     }
 
     /** Runs an interval of ten commands, and returns whether their latencies were recorded. */
-    private static boolean run(final Peer peer) {
+    private static boolean run(final PeerCluster peer) {
         final ClosedLoop loop = new ClosedLoop(new PeerLoadTarget(peer), 1, 32);
         final PeerLoad load = new PeerLoad(peer, loop);
         final AtomicBoolean isRecorded = new AtomicBoolean();
@@ -85,7 +85,7 @@ class PeerLoadTest {
 
     @Test
     void aCommandThatIsAppliedTwiceGivesNoFigure() {
-        final Peer repeating = new Steady() {
+        final PeerCluster repeating = new Steady() {
             @Override
             public long applied() {
                 return super.applied() + 1;
@@ -98,7 +98,7 @@ class PeerLoadTest {
 
     @Test
     void aNodeThatEndsGivesNoFigureAndIsNotTakenForLostCommands() {
-        final Peer failing = new Steady() {
+        final PeerCluster failing = new Steady() {
             private int calls;
 
             @Override

@@ -4,7 +4,7 @@ import io.aeron.driver.MediaDriver;
 import io.quorate.benchmarks.process.Host;
 import io.quorate.peers.LocallyStartedPeer;
 import io.quorate.peers.NodeStatus;
-import io.quorate.peers.PeerConfig;
+import io.quorate.peers.PeerSetup;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,7 +28,7 @@ public final class AeronClusterPeer extends LocallyStartedPeer<AeronMember> {
     private final ClusterClient client;
 
     /** Starts the members and connects the client. */
-    public AeronClusterPeer(final PeerConfig config, final String layoutLabel) {
+    public AeronClusterPeer(final PeerSetup config, final String layoutLabel) {
         final AeronThreadingLayout layout = AeronThreadingLayout.of(layoutLabel);
         driver = MediaDriver.launch(AeronSettings.ofMembers(config, layout,
                 AeronSettings.newDriverDirectory(Host.LOOPBACK)));

@@ -21,9 +21,9 @@ import io.aeron.driver.status.SystemCounterDescriptor;
 import io.aeron.logbuffer.Header;
 import io.quorate.peers.ConditionWaiter;
 import io.quorate.peers.NodeStatus;
-import io.quorate.peers.Peer;
-import io.quorate.peers.PeerConfig;
+import io.quorate.peers.PeerCluster;
 import io.quorate.peers.PeerNode;
+import io.quorate.peers.PeerSetup;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -52,7 +52,7 @@ final class AeronMember implements PeerNode {
     private static final long LONG_NAP_NS = 1_000_000;
     private static final ErrorHandler LEFT_TO_THE_CLIENT = error -> {};
 
-    private final PeerConfig config;
+    private final PeerSetup config;
     private final AeronThreadingLayout layout;
     private final int node;
     private final MediaDriver driver;
@@ -76,7 +76,7 @@ final class AeronMember implements PeerNode {
      * @param state     what its service tells others
      * @param cycle     runs driver, archive and consensus module on one thread; else null
      */
-    AeronMember(final PeerConfig config, final AeronThreadingLayout layout, final int node,
+    AeronMember(final PeerSetup config, final AeronThreadingLayout layout, final int node,
             final MediaDriver driver, final List<String> endpoints, final NodeStatus state,
             final SharedAgentThread cycle, final boolean sharesDriver) {
         this.sharesDriver = sharesDriver;
@@ -104,7 +104,7 @@ final class AeronMember implements PeerNode {
     }
 
     private String members() {
-        return IntStream.range(0, Peer.NODES).mapToObj(member -> member + ","
+        return IntStream.range(0, PeerCluster.NODES).mapToObj(member -> member + ","
                 + String.join(",", endpoints.subList(member * PORTS, (member + 1) * PORTS)))
                 .collect(Collectors.joining("|"));
     }

@@ -4,7 +4,7 @@ import io.aeron.Aeron;
 import io.quorate.peers.ConditionWaiter;
 import io.quorate.peers.JvmNodeProcess;
 import io.quorate.peers.MultiProcessPeer;
-import io.quorate.peers.PeerConfig;
+import io.quorate.peers.PeerSetup;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ public final class AeronMultiProcessPeer
     private final ClusterClient client;
 
     /** Starts the processes and connects the client. */
-    public AeronMultiProcessPeer(final PeerConfig config, final String layoutLabel) {
+    public AeronMultiProcessPeer(final PeerSetup config, final String layoutLabel) {
         final AeronThreadingLayout layout = AeronThreadingLayout.of(layoutLabel);
         final List<String> endpoints = endpoints(config, AeronMember.PORTS);
         for (int node = 0; node < NODES; node++) {
@@ -67,13 +67,13 @@ public final class AeronMultiProcessPeer
         private final Path driverDirectory;
 
         /** A member that does not run yet; {@code endpoints} are those of all members. */
-        AeronProcess(final PeerConfig config, final AeronThreadingLayout layout, final int node,
+        AeronProcess(final PeerSetup config, final AeronThreadingLayout layout, final int node,
                 final List<String> endpoints) {
             this(config, layout, node, endpoints,
                     AeronSettings.newDriverDirectory(config.host(node)));
         }
 
-        private AeronProcess(final PeerConfig config, final AeronThreadingLayout layout,
+        private AeronProcess(final PeerSetup config, final AeronThreadingLayout layout,
                 final int node, final List<String> endpoints, final Path driverDirectory) {
             super(config, node, flags(config), MemberMain.class,
                     MemberMain.arguments(config, layout, node, endpoints, driverDirectory));
@@ -81,7 +81,7 @@ public final class AeronMultiProcessPeer
             directory = beside(config, node, "");
         }
 
-        private static List<String> flags(final PeerConfig config) {
+        private static List<String> flags(final PeerSetup config) {
             final List<String> flags = new ArrayList<>(FLAGS);
             flags.add("-D" + Aeron.Configuration.PRE_TOUCH_MAPPED_MEMORY_PROP_NAME + "="
                     + AeronSettings.touchesPagesAhead(config));

@@ -8,7 +8,7 @@ import io.aeron.driver.ThreadingMode;
 import io.quorate.benchmarks.process.Host;
 import io.quorate.internal.aeron.driver.AeronDirectory;
 import io.quorate.internal.aeron.driver.DriverSettings;
-import io.quorate.peers.PeerConfig;
+import io.quorate.peers.PeerSetup;
 import io.quorate.peers.Timeouts;
 import io.quorate.results.Links;
 import java.nio.file.Path;
@@ -49,7 +49,7 @@ public final class AeronSettings {
      * Returns the channel parameter for ingress, egress and log. With short datagrams the slower
      * follower lags by more than a term of 1 MiB, drops out of the log and has to join again.
      */
-    static String termLength(final PeerConfig config, final AeronThreadingLayout layout) {
+    static String termLength(final PeerSetup config, final AeronThreadingLayout layout) {
         return "term-length=" + (config.links() == Links.LOOPBACK_64K ? "1m"
                 : layout == AeronThreadingLayout.BACKOFF ? "64m" : "16m");
     }
@@ -59,7 +59,7 @@ public final class AeronSettings {
      * in Aeron's {@code low-latency.properties}. Failovers keep sparse files, because the driver
      * creates new buffers during an election, and does nothing else meanwhile.
      */
-    static boolean touchesPagesAhead(final PeerConfig config) {
+    static boolean touchesPagesAhead(final PeerSetup config) {
         return !config.keepsLog();
     }
 
@@ -72,14 +72,14 @@ public final class AeronSettings {
      * Returns the settings of the members' driver, which has its own thread or shares one with all
      * other agents.
      */
-    static MediaDriver.Context ofMembers(final PeerConfig config,
+    static MediaDriver.Context ofMembers(final PeerSetup config,
             final AeronThreadingLayout layout, final Path directory) {
         return context(config, layout, directory).threadingMode(
                 layout.isOneThread() ? ThreadingMode.INVOKER : ThreadingMode.SHARED);
     }
 
     /** The settings of a media driver with its own thread, with fast timers for failover runs. */
-    static MediaDriver.Context context(final PeerConfig config, final AeronThreadingLayout layout,
+    static MediaDriver.Context context(final PeerSetup config, final AeronThreadingLayout layout,
             final Path directory) {
         final int socketBytes = DriverSettings.grantedBuffer();
         return new MediaDriver.Context()

@@ -7,8 +7,8 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.quorate.benchmarks.process.Host;
 import io.quorate.peers.ConditionWaiter;
-import io.quorate.peers.Peer;
-import io.quorate.peers.PeerConfig;
+import io.quorate.peers.PeerCluster;
+import io.quorate.peers.PeerSetup;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
@@ -37,7 +37,7 @@ final class ClusterClient implements AutoCloseable {
      * @param endpoints     of the members
      * @param membersDriver the directory of their media driver; null if it is in another process
      */
-    ClusterClient(final PeerConfig config, final AeronThreadingLayout layout,
+    ClusterClient(final PeerSetup config, final AeronThreadingLayout layout,
             final List<String> endpoints, final String membersDriver) {
         this.layout = layout;
         final boolean isInline = layout.isClientInline();
@@ -53,7 +53,7 @@ final class ClusterClient implements AutoCloseable {
             aeron.useConductorAgentInvoker(true).driverAgentInvoker(driverInvoker)
                     .clientLock(NoOpLock.INSTANCE);
         }
-        final String ingress = IntStream.range(0, Peer.NODES)
+        final String ingress = IntStream.range(0, PeerCluster.NODES)
                 .mapToObj(node -> node + "=" + endpoints.get(node * AeronMember.PORTS))
                 .collect(Collectors.joining(","));
         final EgressListener listener = (session, timestamp, buffer, offset, length, header) ->

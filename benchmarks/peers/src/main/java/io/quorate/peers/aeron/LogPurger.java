@@ -1,8 +1,8 @@
 package io.quorate.peers.aeron;
 
 import io.quorate.peers.JvmNodeProcess;
-import io.quorate.peers.Peer;
-import io.quorate.peers.PeerConfig;
+import io.quorate.peers.PeerCluster;
+import io.quorate.peers.PeerSetup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,14 +21,14 @@ final class LogPurger implements AutoCloseable {
     /** Behind the slowest member's newest segment: three files in all, as Quorate's log has. */
     private static final long KEPT_BYTES = 2L * AeronMember.SEGMENT_BYTES;
 
-    private final PeerConfig config;
+    private final PeerSetup config;
     private final List<Path> archives;                   // each on its member's host
     private final Thread thread = new Thread(this::run, "aeron-purger");
     private volatile boolean isClosed;
 
-    LogPurger(final PeerConfig config) {
+    LogPurger(final PeerSetup config) {
         this.config = config;
-        archives = IntStream.range(0, Peer.NODES)
+        archives = IntStream.range(0, PeerCluster.NODES)
                 .mapToObj(node -> JvmNodeProcess.beside(config, node, "/archive")).toList();
         thread.setDaemon(true);
         thread.start();
@@ -46,12 +46,12 @@ final class LogPurger implements AutoCloseable {
      * may still replay them from the leader's archive.
      */
     private void purge() {
-        final long firstKept = IntStream.range(0, Peer.NODES).mapToLong(node -> {
+        final long firstKept = IntStream.range(0, PeerCluster.NODES).mapToLong(node -> {
             final Path archive = archives.get(node);
             return config.host(node).call(() ->
                     segments(archive).stream().mapToLong(LogPurger::position).max().orElse(0));
         }).min().orElseThrow() - KEPT_BYTES;
-        for (int node = 0; node < Peer.NODES; node++) {
+        for (int node = 0; node < PeerCluster.NODES; node++) {
             final Path archive = archives.get(node);
             config.host(node).call(() -> deleteBefore(firstKept, archive));
         }

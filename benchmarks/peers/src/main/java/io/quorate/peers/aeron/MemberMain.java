@@ -3,7 +3,7 @@ package io.quorate.peers.aeron;
 import io.aeron.driver.MediaDriver;
 import io.quorate.peers.JvmNodeProcess;
 import io.quorate.peers.NodeStatus;
-import io.quorate.peers.PeerConfig;
+import io.quorate.peers.PeerSetup;
 import io.quorate.port.Durability;
 import io.quorate.results.AtomicFileWriter;
 import io.quorate.results.Links;
@@ -21,7 +21,7 @@ final class MemberMain {
     }
 
     /** Returns the arguments for {@link #main} that follow the status file. */
-    static List<String> arguments(final PeerConfig config, final AeronThreadingLayout layout,
+    static List<String> arguments(final PeerSetup config, final AeronThreadingLayout layout,
             final int node, final List<String> endpoints, final Path driverDirectory) {
         return Stream.of(config.durability().label(), config.payload(), config.window(),
                 config.heartbeatMs(), config.electionTimeoutMs(), config.keepsLog(),
@@ -33,7 +33,7 @@ final class MemberMain {
     public static void main(final String[] words) {
         JvmNodeProcess.haltIfMainFails();
         final Path status = Path.of(words[0]);
-        final PeerConfig config = new PeerConfig(Durability.ofLabel(words[1]),
+        final PeerSetup config = new PeerSetup(Durability.ofLabel(words[1]),
                 Integer.parseInt(words[2]), Integer.parseInt(words[3]),
                 Integer.parseInt(words[4]), Integer.parseInt(words[5]),
                 Boolean.parseBoolean(words[6]), status.getParent(), Links.ofLabel(words[7]));

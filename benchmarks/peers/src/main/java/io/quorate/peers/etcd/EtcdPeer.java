@@ -11,7 +11,7 @@ import io.quorate.peers.AnsweredCommandQueue;
 import io.quorate.peers.ConditionWaiter;
 import io.quorate.peers.KeyValueClient;
 import io.quorate.peers.MultiProcessPeer;
-import io.quorate.peers.PeerConfig;
+import io.quorate.peers.PeerSetup;
 import io.quorate.peers.Timeouts;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
@@ -39,7 +39,7 @@ public final class EtcdPeer extends MultiProcessPeer<EtcdProcess> implements Key
     private int target;
 
     /** Starts the processes, and waits for a leader. */
-    public EtcdPeer(final PeerConfig config) {
+    public EtcdPeer(final PeerSetup config) {
         final List<String> endpoints = endpoints(config, EtcdProcess.PORTS);
         for (int node = 0; node < NODES; node++) {
             start(new EtcdProcess(config, node, endpoints));

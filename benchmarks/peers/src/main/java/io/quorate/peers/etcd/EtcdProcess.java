@@ -9,9 +9,9 @@ import io.grpc.stub.ClientCalls;
 import io.quorate.benchmarks.process.ChildProcess;
 import io.quorate.peers.ConditionWaiter;
 import io.quorate.peers.JvmNodeProcess;
-import io.quorate.peers.Peer;
-import io.quorate.peers.PeerConfig;
+import io.quorate.peers.PeerCluster;
 import io.quorate.peers.PeerNodeProcess;
+import io.quorate.peers.PeerSetup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -34,11 +34,11 @@ final class EtcdProcess extends ChildProcess implements PeerNodeProcess {
     private final List<String> words;
 
     /** A member that does not run yet; {@code endpoints} are those of all members. */
-    EtcdProcess(final PeerConfig config, final int node, final List<String> endpoints) {
+    EtcdProcess(final PeerSetup config, final int node, final List<String> endpoints) {
         this(config, node, endpoints.get(node * PORTS), words(config, node, endpoints));
     }
 
-    private EtcdProcess(final PeerConfig config, final int node, final String address,
+    private EtcdProcess(final PeerSetup config, final int node, final String address,
             final List<String> words) {
         super("etcd's node " + node, config.host(node), words,
                 JvmNodeProcess.beside(config, node, ".log"));
@@ -47,7 +47,7 @@ final class EtcdProcess extends ChildProcess implements PeerNodeProcess {
         channel = connect();
     }
 
-    private static List<String> words(final PeerConfig config, final int node,
+    private static List<String> words(final PeerSetup config, final int node,
             final List<String> endpoints) {
         final String clients = "http://" + endpoints.get(node * PORTS);
         final String members = "http://" + endpoints.get(node * PORTS + 1);
@@ -56,7 +56,7 @@ final class EtcdProcess extends ChildProcess implements PeerNodeProcess {
                 "--data-dir=" + JvmNodeProcess.beside(config, node, ""),
                 "--listen-client-urls=" + clients, "--advertise-client-urls=" + clients,
                 "--listen-peer-urls=" + members, "--initial-advertise-peer-urls=" + members,
-                "--initial-cluster=" + IntStream.range(0, Peer.NODES)
+                "--initial-cluster=" + IntStream.range(0, PeerCluster.NODES)
                         .mapToObj(each -> "n" + each + "=http://" + endpoints.get(each * PORTS + 1))
                         .collect(Collectors.joining(",")),
                 "--initial-cluster-state=new",

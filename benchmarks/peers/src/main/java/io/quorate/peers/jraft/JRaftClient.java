@@ -8,7 +8,7 @@ import com.alipay.sofa.jraft.rpc.impl.cli.CliClientServiceImpl;
 import io.quorate.peers.AnswerReorderBuffer;
 import io.quorate.peers.AnsweredCommandQueue;
 import io.quorate.peers.ConditionWaiter;
-import io.quorate.peers.PeerConfig;
+import io.quorate.peers.PeerSetup;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Map;
@@ -43,7 +43,7 @@ final class JRaftClient implements AutoCloseable {
     private volatile boolean hasLostCommands;
 
     @SuppressWarnings("FutureReturnValueIgnored")        // the task runs until it is shut down
-    JRaftClient(final PeerConfig config, final Configuration members) {
+    JRaftClient(final PeerSetup config, final Configuration members) {
         final Map<String, String> timeouts = JRaftTimeouts.TIMEOUTS.of(config);
         requestMs = Integer.parseInt(timeouts.get(JRaftTimeouts.REQUEST));
         refreshMs = Integer.parseInt(timeouts.get(JRaftTimeouts.REFRESH));

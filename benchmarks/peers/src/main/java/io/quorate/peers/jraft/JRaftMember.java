@@ -17,8 +17,8 @@ import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.rpc.RpcServer;
 import io.quorate.peers.LibraryNodeProcess;
-import io.quorate.peers.PeerConfig;
 import io.quorate.peers.PeerNode;
+import io.quorate.peers.PeerSetup;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.reflect.Field;
@@ -33,7 +33,7 @@ final class JRaftMember implements PeerNode {
     /** The name of the group, where there is only one. */
     static final String GROUP = "quorate";
 
-    private final PeerConfig config;
+    private final PeerSetup config;
     private final PeerId self;
     private final Configuration members;
     private final String directory;
@@ -44,12 +44,12 @@ final class JRaftMember implements PeerNode {
     private Node node;
 
     /** The member of that number, of the only group. */
-    JRaftMember(final PeerConfig config, final int number, final List<String> endpoints) {
+    JRaftMember(final PeerSetup config, final int number, final List<String> endpoints) {
         this(config, GROUP, number, members(endpoints), null);
     }
 
     /** The same of one of several groups, which share the RPC server of their node. */
-    JRaftMember(final PeerConfig config, final String group, final int number,
+    JRaftMember(final PeerSetup config, final String group, final int number,
             final Configuration members, final RpcServer shared) {
         this.config = config;
         this.group = group;

@@ -10,7 +10,7 @@ import io.quorate.internal.sockets.FreePorts;
 import io.quorate.peers.AnsweredCommandQueue;
 import io.quorate.peers.ConditionWaiter;
 import io.quorate.peers.MultiGroupPeer;
-import io.quorate.peers.PeerConfig;
+import io.quorate.peers.PeerSetup;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -31,7 +31,7 @@ public final class JRaftMultiGroupPeer extends MultiGroupPeer {
     private final List<List<JRaftMember>> members = new ArrayList<>();       // by group
 
     /** Starts the members, and gives each group the leader that it is to have. */
-    public JRaftMultiGroupPeer(final PeerConfig config, final int groups) {
+    public JRaftMultiGroupPeer(final PeerSetup config, final int groups) {
         super(groups);
         final Configuration nodes = new Configuration();
         FreePorts.find(NODES).forEach(port -> nodes.addPeer(new PeerId("127.0.0.1", port)));
@@ -53,11 +53,11 @@ public final class JRaftMultiGroupPeer extends MultiGroupPeer {
                 JRaftUtils.createExecutor("CLI-RPC-executor-", usual.getCliRpcThreadPoolSize()));
     }
 
-    private List<JRaftMember> start(final PeerConfig config, final int group,
+    private List<JRaftMember> start(final PeerSetup config, final int group,
             final Configuration nodes) {
         final List<JRaftMember> started = new ArrayList<>();
         for (int node = 0; node < NODES; node++) {
-            final PeerConfig own = new PeerConfig(config.durability(), config.payload(),
+            final PeerSetup own = new PeerSetup(config.durability(), config.payload(),
                     config.window(), config.heartbeatMs(), ELECTION_TIMEOUT_MS, config.keepsLog(),
                     config.directory(node));
             final JRaftMember member =

@@ -2,7 +2,7 @@ package io.quorate.peers.jraft;
 
 import io.quorate.peers.LibraryNodeProcess;
 import io.quorate.peers.MultiProcessPeer;
-import io.quorate.peers.PeerConfig;
+import io.quorate.peers.PeerSetup;
 import io.quorate.results.run.PeerSeries;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -15,7 +15,7 @@ public final class JRaftMultiProcessPeer extends MultiProcessPeer<LibraryNodePro
     private final JRaftClient client;
 
     /** Starts the processes and connects the client. */
-    public JRaftMultiProcessPeer(final PeerConfig config) {
+    public JRaftMultiProcessPeer(final PeerSetup config) {
         final List<String> endpoints = endpoints(config, 1);
         for (int node = 0; node < NODES; node++) {
             start(new LibraryNodeProcess(JRaftTimeouts.TIMEOUTS, config, node, endpoints,

@@ -5,7 +5,7 @@ import com.alipay.sofa.jraft.Status;
 import com.alipay.sofa.jraft.entity.Task;
 import io.quorate.peers.AnsweredCommandQueue;
 import io.quorate.peers.LocallyStartedPeer;
-import io.quorate.peers.PeerConfig;
+import io.quorate.peers.PeerSetup;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -19,7 +19,7 @@ public final class SofaJRaftPeer extends LocallyStartedPeer<JRaftMember> {
     private final AnsweredCommandQueue inbox = new AnsweredCommandQueue();
 
     /** Starts the members, and waits for a leader. */
-    public SofaJRaftPeer(final PeerConfig config) {
+    public SofaJRaftPeer(final PeerSetup config) {
         final List<String> endpoints = endpoints(config, 1);
         for (int node = 0; node < NODES; node++) {
             start(new JRaftMember(config, node, endpoints));

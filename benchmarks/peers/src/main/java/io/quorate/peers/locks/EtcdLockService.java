@@ -11,7 +11,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
-import io.quorate.peers.PeerConfig;
+import io.quorate.peers.PeerSetup;
 import io.quorate.peers.etcd.EtcdMessages;
 import io.quorate.peers.etcd.EtcdPeer;
 import io.quorate.peers.locks.LockService.LockClient;
@@ -40,7 +40,7 @@ final class EtcdLockService implements LockService {
 
     /** Starts the members, and waits for a leader. */
     EtcdLockService(final Path directory) {
-        cluster = new EtcdPeer(new PeerConfig(Durability.PAGE_CACHE, 32, 1, 50, 500, true,
+        cluster = new EtcdPeer(new PeerSetup(Durability.PAGE_CACHE, 32, 1, 50, 500, true,
                 directory));
     }
 

@@ -5,7 +5,7 @@ import io.microraft.RaftEndpoint;
 import io.quorate.peers.AnsweredCommandQueue;
 import io.quorate.peers.ConditionWaiter;
 import io.quorate.peers.LocallyStartedPeer;
-import io.quorate.peers.PeerConfig;
+import io.quorate.peers.PeerSetup;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ public final class MicroRaftPeer extends LocallyStartedPeer<MicroRaftMember> {
     private final String settings;
 
     /** Starts the nodes, and waits for a leader. */
-    public MicroRaftPeer(final PeerConfig config) {
+    public MicroRaftPeer(final PeerSetup config) {
         final List<RaftEndpoint> names = IntStream.range(0, NODES)
                 .<RaftEndpoint>mapToObj(MicroRaftMember.Name::new).toList();
         final Map<RaftEndpoint, MicroRaftMember> all = new HashMap<>();
@@ -52,11 +52,11 @@ public final class MicroRaftPeer extends LocallyStartedPeer<MicroRaftMember> {
     }
 
     /** The speed-up of MicroRaft's clock, needed as its heartbeats are set in whole seconds. */
-    private static int speed(final PeerConfig config) {
+    private static int speed(final PeerSetup config) {
         return config.keepsLog() ? MS_PER_SECOND / config.heartbeatMs() : 1;
     }
 
-    private static RaftConfig timing(final PeerConfig config) {
+    private static RaftConfig timing(final PeerSetup config) {
         return RaftConfig.newBuilder()
                 .setLeaderHeartbeatPeriodSecs(1)
                 .setLeaderHeartbeatTimeoutSecs(config.keepsLog()

@@ -5,7 +5,7 @@ import io.quorate.node.Answer;
 import io.quorate.node.AnswerHandler;
 import io.quorate.node.Outcome;
 import io.quorate.node.Submitter;
-import io.quorate.peers.PeerConfig;
+import io.quorate.peers.PeerSetup;
 import io.quorate.port.Durability;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -32,7 +32,7 @@ public final class QuorateInProcess extends QuoratePeer {
     private LongConsumer onAnswer;
 
     /** Starts the members, and waits for a leader. */
-    public QuorateInProcess(final PeerConfig config) {
+    public QuorateInProcess(final PeerSetup config) {
         super(config, config.durability() == Durability.MEMORY ? "loopback" : "aeron-udp");
         window = config.window();
         again = new UnsafeBuffer(ByteBuffer.allocateDirect(config.payload()));

@@ -12,7 +12,7 @@ import io.quorate.node.RaftNode;
 import io.quorate.node.Submitter;
 import io.quorate.peers.ConditionWaiter;
 import io.quorate.peers.MultiGroupPeer;
-import io.quorate.peers.PeerConfig;
+import io.quorate.peers.PeerSetup;
 import io.quorate.port.SnapshotView;
 import io.quorate.port.StateMachine;
 import io.quorate.port.TransportFactory.Peer;
@@ -53,7 +53,7 @@ public final class QuorateMultiGroupPeer extends MultiGroupPeer {
     private String settings;
 
     /** Starts the members, and waits until each group is led by the member that is to lead it. */
-    public QuorateMultiGroupPeer(final PeerConfig config, final int groups) {
+    public QuorateMultiGroupPeer(final PeerSetup config, final int groups) {
         super(groups);
         window = groups == 1 ? config.window() : Math.min(config.window(),
                 Math.max(WINDOW_MIN, UNEVEN * config.window() / groups));
@@ -78,7 +78,7 @@ public final class QuorateMultiGroupPeer extends MultiGroupPeer {
         return settings;
     }
 
-    private void start(final PeerConfig config, final List<Peer> peers, final int member) {
+    private void start(final PeerSetup config, final List<Peer> peers, final int member) {
         final NodeConfigBuilder builder = NodeConfig.builder().cluster(1).self(member + 1)
                 .set("directory", config.directory(member).toString())
                 .bootstrap(true).storage("mapped").link(Link.NONE)

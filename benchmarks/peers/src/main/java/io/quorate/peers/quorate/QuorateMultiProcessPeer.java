@@ -16,8 +16,8 @@ import io.quorate.node.ReadLevel;
 import io.quorate.node.Reply;
 import io.quorate.peers.KeyValueClient;
 import io.quorate.peers.MultiProcessPeer;
-import io.quorate.peers.PeerConfig;
 import io.quorate.peers.PeerNodeProcess;
+import io.quorate.peers.PeerSetup;
 import io.quorate.peers.Timeouts;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -58,7 +58,7 @@ public final class QuorateMultiProcessPeer
     private final UnsafeBuffer put;
 
     /** Starts the processes, waits for a leader, and connects the client. */
-    public QuorateMultiProcessPeer(final PeerConfig config, final QuorateVariant variant) {
+    public QuorateMultiProcessPeer(final PeerSetup config, final QuorateVariant variant) {
         cluster = new ProcessCluster(plan(config, variant));
         cluster.members().forEach(member -> nodes.add(new DeployedNode(member)));
         awaitLeader("Quorate's processes");
@@ -92,7 +92,7 @@ public final class QuorateMultiProcessPeer
         var _ = member.build();
     }
 
-    private static ProcessClusterPlan plan(final PeerConfig config, final QuorateVariant variant) {
+    private static ProcessClusterPlan plan(final PeerSetup config, final QuorateVariant variant) {
         final ProcessClusterPlan plan = ProcessClusterPlan.ofExamples(NODES).defaultHeap()
                 .links(config.links()).in(config.directory()).jvm(variant.jvmFlags())
                 .security(variant.settings().getOrDefault("security", "off"))

@@ -2,7 +2,7 @@ package io.quorate.peers.quorate;
 
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
-import io.quorate.peers.PeerConfig;
+import io.quorate.peers.PeerSetup;
 import java.time.Duration;
 import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;
@@ -16,7 +16,7 @@ public final class QuorateOverNetwork extends QuoratePeer {
     private final PendingCommandCounter commands;
 
     /** Starts the members, and a client that has its session. */
-    public QuorateOverNetwork(final PeerConfig config) {
+    public QuorateOverNetwork(final PeerSetup config) {
         super(config, "aeron-udp");
         rig.awaitLeader();
         commands = new PendingCommandCounter(config.window());

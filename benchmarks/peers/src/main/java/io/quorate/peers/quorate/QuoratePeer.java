@@ -4,8 +4,8 @@ import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.Member;
 import io.quorate.benchmarks.rig.RigConfig;
 import io.quorate.benchmarks.rig.RigCustomizer;
-import io.quorate.peers.Peer;
-import io.quorate.peers.PeerConfig;
+import io.quorate.peers.PeerCluster;
+import io.quorate.peers.PeerSetup;
 import io.quorate.port.Durability;
 import io.quorate.results.Links;
 import java.util.HashMap;
@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  * driver runs in the loop, since syncs want a core. For failovers each member has a thread, as a
  * pause of one loop would let the timeouts of all survivors run out together.
  */
-abstract class QuoratePeer implements Peer {
+abstract class QuoratePeer implements PeerCluster {
     final ClusterRig rig;
     private final Map<String, String> params;
 
@@ -28,7 +28,7 @@ abstract class QuoratePeer implements Peer {
      *
      * @param transport by which members reach each other
      */
-    QuoratePeer(final PeerConfig config, final String transport) {
+    QuoratePeer(final PeerSetup config, final String transport) {
         params = new TreeMap<>(params(config, transport));
         rig = ClusterRig.launch(RigConfig.of(params), new RigCustomizer() {
             @Override
@@ -38,7 +38,7 @@ abstract class QuoratePeer implements Peer {
         });
     }
 
-    private static Map<String, String> params(final PeerConfig config, final String transport) {
+    private static Map<String, String> params(final PeerSetup config, final String transport) {
         final boolean isInMemory = config.durability() == Durability.MEMORY;
         final Map<String, String> params = new HashMap<>(Map.of(
                 "heartbeatMs", Integer.toString(config.heartbeatMs()),
@@ -59,7 +59,7 @@ abstract class QuoratePeer implements Peer {
     }
 
     /** Whether members use TCP liveness links, which only failover runs over UDP do. */
-    private static boolean hasLinks(final PeerConfig config, final String transport) {
+    private static boolean hasLinks(final PeerSetup config, final String transport) {
         return config.keepsLog() && transport.equals("aeron-udp");
     }
 

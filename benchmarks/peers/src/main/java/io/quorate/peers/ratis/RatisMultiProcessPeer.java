@@ -2,7 +2,7 @@ package io.quorate.peers.ratis;
 
 import io.quorate.peers.LibraryNodeProcess;
 import io.quorate.peers.MultiProcessPeer;
-import io.quorate.peers.PeerConfig;
+import io.quorate.peers.PeerSetup;
 import java.util.function.LongConsumer;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -13,7 +13,7 @@ public final class RatisMultiProcessPeer extends MultiProcessPeer<LibraryNodePro
     private final RatisClient client;
 
     /** Starts the processes and makes the client. */
-    public RatisMultiProcessPeer(final PeerConfig config, final String layout) {
+    public RatisMultiProcessPeer(final PeerSetup config, final String layout) {
         settings = new RatisSettings(config, endpoints(config, 1), layout);
         for (int node = 0; node < NODES; node++) {
             start(new LibraryNodeProcess(RatisSettings.TIMEOUTS, config, node, settings.endpoints(),

@@ -1,7 +1,7 @@
 package io.quorate.peers.ratis;
 
 import io.quorate.peers.LocallyStartedPeer;
-import io.quorate.peers.PeerConfig;
+import io.quorate.peers.PeerSetup;
 import java.util.function.LongConsumer;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;
@@ -12,7 +12,7 @@ public final class RatisPeer extends LocallyStartedPeer<RatisMember> {
     private final RatisClient client;
 
     /** Starts the servers and makes the client. */
-    public RatisPeer(final PeerConfig config, final String layout) {
+    public RatisPeer(final PeerSetup config, final String layout) {
         settings = new RatisSettings(config, endpoints(config, 1), layout);
         for (int node = 0; node < NODES; node++) {
             start(new RatisMember(settings, node));

@@ -1,7 +1,7 @@
 package io.quorate.peers.ratis;
 
 import io.quorate.peers.LibraryNodeProcess;
-import io.quorate.peers.PeerConfig;
+import io.quorate.peers.PeerSetup;
 import io.quorate.peers.Timeouts;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -30,7 +30,7 @@ import org.apache.ratis.util.TimeDuration;
  * @param endpoints one for each server, as {@code HOST:PORT}
  * @param layout    one of {@link #LAYOUTS}
  */
-public record RatisSettings(PeerConfig config, List<String> endpoints, String layout) {
+public record RatisSettings(PeerSetup config, List<String> endpoints, String layout) {
     /** The timeouts that a user can replace. */
     public static final Timeouts TIMEOUTS =
             new Timeouts("ratis", (_, timeoutMs) -> advisedTimeouts(timeoutMs));

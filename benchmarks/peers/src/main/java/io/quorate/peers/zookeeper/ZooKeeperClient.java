@@ -3,7 +3,7 @@ package io.quorate.peers.zookeeper;
 import io.quorate.peers.AnsweredCommandQueue;
 import io.quorate.peers.ConditionWaiter;
 import io.quorate.peers.KeyValueClient;
-import io.quorate.peers.Peer;
+import io.quorate.peers.PeerCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
@@ -94,7 +94,7 @@ final class ZooKeeperClient implements KeyValueClient {
         }
     }
 
-    /** Sends the commands of a {@link Peer}. */
+    /** Sends the commands of a {@link PeerCluster}. */
     static final class Commands implements AutoCloseable {
         private final AnsweredCommandQueue inbox = new AnsweredCommandQueue();
         private final StatCallback onSet = (code, path, number, stat) -> {
@@ -106,7 +106,7 @@ final class ZooKeeperClient implements KeyValueClient {
 
         /** Under load the session is on the leader. For failovers the client picks any server. */
         Commands(final ZooKeeperSettings settings, final int leader) {
-            client = new ZooKeeperClient(IntStream.range(0, Peer.NODES)
+            client = new ZooKeeperClient(IntStream.range(0, PeerCluster.NODES)
                     .filter(node -> node == leader || settings.config().keepsLog())
                     .mapToObj(settings::forClients).collect(Collectors.joining(",")),
                     settings.sessionMs());

@@ -3,7 +3,7 @@ package io.quorate.peers.zookeeper;
 import io.quorate.peers.JvmNodeProcess;
 import io.quorate.peers.KeyValueClient;
 import io.quorate.peers.MultiProcessPeer;
-import io.quorate.peers.PeerConfig;
+import io.quorate.peers.PeerSetup;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongConsumer;
@@ -20,7 +20,7 @@ public final class ZooKeeperMultiProcessPeer extends MultiProcessPeer<JvmNodePro
     private final ZooKeeperClient.Commands client;
 
     /** Starts the processes and connects the client. */
-    public ZooKeeperMultiProcessPeer(final PeerConfig config, final String layout) {
+    public ZooKeeperMultiProcessPeer(final PeerSetup config, final String layout) {
         settings = new ZooKeeperSettings(config, endpoints(config, ZooKeeperSettings.PORTS),
                 layout.equals(LAYOUT));
         for (int node = 0; node < NODES; node++) {

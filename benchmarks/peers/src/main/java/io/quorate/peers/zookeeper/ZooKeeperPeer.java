@@ -1,7 +1,7 @@
 package io.quorate.peers.zookeeper;
 
 import io.quorate.peers.LocallyStartedPeer;
-import io.quorate.peers.PeerConfig;
+import io.quorate.peers.PeerSetup;
 import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;
 
@@ -11,7 +11,7 @@ public final class ZooKeeperPeer extends LocallyStartedPeer<EnsembleMember> {
     private final ZooKeeperClient.Commands client;
 
     /** Starts the servers and connects the client. */
-    public ZooKeeperPeer(final PeerConfig config) {
+    public ZooKeeperPeer(final PeerSetup config) {
         settings = new ZooKeeperSettings(config, endpoints(config, ZooKeeperSettings.PORTS), false);
         for (int node = 0; node < NODES; node++) {
             start(new EnsembleMember(

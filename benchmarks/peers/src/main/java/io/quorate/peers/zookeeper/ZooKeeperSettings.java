@@ -1,7 +1,7 @@
 package io.quorate.peers.zookeeper;
 
-import io.quorate.peers.Peer;
-import io.quorate.peers.PeerConfig;
+import io.quorate.peers.PeerCluster;
+import io.quorate.peers.PeerSetup;
 import io.quorate.peers.Timeouts;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -16,7 +16,7 @@ import org.apache.zookeeper.Version;
  * @param endpoints {@value #PORTS} for each server: for clients, for followers and for elections
  * @param hasReads  whether clients also read, which the tuning for writes would delay
  */
-public record ZooKeeperSettings(PeerConfig config, List<String> endpoints, boolean hasReads) {
+public record ZooKeeperSettings(PeerSetup config, List<String> endpoints, boolean hasReads) {
     /** The timeouts that a user can replace. */
     public static final Timeouts TIMEOUTS =
             new Timeouts("zookeeper", ZooKeeperSettings::advisedTimeouts);
@@ -79,11 +79,11 @@ public record ZooKeeperSettings(PeerConfig config, List<String> endpoints, boole
         }
         // Reads wait for a batch. Its documentation suggests the number of servers as the size.
         all.put("commitProcessor.maxCommitBatchSize",
-                Integer.toString(hasReads ? Peer.NODES : 1000));
+                Integer.toString(hasReads ? PeerCluster.NODES : 1000));
         all.put("clientPortAddress", config.host(node).address());
         all.put("dataDir", data.toString().replace("\\", "\\\\"));
         all.put("clientPort", port(endpoints.get(node * PORTS)));
-        for (int server = 0; server < Peer.NODES; server++) {
+        for (int server = 0; server < PeerCluster.NODES; server++) {
             all.put("server." + (server + 1), endpoints.get(server * PORTS + 1) + ":"
                     + port(endpoints.get(server * PORTS + 2)));
         }
@@ -101,7 +101,7 @@ public record ZooKeeperSettings(PeerConfig config, List<String> endpoints, boole
         return endpoints.get(node * PORTS);
     }
 
-    /** See {@link Peer#describeSettings}. */
+    /** See {@link PeerCluster#describeSettings}. */
     String describe() {
         return "version = " + Version.getVersion()
                 + "\n\n# zoo.cfg; other keys have their defaults\n" + file(0, config.directory(0));
