@@ -1,5 +1,6 @@
 package io.quorate.peers;
 
+import io.quorate.peers.adapter.PeerCluster;
 import io.quorate.results.run.PeerSeries;
 import java.util.Collection;
 import java.util.List;

@@ -1,5 +1,7 @@
 package io.quorate.peers;
 
+import io.quorate.peers.adapter.KeyValueClient;
+import io.quorate.peers.adapter.Timeouts;
 import io.quorate.peers.aeron.AeronSettings;
 import io.quorate.peers.etcd.EtcdPeer;
 import io.quorate.peers.jraft.JRaftTimeouts;

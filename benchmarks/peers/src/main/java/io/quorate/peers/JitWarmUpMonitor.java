@@ -1,5 +1,6 @@
 package io.quorate.peers;
 
+import io.quorate.peers.adapter.PeerCluster;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 

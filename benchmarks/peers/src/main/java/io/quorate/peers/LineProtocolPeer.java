@@ -2,6 +2,11 @@ package io.quorate.peers;
 
 import io.quorate.benchmarks.process.ChildProcess;
 import io.quorate.benchmarks.process.ProcessCpuTime;
+import io.quorate.peers.adapter.AnswerReorderBuffer;
+import io.quorate.peers.adapter.AnsweredCommandQueue;
+import io.quorate.peers.adapter.ConditionWaiter;
+import io.quorate.peers.adapter.PeerCluster;
+import io.quorate.peers.adapter.PeerSetup;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.FilterOutputStream;

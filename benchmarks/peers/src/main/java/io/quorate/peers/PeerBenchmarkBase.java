@@ -3,6 +3,8 @@ package io.quorate.peers;
 import io.quorate.benchmarks.process.Host;
 import io.quorate.benchmarks.process.OrphanGuard;
 import io.quorate.benchmarks.process.TempDataDirectory;
+import io.quorate.peers.adapter.PeerCluster;
+import io.quorate.peers.adapter.PeerSetup;
 import io.quorate.port.Durability;
 import io.quorate.results.AtomicFileWriter;
 import io.quorate.results.Links;

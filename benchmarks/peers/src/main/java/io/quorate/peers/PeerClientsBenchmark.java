@@ -12,6 +12,7 @@ import io.quorate.benchmarks.process.ProcessClusterPlan;
 import io.quorate.benchmarks.process.ProcessCpuTime;
 import io.quorate.benchmarks.process.TempDataDirectory;
 import io.quorate.node.NodeCounter;
+import io.quorate.peers.adapter.PeerCluster;
 import io.quorate.port.Durability;
 import io.quorate.results.Links;
 import io.quorate.results.run.PeerSeries;

@@ -3,6 +3,7 @@ package io.quorate.peers;
 import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.load.RecordedClosedLoop;
+import io.quorate.peers.adapter.PeerSetup;
 import io.quorate.results.run.PeerSeries;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;

@@ -2,6 +2,7 @@ package io.quorate.peers;
 
 import io.quorate.benchmarks.cli.BenchmarkCase;
 import io.quorate.benchmarks.cli.JmhStage;
+import io.quorate.peers.adapter.ElectionTiming;
 import io.quorate.port.Durability;
 import io.quorate.results.Links;
 import java.util.ArrayList;

@@ -1,6 +1,7 @@
 package io.quorate.peers;
 
 import io.quorate.benchmarks.process.Host;
+import io.quorate.peers.adapter.PeerSetup;
 import io.quorate.port.Durability;
 import io.quorate.results.Links;
 import java.nio.file.Path;

@@ -4,6 +4,8 @@ import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.ForkSeed;
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.trial.TrialRunner;
+import io.quorate.peers.adapter.ElectionTiming;
+import io.quorate.peers.adapter.PeerSetup;
 import io.quorate.results.run.PeerSeries;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;

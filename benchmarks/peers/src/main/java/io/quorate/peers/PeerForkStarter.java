@@ -11,6 +11,8 @@ import io.quorate.benchmarks.cli.SshHostLauncher;
 import io.quorate.benchmarks.load.LatencyProfiler;
 import io.quorate.benchmarks.process.SshHosts;
 import io.quorate.benchmarks.process.TestHosts;
+import io.quorate.peers.adapter.LibraryNodeProcess;
+import io.quorate.peers.adapter.PeerCluster;
 import io.quorate.peers.quorate.QuorateVariant;
 import io.quorate.port.Durability;
 import io.quorate.results.Links;

@@ -5,6 +5,7 @@ import io.quorate.benchmarks.cli.SshHostLauncher;
 import io.quorate.benchmarks.process.Host;
 import io.quorate.benchmarks.process.SshHosts.Traffic;
 import io.quorate.benchmarks.process.SshHosts;
+import io.quorate.peers.adapter.PeerCluster;
 import io.quorate.results.Links;
 import io.quorate.server.cli.BadInputException;
 import java.util.List;

@@ -1,5 +1,9 @@
 package io.quorate.peers;
 
+import io.quorate.peers.adapter.ElectionTiming;
+import io.quorate.peers.adapter.MultiGroupPeer;
+import io.quorate.peers.adapter.PeerCluster;
+import io.quorate.peers.adapter.PeerSetup;
 import io.quorate.peers.aeron.AeronClusterPeer;
 import io.quorate.peers.aeron.AeronMultiProcessPeer;
 import io.quorate.peers.etcd.EtcdPeer;

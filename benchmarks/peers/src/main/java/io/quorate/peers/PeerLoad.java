@@ -4,6 +4,8 @@ import io.quorate.benchmarks.deployed.RunningMembers;
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.load.SafetyViolation;
 import io.quorate.benchmarks.load.TimedLoadLoop;
+import io.quorate.peers.adapter.ConditionWaiter;
+import io.quorate.peers.adapter.PeerCluster;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongConsumer;
 

@@ -3,6 +3,7 @@ package io.quorate.peers;
 import io.quorate.Idle;
 import io.quorate.benchmarks.load.LoadTarget;
 import io.quorate.benchmarks.load.SafetyViolation;
+import io.quorate.peers.adapter.PeerCluster;
 import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.IdleStrategy;

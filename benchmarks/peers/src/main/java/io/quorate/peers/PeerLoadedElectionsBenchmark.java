@@ -1,6 +1,10 @@
 package io.quorate.peers;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
+import io.quorate.peers.adapter.ConditionWaiter;
+import io.quorate.peers.adapter.ElectionTiming;
+import io.quorate.peers.adapter.MultiProcessPeer;
+import io.quorate.peers.adapter.PeerSetup;
 import io.quorate.results.peers.FailoverTable;
 import io.quorate.results.run.PeerSeries;
 import java.nio.ByteBuffer;

@@ -3,6 +3,8 @@ package io.quorate.peers;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import io.quorate.benchmarks.cli.BenchmarkCase;
 import io.quorate.peers.PeerComparisonPlan.ElectionTimingPreset;
+import io.quorate.peers.adapter.ElectionTiming;
+import io.quorate.peers.adapter.MultiGroupPeer;
 import io.quorate.results.AtomicFileWriter;
 import io.quorate.results.Links;
 import io.quorate.results.TextTable;

@@ -1,5 +1,6 @@
 package io.quorate.peers;
 
+import io.quorate.peers.adapter.KeyValueClient;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.DataInputStream;

@@ -1,6 +1,10 @@
 package io.quorate.peers;
 
 import io.quorate.benchmarks.process.ChildProcess;
+import io.quorate.peers.adapter.KeyValueClient;
+import io.quorate.peers.adapter.MultiProcessPeer;
+import io.quorate.peers.adapter.PeerNodeProcess;
+import io.quorate.peers.adapter.PeerSetup;
 import io.quorate.results.peers.ComparedSystems;
 import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;

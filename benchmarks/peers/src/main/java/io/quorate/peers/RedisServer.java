@@ -4,6 +4,7 @@ import io.quorate.benchmarks.load.StoreProtocol;
 import io.quorate.benchmarks.process.ChildProcess;
 import io.quorate.benchmarks.process.Host;
 import io.quorate.node.Reply;
+import io.quorate.peers.adapter.ConditionWaiter;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;

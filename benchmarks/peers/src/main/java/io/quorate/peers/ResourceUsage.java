@@ -2,6 +2,7 @@ package io.quorate.peers;
 
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
+import io.quorate.peers.adapter.PeerCluster;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;

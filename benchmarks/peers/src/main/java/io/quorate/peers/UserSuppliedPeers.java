@@ -1,5 +1,6 @@
 package io.quorate.peers;
 
+import io.quorate.peers.adapter.ElectionTiming;
 import java.io.File;
 import java.net.MalformedURLException;
 import java.net.URL;

@@ -1,6 +1,8 @@
 package io.quorate.peers;
 
 import io.quorate.benchmarks.load.SafetyViolation;
+import io.quorate.peers.adapter.ConditionWaiter;
+import io.quorate.peers.adapter.KeyValueClient;
 import io.quorate.results.peers.WorkloadTables.Operation;
 import io.quorate.results.peers.WorkloadTables.Workload;
 import io.quorate.results.peers.WorkloadTables;

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.peers.adapter.ConditionWaiter;
+import io.quorate.peers.adapter.PeerSetup;
 import io.quorate.port.Durability;
 import java.io.IOException;
 import java.nio.file.Files;

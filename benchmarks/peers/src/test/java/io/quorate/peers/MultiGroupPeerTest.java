@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.quorate.benchmarks.load.ClosedLoop;
 import io.quorate.benchmarks.process.TempDataDirectory;
+import io.quorate.peers.adapter.ConditionWaiter;
+import io.quorate.peers.adapter.PeerCluster;
+import io.quorate.peers.adapter.PeerSetup;
 import io.quorate.port.Durability;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;

@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.quorate.benchmarks.process.TempDataDirectory;
+import io.quorate.peers.adapter.ConditionWaiter;
+import io.quorate.peers.adapter.ElectionTiming;
+import io.quorate.peers.adapter.PeerCluster;
+import io.quorate.peers.adapter.PeerSetup;
 import io.quorate.port.Durability;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.cluster.Fault;
+import io.quorate.peers.adapter.ElectionTiming;
+import io.quorate.peers.adapter.PeerCluster;
+import io.quorate.peers.adapter.PeerSetup;
 import io.quorate.port.Durability;
 import io.quorate.results.run.Measure;
 import java.nio.file.Path;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.load.SafetyViolation;
+import io.quorate.peers.adapter.KeyValueClient;
 import io.quorate.results.peers.WorkloadTables.Workload;
 import io.quorate.results.peers.WorkloadTables;
 import java.nio.ByteBuffer;

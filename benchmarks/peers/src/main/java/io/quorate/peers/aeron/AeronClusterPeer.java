@@ -2,9 +2,9 @@ package io.quorate.peers.aeron;
 
 import io.aeron.driver.MediaDriver;
 import io.quorate.benchmarks.process.Host;
-import io.quorate.peers.LocallyStartedPeer;
-import io.quorate.peers.NodeStatus;
-import io.quorate.peers.PeerSetup;
+import io.quorate.peers.adapter.LocallyStartedPeer;
+import io.quorate.peers.adapter.NodeStatus;
+import io.quorate.peers.adapter.PeerSetup;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;

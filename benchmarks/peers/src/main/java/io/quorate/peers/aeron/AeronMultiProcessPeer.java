@@ -1,10 +1,10 @@
 package io.quorate.peers.aeron;
 
 import io.aeron.Aeron;
-import io.quorate.peers.ConditionWaiter;
-import io.quorate.peers.JvmNodeProcess;
-import io.quorate.peers.MultiProcessPeer;
-import io.quorate.peers.PeerSetup;
+import io.quorate.peers.adapter.ConditionWaiter;
+import io.quorate.peers.adapter.JvmNodeProcess;
+import io.quorate.peers.adapter.MultiProcessPeer;
+import io.quorate.peers.adapter.PeerSetup;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;

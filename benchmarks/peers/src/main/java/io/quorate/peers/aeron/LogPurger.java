@@ -1,8 +1,8 @@
 package io.quorate.peers.aeron;
 
-import io.quorate.peers.JvmNodeProcess;
-import io.quorate.peers.PeerCluster;
-import io.quorate.peers.PeerSetup;
+import io.quorate.peers.adapter.JvmNodeProcess;
+import io.quorate.peers.adapter.PeerCluster;
+import io.quorate.peers.adapter.PeerSetup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,9 +1,9 @@
 package io.quorate.peers.aeron;
 
 import io.aeron.driver.MediaDriver;
-import io.quorate.peers.JvmNodeProcess;
-import io.quorate.peers.NodeStatus;
-import io.quorate.peers.PeerSetup;
+import io.quorate.peers.adapter.JvmNodeProcess;
+import io.quorate.peers.adapter.NodeStatus;
+import io.quorate.peers.adapter.PeerSetup;
 import io.quorate.port.Durability;
 import io.quorate.results.AtomicFileWriter;
 import io.quorate.results.Links;

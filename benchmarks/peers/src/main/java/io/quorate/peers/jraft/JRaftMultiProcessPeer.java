@@ -1,8 +1,8 @@
 package io.quorate.peers.jraft;
 
-import io.quorate.peers.LibraryNodeProcess;
-import io.quorate.peers.MultiProcessPeer;
-import io.quorate.peers.PeerSetup;
+import io.quorate.peers.adapter.LibraryNodeProcess;
+import io.quorate.peers.adapter.MultiProcessPeer;
+import io.quorate.peers.adapter.PeerSetup;
 import io.quorate.results.run.PeerSeries;
 import java.util.List;
 import java.util.function.LongConsumer;

@@ -1,6 +1,6 @@
 package io.quorate.peers.jraft;
 
-import io.quorate.peers.Timeouts;
+import io.quorate.peers.adapter.Timeouts;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

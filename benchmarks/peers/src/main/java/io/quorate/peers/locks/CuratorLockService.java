@@ -2,7 +2,7 @@ package io.quorate.peers.locks;
 
 import io.quorate.benchmarks.process.ChildProcess;
 import io.quorate.internal.sockets.FreePorts;
-import io.quorate.peers.ConditionWaiter;
+import io.quorate.peers.adapter.ConditionWaiter;
 import io.quorate.peers.locks.LockService.LockClient;
 import io.quorate.peers.zookeeper.ZooKeeperSettings;
 import java.io.IOException;

@@ -11,7 +11,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
-import io.quorate.peers.PeerSetup;
+import io.quorate.peers.adapter.PeerSetup;
 import io.quorate.peers.etcd.EtcdMessages;
 import io.quorate.peers.etcd.EtcdPeer;
 import io.quorate.peers.locks.LockService.LockClient;

@@ -2,7 +2,7 @@ package io.quorate.peers.locks;
 
 import io.quorate.benchmarks.process.ChildProcess;
 import io.quorate.benchmarks.process.ProcessCpuTime;
-import io.quorate.peers.ConditionWaiter;
+import io.quorate.peers.adapter.ConditionWaiter;
 import io.quorate.peers.locks.CompetingLockOwnerMain.Turn;
 import io.quorate.peers.locks.LockService.LockClient;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import io.microraft.model.message.RaftMessage;
 import io.microraft.report.RaftTerm;
 import io.microraft.statemachine.StateMachine;
 import io.microraft.transport.Transport;
-import io.quorate.peers.PeerNode;
+import io.quorate.peers.adapter.PeerNode;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneId;

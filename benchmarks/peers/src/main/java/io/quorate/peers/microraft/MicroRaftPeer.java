@@ -2,10 +2,10 @@ package io.quorate.peers.microraft;
 
 import io.microraft.RaftConfig;
 import io.microraft.RaftEndpoint;
-import io.quorate.peers.AnsweredCommandQueue;
-import io.quorate.peers.ConditionWaiter;
-import io.quorate.peers.LocallyStartedPeer;
-import io.quorate.peers.PeerSetup;
+import io.quorate.peers.adapter.AnsweredCommandQueue;
+import io.quorate.peers.adapter.ConditionWaiter;
+import io.quorate.peers.adapter.LocallyStartedPeer;
+import io.quorate.peers.adapter.PeerSetup;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -5,7 +5,7 @@ import io.quorate.node.Answer;
 import io.quorate.node.AnswerHandler;
 import io.quorate.node.Outcome;
 import io.quorate.node.Submitter;
-import io.quorate.peers.PeerSetup;
+import io.quorate.peers.adapter.PeerSetup;
 import io.quorate.port.Durability;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;

@@ -2,7 +2,7 @@ package io.quorate.peers.quorate;
 
 import io.quorate.client.ClientBuilder;
 import io.quorate.client.QuorateClient;
-import io.quorate.peers.PeerSetup;
+import io.quorate.peers.adapter.PeerSetup;
 import java.time.Duration;
 import java.util.function.LongConsumer;
 import org.agrona.DirectBuffer;

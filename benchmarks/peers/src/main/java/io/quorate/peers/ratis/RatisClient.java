@@ -1,7 +1,7 @@
 package io.quorate.peers.ratis;
 
-import io.quorate.peers.AnswerReorderBuffer;
-import io.quorate.peers.AnsweredCommandQueue;
+import io.quorate.peers.adapter.AnswerReorderBuffer;
+import io.quorate.peers.adapter.AnsweredCommandQueue;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

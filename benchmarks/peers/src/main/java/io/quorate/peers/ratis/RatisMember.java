@@ -1,8 +1,8 @@
 package io.quorate.peers.ratis;
 
-import io.quorate.peers.ConditionWaiter;
-import io.quorate.peers.LibraryNodeProcess;
-import io.quorate.peers.PeerNode;
+import io.quorate.peers.adapter.ConditionWaiter;
+import io.quorate.peers.adapter.LibraryNodeProcess;
+import io.quorate.peers.adapter.PeerNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

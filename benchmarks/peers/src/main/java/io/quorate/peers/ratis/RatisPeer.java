@@ -1,7 +1,7 @@
 package io.quorate.peers.ratis;
 
-import io.quorate.peers.LocallyStartedPeer;
-import io.quorate.peers.PeerSetup;
+import io.quorate.peers.adapter.LocallyStartedPeer;
+import io.quorate.peers.adapter.PeerSetup;
 import java.util.function.LongConsumer;
 import org.agrona.CloseHelper;
 import org.agrona.DirectBuffer;

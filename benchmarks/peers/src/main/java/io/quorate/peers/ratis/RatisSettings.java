@@ -1,8 +1,8 @@
 package io.quorate.peers.ratis;
 
-import io.quorate.peers.LibraryNodeProcess;
-import io.quorate.peers.PeerSetup;
-import io.quorate.peers.Timeouts;
+import io.quorate.peers.adapter.LibraryNodeProcess;
+import io.quorate.peers.adapter.PeerSetup;
+import io.quorate.peers.adapter.Timeouts;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

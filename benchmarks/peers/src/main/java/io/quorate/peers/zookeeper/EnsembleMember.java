@@ -1,9 +1,9 @@
 package io.quorate.peers.zookeeper;
 
 import io.quorate.benchmarks.process.Host;
-import io.quorate.peers.JvmNodeProcess;
-import io.quorate.peers.NodeStatus;
-import io.quorate.peers.PeerNode;
+import io.quorate.peers.adapter.JvmNodeProcess;
+import io.quorate.peers.adapter.NodeStatus;
+import io.quorate.peers.adapter.PeerNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

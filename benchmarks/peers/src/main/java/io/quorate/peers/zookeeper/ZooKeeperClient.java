@@ -1,9 +1,9 @@
 package io.quorate.peers.zookeeper;
 
-import io.quorate.peers.AnsweredCommandQueue;
-import io.quorate.peers.ConditionWaiter;
-import io.quorate.peers.KeyValueClient;
-import io.quorate.peers.PeerCluster;
+import io.quorate.peers.adapter.AnsweredCommandQueue;
+import io.quorate.peers.adapter.ConditionWaiter;
+import io.quorate.peers.adapter.KeyValueClient;
+import io.quorate.peers.adapter.PeerCluster;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;

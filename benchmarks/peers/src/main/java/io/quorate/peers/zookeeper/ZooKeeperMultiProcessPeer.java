@@ -1,9 +1,9 @@
 package io.quorate.peers.zookeeper;
 
-import io.quorate.peers.JvmNodeProcess;
-import io.quorate.peers.KeyValueClient;
-import io.quorate.peers.MultiProcessPeer;
-import io.quorate.peers.PeerSetup;
+import io.quorate.peers.adapter.JvmNodeProcess;
+import io.quorate.peers.adapter.KeyValueClient;
+import io.quorate.peers.adapter.MultiProcessPeer;
+import io.quorate.peers.adapter.PeerSetup;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.LongConsumer;

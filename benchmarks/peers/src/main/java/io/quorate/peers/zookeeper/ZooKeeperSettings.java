@@ -1,8 +1,8 @@
 package io.quorate.peers.zookeeper;
 
-import io.quorate.peers.PeerCluster;
-import io.quorate.peers.PeerSetup;
-import io.quorate.peers.Timeouts;
+import io.quorate.peers.adapter.PeerCluster;
+import io.quorate.peers.adapter.PeerSetup;
+import io.quorate.peers.adapter.Timeouts;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;

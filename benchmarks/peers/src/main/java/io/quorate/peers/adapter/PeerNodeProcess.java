@@ -1,4 +1,4 @@
-package io.quorate.peers;
+package io.quorate.peers.adapter;
 
 import io.quorate.benchmarks.process.ChildProcess;
 

@@ -1,4 +1,4 @@
-package io.quorate.peers;
+package io.quorate.peers.adapter;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,4 +1,4 @@
-package io.quorate.peers;
+package io.quorate.peers.adapter;
 
 import io.quorate.port.Durability;
 import io.quorate.results.peers.ComparedSystems;

@@ -1,4 +1,4 @@
-package io.quorate.peers;
+package io.quorate.peers.adapter;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -45,7 +45,7 @@ public abstract class LocallyStartedPeer<N extends PeerNode> implements PeerClus
     }
 
     /** Asks all nodes, and returns the one that leads in the newest term; -1 if none does. */
-    protected final int newestLeader() {
+    public final int newestLeader() {
         int newest = -1;
         for (int node = 0; node < nodes.size(); node++) {
             if (nodes.get(node).isLeader()

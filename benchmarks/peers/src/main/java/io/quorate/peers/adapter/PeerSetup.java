@@ -1,4 +1,4 @@
-package io.quorate.peers;
+package io.quorate.peers.adapter;
 
 import io.quorate.benchmarks.process.Host;
 import io.quorate.port.Durability;
@@ -42,14 +42,14 @@ public record PeerSetup(Durability durability, int payload, int window, int hear
     }
 
     /** The settings for a measurement of failovers. */
-    static PeerSetup ofFailover(final Durability durability, final ElectionTiming timing,
+    public static PeerSetup ofFailover(final Durability durability, final ElectionTiming timing,
             final Path directory) {
         return new PeerSetup(durability, 32, 1024, timing.heartbeatMs(),
                 timing.electionTimeoutMs(), true, directory);
     }
 
     /** Returns the same settings on other links. */
-    PeerSetup on(final Links other) {
+    public PeerSetup on(final Links other) {
         return new PeerSetup(durability, payload, window, heartbeatMs, electionTimeoutMs, keepsLog,
                 directory, other);
     }

@@ -1,4 +1,4 @@
-package io.quorate.peers;
+package io.quorate.peers.adapter;
 
 /** One node of a system under comparison, across its restarts. One thread calls all methods. */
 public interface PeerNode {

@@ -1,4 +1,4 @@
-package io.quorate.peers;
+package io.quorate.peers.adapter;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -29,7 +29,7 @@ public final class ConditionWaiter {
     }
 
     /** Waits until {@code condition} holds; returns false on timeout. */
-    static boolean holdsInTime(final BooleanSupplier condition) {
+    public static boolean holdsInTime(final BooleanSupplier condition) {
         final long startNs = System.nanoTime();
         while (!condition.getAsBoolean()) {
             if (isOverdue(startNs)) {
@@ -41,7 +41,7 @@ public final class ConditionWaiter {
     }
 
     /** Throws, naming {@code what}, if a wait that began at {@code startNs} has lasted too long. */
-    static void requireInTime(final long startNs, final String what) {
+    public static void requireInTime(final long startNs, final String what) {
         if (isOverdue(startNs)) {
             throw timedOut(what);
         }

@@ -1,4 +1,4 @@
-package io.quorate.peers;
+package io.quorate.peers.adapter;
 
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;

@@ -1,4 +1,4 @@
-package io.quorate.peers;
+package io.quorate.peers.adapter;
 
 import io.quorate.benchmarks.process.ProcessCpuTime;
 import java.util.List;
@@ -20,25 +20,25 @@ public abstract class MultiProcessPeer<N extends PeerNodeProcess> extends Locall
     }
 
     /** Stops a node's process with SIGSTOP. */
-    final void pause(final int node) {
+    public final void pause(final int node) {
         nodes.get(node).process().pause(true);
     }
 
     /** Lets a paused node go on. */
-    final void resume(final int node) {
+    public final void resume(final int node) {
         expectBack(node);
         nodes.get(node).process().pause(false);
     }
 
     /** The node counts as back once it has applied what the leader has by now. */
-    final void expectBack(final int node) {
+    public final void expectBack(final int node) {
         final int leader = newestLeader();
         toCatchUp = leader < 0 ? 0 : nodes.get(leader).applied();
         returning = node;
     }
 
     /** Returns the term of the newest leader; -1 while there is none. */
-    final long term() {
+    public final long term() {
         final int leader = newestLeader();
         return leader < 0 ? -1 : nodes.get(leader).term();
     }

@@ -1,4 +1,4 @@
-package io.quorate.peers;
+package io.quorate.peers.adapter;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
