@@ -40,7 +40,7 @@ import org.openjdk.jmh.runner.format.OutputFormat;
 
 /**
  * Has JMH run a fork where its system needs it: on test hosts, with a variant's mounts, and
- * with the jars of a user or of a release. JMH passes all of these on to its fork.
+ * with the jars of a user or of Aeron Cluster. JMH passes all of these on to its fork.
  *
  * @param settings what the run records
  * @param ownFlags for the forks' JVMs, besides those that all comparisons have
@@ -81,7 +81,7 @@ record PeerForkStarter(Map<String, String> settings, List<String> ownFlags,
     @Override
     public List<Path> codeOf(final BenchmarkCase of) {
         final String peer = of.params().get("peer");
-        return PeerKind.builtIn(peer).map(PeerKind::jars).orElseGet(() -> external.codeOf(peer));
+        return PeerKind.builtIn(peer).map(PeerKind::code).orElseGet(() -> external.codeOf(peer));
     }
 
     /** Forks are known by their numbers, so none may have been added, as by installing etcd. */

@@ -255,7 +255,12 @@ public final class PeerKind implements Comparable<PeerKind> {
     /** The folders of jars that precede the suite's on the class path of the system's processes. */
     List<Path> jars() {
         return equals(AERON_CLUSTER) || equals(AERON_CLUSTER_DEPLOYED)
-                ? List.of(AeronClusterPeer.jars()) : variant().code();
+                ? List.of(AeronClusterPeer.jars()) : List.of();
+    }
+
+    /** The folders of jars that the system runs besides the suite's. */
+    List<Path> code() {
+        return Stream.concat(jars().stream(), variant().code().stream()).toList();
     }
 
     /** Says who runs the system's Aeron media drivers under load, for the record of a run. */

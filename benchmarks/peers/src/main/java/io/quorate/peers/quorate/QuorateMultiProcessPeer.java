@@ -100,7 +100,8 @@ public final class QuorateMultiProcessPeer
                 .clientTransport(config.keepsLog() ? TCP : ProcessClusterPlan.SAME);
         TIMEOUTS.of(config).forEach(plan::set);
         variant.settings().forEach(plan::set);
-        return plan;
+        return variant == QuorateVariant.RELEASED ? plan.launcher(QuorateVariant::releasedServer)
+                : plan;
     }
 
     private void onAnswer(final long number, final Outcome outcome, final long index,

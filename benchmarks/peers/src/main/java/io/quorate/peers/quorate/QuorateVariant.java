@@ -1,12 +1,15 @@
 package io.quorate.peers.quorate;
 
 import io.quorate.benchmarks.cli.ParameterPreset;
+import io.quorate.benchmarks.process.Host;
+import io.quorate.benchmarks.process.ProcessClusterPlan;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
-/** A way to deploy Quorate that differs from the default in one thing, for members and client. */
+/** A way to deploy Quorate that differs from the default in one thing. */
 public enum QuorateVariant {
     /** The settings of the examples. */
     DEFAULT(""),
@@ -24,10 +27,14 @@ public enum QuorateVariant {
     SMALL_PAGES("-small-pages", "-XX:-UseTransparentHugePages"),
     /** The logs lie on XFS, where they are written by system calls, on a loop device. */
     XFS("-xfs", "-Djava.io.tmpdir=" + xfsDirectory()),
-    /** Members and client are those of the release that {@code QUORATE_LAST_RELEASE} names. */
+    /**
+     * The members are the server of the release that {@code QUORATE_LAST_RELEASE} names. The client
+     * is the current build's, because the suite cannot run on the jars of another build.
+     */
     RELEASED("-released");
 
     private static final String RELEASE = "QUORATE_LAST_RELEASE";
+    private static final String SERVER = "quorate-server.jar";
 
     private final String suffix;
     @SuppressWarnings("ImmutableEnumChecker")            // made by List.of
@@ -76,6 +83,16 @@ public enum QuorateVariant {
         return Path.of(System.getProperty("java.io.tmpdir"), "quorate-xfs").toString();
     }
 
+    /** The command that runs the release's server, with the flags that other members get. */
+    static List<String> releasedServer(final Host host) {
+        return Stream.of(
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "@" + releasedJars().resolve("jvm.flags")),
+                ProcessClusterPlan.hugePageFlags(host),
+                List.of("-jar", releasedJars().resolve(SERVER).toString()))
+                .flatMap(List::stream).toList();
+    }
+
     /** The folders of jars that it runs in addition to the suite. */
     public List<Path> code() {
         return this == RELEASED ? List.of(releasedJars()) : List.of();
@@ -88,7 +105,7 @@ public enum QuorateVariant {
                     && Files.exists(Path.of("/sbin/mkfs.xfs")) ? ""
                             : "it mounts a loop device, and needs root and the package xfsprogs";
         }
-        return this != RELEASED || Files.exists(releasedJars().resolve("quorate-server.jar")) ? ""
+        return this != RELEASED || Files.exists(releasedJars().resolve(SERVER)) ? ""
                 : RELEASE + " does not point to a release; set it to the output of"
                         + " \".ci/released\"";
     }
