@@ -246,7 +246,8 @@ final class OperatedCluster implements AutoCloseable {
     private MemberStatus status(final int id) {
         assertTrue(running.get(id).isAlive(), "member " + id + " has ended by itself");
         final Path file = write("one.properties", common() + "member." + id + " = " + address(id));
-        return MemberShardStatuses.ofAll(RemoteCluster.of(file), Duration.ofSeconds(2),
+        final RemoteCluster remote = RemoteCluster.of(file);
+        return MemberShardStatuses.of(remote, remote.members(), Duration.ofSeconds(2),
                 InetAddress::getAllByName).get(0).of(0);
     }
 

@@ -72,7 +72,8 @@ class ShardedCommandsTest {
                 + "member.3 = mute:1\n");
         final CompletableFuture<Void> nameServer = new CompletableFuture<>();
 
-        final List<MemberShardStatuses> answers = MemberShardStatuses.ofAll(RemoteCluster.of(file),
+        final RemoteCluster remote = RemoteCluster.of(file);
+        final List<MemberShardStatuses> answers = MemberShardStatuses.of(remote, remote.members(),
                 Duration.ofSeconds(1), host -> {
                     if (host.equals("mute")) {
                         nameServer.join();

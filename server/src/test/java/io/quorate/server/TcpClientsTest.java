@@ -107,7 +107,7 @@ class TcpClientsTest {
                 + "\nmember.1 = alpha.invalid:9001"));
 
         final MemberShardStatuses first =
-                MemberShardStatuses.ofAll(cluster, Duration.ofMinutes(1), host -> {
+                MemberShardStatuses.of(cluster, cluster.members(), Duration.ofMinutes(1), host -> {
                     throw new UnknownHostException(host);
                 }).get(0);
 

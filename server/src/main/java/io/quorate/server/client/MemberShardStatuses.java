@@ -60,17 +60,12 @@ public record MemberShardStatuses(Peer member, List<MemberStatus> shards, String
     }
 
     /**
-     * Asks each member that the cluster's file names.
+     * Asks each of these members.
      *
      * @throws BadInputException if none can be asked; the message says why
      */
-    public static List<MemberShardStatuses> ofAll(final RemoteCluster cluster,
-            final Duration timeout, final NameService names) {
-        return of(cluster, cluster.members(), timeout, names);
-    }
-
-    static List<MemberShardStatuses> of(final RemoteCluster cluster, final List<Peer> members,
-            final Duration timeout, final NameService names) {
+    public static List<MemberShardStatuses> of(final RemoteCluster cluster,
+            final List<Peer> members, final Duration timeout, final NameService names) {
         final List<CompletableFuture<MemberShardStatuses>> asked = members.stream()
                 .map(member -> CompletableFuture
                         .supplyAsync(() -> ask(cluster, member, timeout, names), THREADS))
