@@ -57,7 +57,7 @@ public final class NodeLauncher {
     private final BackgroundLogger log;
     private Liveness links = Liveness.NONE;
     private DiskProbe probe = DiskProbe.NONE;
-    private ExecutionRecord executions = new ExecutionRecord();
+    private ExecutionRecord executions;
     private NodeCounters counters;
     private boolean isLendable;                  // of all parts so far
 
@@ -172,9 +172,8 @@ public final class NodeLauncher {
         }
         final Path directory = config.disk().directory();
         final boolean isInMemory = config.disk().durability() == Durability.MEMORY;
-        if (directory != null && !isInMemory) {
-            executions = ExecutionRecord.open(directory, storage.votes().term(), storage.log());
-        }
+        executions = directory == null || isInMemory ? new ExecutionRecord()
+                : ExecutionRecord.open(directory, storage.votes().term(), storage.log());
         counters = NodeCounters.of(directory, isInMemory);
         final LivenessFactory watchers = parts.livenessOf(config);
         if (watchers != null) {
