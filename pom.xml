@@ -651,26 +651,6 @@
       </properties>
     </profile>
 
-    <!-- For the JDKs of .ci/jdk: Wine cannot poll Maven's pipes. -->
-    <profile>
-      <id>other-jvm</id>
-      <activation>
-        <property>
-          <name>jvm</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-surefire-plugin</artifactId>
-            <configuration>
-              <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory"/>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-
     <profile>
       <id>sign</id>
       <build>
