@@ -76,14 +76,15 @@
     <!-- "mvn -DskipTests install" only builds: no tests, and no check of the calls. -->
     <skipTests>false</skipTests>
 
-    <!-- The quick tier. The profiles "ci" and "long" select the others; see CONTRIBUTING.md. -->
+    <!-- The quick tier. The profiles "ci" and "long" add the others; see CONTRIBUTING.md. -->
     <test.tags>!ci &amp; !long</test.tags>
     <test.jvms>2</test.jvms>
     <!-- Most test JVMs end before the optimizing compiler pays off. -->
     <test.jit>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jit>
     <!-- For the tests of allocation, which need that compiler. Empty means the JVM's defaults. -->
-    <test.jit.transports>${test.jit}</test.jit.transports>
-    <test.flags/>
+    <test.jit.transports>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</test.jit.transports>
+    <!-- In the simulator, that compiler pays off, and a quarter sooner if it inlines less. -->
+    <test.jit.simulator>-XX:FreqInlineSize=60 -XX:+UseSerialGC</test.jit.simulator>
     <quorate.long>false</quorate.long>
     <error-prone.excluded>generated-sources|src/test</error-prone.excluded>
 
@@ -431,13 +432,12 @@
           <artifactId>maven-surefire-plugin</artifactId>
           <version>${surefire.version}</version>
           <configuration>
-            <argLine>${jvm.flags} ${test.jit} ${test.flags}</argLine>
+            <argLine>${jvm.flags} ${test.jit}</argLine>
             <!-- Many tests wait for timeouts and disks: a second JVM works meanwhile. -->
             <forkCount>${test.jvms}</forkCount>
             <groups>${test.tags}</groups>
             <systemPropertyVariables>
               <quorate.long>${quorate.long}</quorate.long>
-              <quorate.tags>${test.tags}</quorate.tags>
             </systemPropertyVariables>
             <!-- Tests share packages and helpers across modules. -->
             <useModulePath>false</useModulePath>
@@ -631,13 +631,21 @@
       </build>
     </profile>
 
-    <!-- Only the tests tagged "ci", which .ci/run adds to the quick tier. -->
+    <!-- The quick tier, and the tests tagged "ci". -->
     <profile>
       <id>ci</id>
       <properties>
-        <test.tags>ci &amp; !long</test.tags>
+        <test.tags>!long</test.tags>
         <test.jit.transports/>
       </properties>
+    </profile>
+
+    <!-- For .ci/run: no module waits for the simulator's tests. -->
+    <profile>
+      <id>simulations</id>
+      <modules>
+        <module>.ci/simulations</module>
+      </modules>
     </profile>
 
     <!-- All tests, on JVMs with default flags, and with more seeds for those that draw them. -->
@@ -646,6 +654,7 @@
       <properties>
         <test.tags>any() | none()</test.tags>
         <test.jit/>
+        <test.jit.transports/>
         <quorate.long>true</quorate.long>
         <error-prone.excluded>generated-sources</error-prone.excluded>
       </properties>

@@ -16,6 +16,7 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <test.jit>${test.jit.transports}</test.jit>
   </properties>
 
   <dependencies>
@@ -47,9 +48,6 @@
     <plugins>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <argLine>${jvm.flags} ${test.jit.transports} ${test.flags}</argLine>
-        </configuration>
         <executions>
           <execution>
             <id>default-test</id>

@@ -16,6 +16,7 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
+    <test.jit>${test.jit.transports}</test.jit>
   </properties>
 
   <dependencies>
@@ -34,16 +35,5 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-
-  <build>
-    <plugins>
-      <plugin>
-        <artifactId>maven-surefire-plugin</artifactId>
-        <configuration>
-          <argLine>${jvm.flags} ${test.jit.transports} ${test.flags}</argLine>
-        </configuration>
-      </plugin>
-    </plugins>
-  </build>
 
 </project>

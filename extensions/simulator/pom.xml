@@ -17,8 +17,7 @@
 
   <properties>
     <maven.deploy.skip>false</maven.deploy.skip>
-    <!-- The optimizing compiler pays off here, and a quarter sooner if it inlines less. -->
-    <test.jit>-XX:FreqInlineSize=60 -XX:+UseSerialGC</test.jit>
+    <test.jit>${test.jit.simulator}</test.jit>
     <!-- Each JVM must compile the whole core, and the longer tests use all processors. -->
     <test.jvms>1</test.jvms>
   </properties>
@@ -35,4 +34,21 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+
+  <profiles>
+    <!-- The module .ci/simulations runs the tests instead. -->
+    <profile>
+      <id>simulations</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <skipTests>true</skipTests>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
