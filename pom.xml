@@ -707,7 +707,8 @@
                 <compilerArgs combine.children="append">
                   <arg>-XDcompilePolicy=simple</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
-                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/(${error-prone.excluded})/.* -Xep:OperatorPrecedence:OFF -Xep:UnnecessaryParentheses:OFF</arg>
+                  <!-- InvalidBlockTag does not know Javadoc's tag @hidden. -->
+                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/(${error-prone.excluded})/.* -Xep:InvalidBlockTag:OFF -Xep:OperatorPrecedence:OFF -Xep:UnnecessaryParentheses:OFF</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
                   <path>
