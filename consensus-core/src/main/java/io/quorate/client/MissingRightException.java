@@ -12,7 +12,11 @@ public final class MissingRightException extends ClientException {
 
     private final Right right;
 
-    /** @hidden */
+    /**
+     * Creates it without a list of the members that were asked.
+     *
+     * @hidden
+     */
     public MissingRightException(final Right right, final String explanation) {
         this(right, explanation, "");
     }

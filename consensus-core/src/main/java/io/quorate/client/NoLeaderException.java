@@ -16,7 +16,11 @@ public final class NoLeaderException extends ClientException {
                 + ". Check the members' status: a majority of them must be running");
     }
 
-    /** @hidden */
+    /**
+     * Creates it with its whole explanation.
+     *
+     * @hidden
+     */
     public NoLeaderException(final String explanation) {
         super(Outcome.NOT_LEADER, explanation);
     }

@@ -20,7 +20,11 @@ public enum ClusterHealth {
         this.sentence = sentence;
     }
 
-    /** @hidden */
+    /**
+     * Returns the health as that member sees it.
+     *
+     * @hidden
+     */
     @SuppressWarnings("exports")
     public static ClusterHealth of(final Raft raft) {
         if (raft.leaderId() == 0) {

@@ -117,7 +117,11 @@ public record MemberStatus(int id, Role role, MemberRole memberRole, int leaderI
             long snapshot, long configuration) {
     }
 
-    /** @hidden */
+    /**
+     * The length of an encoded status, in bytes.
+     *
+     * @hidden
+     */
     public static final int LENGTH = 192;
     private static final int ID = 0;
     private static final int ROLE = 4;

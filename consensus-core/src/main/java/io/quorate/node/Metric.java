@@ -24,7 +24,11 @@ public final class Metric {
     private final DoubleSupplier value;
     private final LongSupplier count;
 
-    /** @hidden */
+    /**
+     * Creates a metric that reads its value and its count from these suppliers.
+     *
+     * @hidden
+     */
     public Metric(final Kind kind, final String name, final String unit, final String description,
             final Map<String, String> tags, final DoubleSupplier value, final LongSupplier count) {
         this.kind = kind;

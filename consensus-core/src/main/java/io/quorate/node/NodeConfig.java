@@ -225,7 +225,11 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
         return disk.durability != Durability.MEMORY && disk.probeNs > 0 && health.diskNs() > 0;
     }
 
-    /** @hidden */
+    /**
+     * Returns the settings for the member's storage.
+     *
+     * @hidden
+     */
     public StorageFactory.Settings storageSettings() {
         final Path directory = disk.directory == null ? null : disk.directory.toAbsolutePath();
         return new StorageFactory.Settings(directory, clusterId, memberId, disk.durability,
@@ -236,7 +240,11 @@ public record NodeConfig(long clusterId, int memberId, List<Peer> members, Roles
         return Math.max(ingress().entryCapacity(), Configuration.LENGTH_MAX);
     }
 
-    /** @hidden */
+    /**
+     * Returns the settings for the member's transport.
+     *
+     * @hidden
+     */
     public TransportFactory.Settings transportSettings() {
         return new TransportFactory.Settings(wire.transport, clusterId, memberId, members,
                 wire.options, Math.max(EntryFrame.frameLength(longestPayload()),

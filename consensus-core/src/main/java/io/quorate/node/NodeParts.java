@@ -80,18 +80,30 @@ public final class NodeParts {
         return new NodeParts(transport, storage, liveness, clocks, threads, name);
     }
 
-    /** @hidden */
+    /**
+     * Returns the name of the member's group in logs and metrics.
+     *
+     * @hidden
+     */
     public String groupOf(final NodeConfig config) {
         return group != null ? group : "cluster " + config.clusterId();
     }
 
-    /** @hidden */
+    /**
+     * Returns the given transport, or else the configured one.
+     *
+     * @hidden
+     */
     public TransportFactory transportOf(final NodeConfig config) {
         return Adapters.withTcpPort(
                 transport != null ? transport : Adapters.transport(config.wire().transport()));
     }
 
-    /** @hidden */
+    /**
+     * Returns the given storage, or else the configured one.
+     *
+     * @hidden
+     */
     public StorageFactory storageOf(final NodeConfig config) {
         return storage != null ? storage : Adapters.storage(config.disk().storage());
     }
@@ -106,12 +118,20 @@ public final class NodeParts {
                 : config.wire().hasLinks() ? Adapters.liveness(config.wire().link()) : null;
     }
 
-    /** @hidden */
+    /**
+     * Returns the member's clocks.
+     *
+     * @hidden
+     */
     public Clocks clocks() {
         return clocks;
     }
 
-    /** @hidden */
+    /**
+     * Returns what creates the member's thread.
+     *
+     * @hidden
+     */
     public ThreadFactory threads() {
         return threads;
     }

@@ -37,7 +37,11 @@ public final class Reply {
         return new Reply(outcome, index, leaderId, bytes);
     }
 
-    /** @hidden */
+    /**
+     * Copies an answer.
+     *
+     * @hidden
+     */
     public static Reply of(final Answer answer) {
         final DirectBuffer reply = answer.reply();
         final byte[] bytes = new byte[reply.capacity()];

@@ -46,7 +46,11 @@ public final class Submitter implements AutoCloseable {
     private Throwable thrown;                   // by the handler
     private volatile boolean isClosed;
 
-    /** @hidden */
+    /**
+     * Creates a submitter with that window.
+     *
+     * @hidden
+     */
     @SuppressWarnings("exports")
     public Submitter(final LocalSubmitters submitters, final int window) {
         this.submitters = submitters;

@@ -210,7 +210,11 @@ public final class Configuration {
                 .map(Member::id).toList();
     }
 
-    /** @hidden */
+    /**
+     * Throws an {@link IllegalArgumentException} unless the condition holds.
+     *
+     * @hidden
+     */
     public static void require(final boolean holds, final String otherwise) {
         if (!holds) {
             throw new IllegalArgumentException(otherwise);

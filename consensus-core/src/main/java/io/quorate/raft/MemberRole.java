@@ -21,7 +21,11 @@ public enum MemberRole {
         return ALL[code];
     }
 
-    /** @hidden */
+    /**
+     * Returns the role's code in an encoded configuration.
+     *
+     * @hidden
+     */
     @SuppressWarnings("EnumOrdinal")
     public byte code() {
         return (byte) ordinal();

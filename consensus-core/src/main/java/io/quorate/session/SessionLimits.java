@@ -14,7 +14,11 @@ package io.quorate.session;
  */
 public record SessionLimits(int maxSessions, int window, long timeoutMs, int replyBytes,
         long lockTimeoutMsMax) {
-    /** @hidden */
+    /**
+     * The longest timeout of a lock's session, unless another is set.
+     *
+     * @hidden
+     */
     public static final long LOCK_TIMEOUT_MS_USUAL = 60_000;
     private static final int REPLY_BYTES = 64 << 20;
     private static final int REPLY_BYTES_MAX = 1 << 30;
@@ -43,7 +47,11 @@ public record SessionLimits(int maxSessions, int window, long timeoutMs, int rep
         this(maxSessions, window, timeoutMs, REPLY_BYTES, LOCK_TIMEOUT_MS_USUAL);
     }
 
-    /** @hidden */
+    /**
+     * Whether these limits are within their ranges.
+     *
+     * @hidden
+     */
     public static boolean areSound(final int maxSessions, final int window, final long timeoutMs) {
         return maxSessions >= 1 && maxSessions <= SESSIONS_MAX
                 && window >= 1 && window <= WINDOW_MAX && timeoutMs >= 1;

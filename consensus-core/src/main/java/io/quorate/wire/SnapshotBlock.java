@@ -45,9 +45,17 @@ public final class SnapshotBlock {
     /** The last block: length and digest of the whole snapshot. */
     public static final int END = 5;
 
-    /** @hidden */
+    /**
+     * The length of the content of the first block.
+     *
+     * @hidden
+     */
     public static final int BEGIN_LENGTH = 40;
-    /** @hidden */
+    /**
+     * The length of the content of the last block.
+     *
+     * @hidden
+     */
     public static final int END_LENGTH = 16;
 
     private static final int LENGTH = 0;
@@ -84,12 +92,20 @@ public final class SnapshotBlock {
         return buffer.getInt(at + SECTION, LITTLE_ENDIAN);
     }
 
-    /** @hidden */
+    /**
+     * Returns the block's number.
+     *
+     * @hidden
+     */
     public static int sequence(final DirectBuffer buffer, final int at) {
         return buffer.getInt(at + SEQUENCE, LITTLE_ENDIAN);
     }
 
-    /** @hidden */
+    /**
+     * Returns the block's checksum.
+     *
+     * @hidden
+     */
     public static int crc(final DirectBuffer buffer, final int at) {
         return buffer.getInt(at + CRC, LITTLE_ENDIAN);
     }

@@ -184,7 +184,11 @@ public final class Coordinator extends ForwardingStateMachine
         }
     }
 
-    /** @hidden */
+    /**
+     * Keeps the timers of locks and sessions from being skipped.
+     *
+     * @hidden
+     */
     @Override
     public boolean isTimerSkippable(final long id) {
         return !tables.ownsTimer(id);

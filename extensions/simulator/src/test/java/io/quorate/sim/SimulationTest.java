@@ -30,7 +30,7 @@ class SimulationTest {
     private static final long FIRST = Long.getLong("quorate.firstSeed", 1);
     private static final int MINUTES = Integer.getInteger("quorate.minutes", 5);
     private static final String REPLAY =
-            "mvn -q -pl :core-sim -am test -Dtest=SimulationTest -Dquorate.seed=%d"
+            "mvn -q -pl :quorate-simulator -am test -Dtest=SimulationTest -Dquorate.seed=%d"
                     + (MINUTES == 5 ? "" : " -Dquorate.minutes=" + MINUTES)
                     + "   (all that happens: -Dquorate.trace=true)";
 

@@ -1,2 +1,0 @@
-/** Benchmarks of package-private types. */
-package io.quorate.internal.raft;
