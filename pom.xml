@@ -30,7 +30,6 @@
   </scm>
 
   <modules>
-    <module>.ci/format</module>
     <module>extensions/bom</module>
     <module>consensus-core</module>
     <module>extensions/simulator</module>
@@ -73,7 +72,7 @@
       --sun-misc-unsafe-memory-access=allow
     </jvm.flags>
 
-    <!-- "mvn -DskipTests install" only builds: no tests, and no check of the calls. -->
+    <!-- "mvn -DskipTests install" only builds: no tests, and no check of the format or the calls. -->
     <skipTests>false</skipTests>
 
     <!-- The quick tier. The profiles "ci" and "long" add the others; see CONTRIBUTING.md. -->
@@ -88,9 +87,9 @@
     <quorate.long>false</quorate.long>
     <error-prone.excluded>generated-sources|src/test</error-prone.excluded>
 
-    <!-- "mvn verify" looks at the format; "mvn -Pfix" mends it. -->
+    <!-- "mvn verify" checks the format; "mvn -Pfix" fixes it. -->
     <format.phase>verify</format.phase>
-    <format.mode>check</format.mode>
+    <format.goal>check</format.goal>
 
     <!-- What Quorate is made of. -->
     <aeron.version>1.54.4</aeron.version>
@@ -136,7 +135,6 @@
     <compiler-plugin.version>3.16.0</compiler-plugin.version>
     <dependency-plugin.version>3.11.0</dependency-plugin.version>
     <deploy-plugin.version>3.2.0</deploy-plugin.version>
-    <eclipse-jdt.version>3.48.0</eclipse-jdt.version>
     <enforcer-plugin.version>3.8.0</enforcer-plugin.version>
     <error-prone.version>2.54.0</error-prone.version>
     <exec-plugin.version>3.8.1</exec-plugin.version>
@@ -150,6 +148,7 @@
     <shade-plugin.version>3.6.2</shade-plugin.version>
     <site-plugin.version>3.22.0</site-plugin.version>
     <source-plugin.version>3.5.0</source-plugin.version>
+    <spotless.version>3.12.0</spotless.version>
     <surefire.version>3.7.0</surefire.version>
   </properties>
 
@@ -502,8 +501,47 @@
       </plugins>
     </pluginManagement>
 
-    <!-- The house rules, for all modules at once, before the first of them is built. -->
+    <!-- The house rules. -->
     <plugins>
+      <!-- The format of every Java source, checked before the first module is built. -->
+      <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <version>${spotless.version}</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <phase>${format.phase}</phase>
+            <goals>
+              <goal>${format.goal}</goal>
+            </goals>
+          </execution>
+        </executions>
+        <configuration>
+          <skip>${skipTests}</skip>
+          <lineEndings>UNIX</lineEndings>
+          <java>
+            <includes>
+              <include>**/*.java</include>
+            </includes>
+            <excludes>
+              <exclude>**/target/**</exclude>
+              <!-- Eclipse would join a module and its annotation. -->
+              <exclude>**/module-info.java</exclude>
+            </excludes>
+            <importOrder>
+              <order>\#,</order>
+            </importOrder>
+            <eclipse>
+              <file>.ci/format.properties</file>
+            </eclipse>
+            <!-- Eclipse would join the lines after an arrow, and those of an annotation. -->
+            <toggleOffOn>
+              <regex>(?:->|@\w+\(|,(?=\s*\w+ =))(\s*)</regex>
+            </toggleOffOn>
+          </java>
+        </configuration>
+      </plugin>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
         <version>${enforcer-plugin.version}</version>
@@ -683,21 +721,24 @@
       <id>fix</id>
       <properties>
         <format.phase>validate</format.phase>
-        <format.mode>fix</format.mode>
+        <format.goal>apply</format.goal>
       </properties>
       <build>
         <defaultGoal>validate</defaultGoal>
       </build>
     </profile>
 
-    <!-- "mvn -Dlint clean compile" adds Error Prone, which with -Plong checks the tests too. -->
+    <!-- "mvn -Dlint clean compile" adds the linters. With -Plong, Error Prone checks the tests too. -->
     <profile>
-      <id>error-prone</id>
+      <id>lint</id>
       <activation>
         <property>
           <name>lint</name>
         </property>
       </activation>
+      <modules>
+        <module>.ci/checkstyle</module>
+      </modules>
       <build>
         <pluginManagement>
           <plugins>

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.input.Measures.Trait;
 import io.quorate.benchmarks.input.Measures;
+import io.quorate.benchmarks.input.Measures.Trait;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.trial.TrialRunner;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.input.Measures.Trait;
 import io.quorate.benchmarks.input.Measures;
+import io.quorate.benchmarks.input.Measures.Trait;
 import io.quorate.benchmarks.load.RecordedClosedLoop;
 import io.quorate.benchmarks.rig.ClusterRig;
 import io.quorate.benchmarks.rig.MemberLoadTarget;

@@ -2,8 +2,8 @@ package io.quorate.benchmarks;
 
 import io.quorate.benchmarks.input.Declaration;
 import io.quorate.benchmarks.input.JmhParamsConverter;
-import io.quorate.benchmarks.input.Measures.Trait;
 import io.quorate.benchmarks.input.Measures;
+import io.quorate.benchmarks.input.Measures.Trait;
 import io.quorate.benchmarks.input.MemberSettings;
 import io.quorate.benchmarks.input.Members;
 import io.quorate.benchmarks.network.DelayingTransportFactory;

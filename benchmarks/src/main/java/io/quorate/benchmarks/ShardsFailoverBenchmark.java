@@ -1,7 +1,7 @@
 package io.quorate.benchmarks;
 
-import io.quorate.benchmarks.input.Measures.Trait;
 import io.quorate.benchmarks.input.Measures;
+import io.quorate.benchmarks.input.Measures.Trait;
 import io.quorate.benchmarks.input.Members;
 import io.quorate.benchmarks.process.MemberProcess;
 import io.quorate.benchmarks.process.ProcessCluster;

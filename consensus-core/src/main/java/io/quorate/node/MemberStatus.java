@@ -2,8 +2,8 @@ package io.quorate.node;
 
 import static java.nio.ByteOrder.LITTLE_ENDIAN;
 
-import io.quorate.internal.abilities.BuiltInServices.Support;
 import io.quorate.internal.abilities.BuiltInServices;
+import io.quorate.internal.abilities.BuiltInServices.Support;
 import io.quorate.internal.frames.UpgradeEntry;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.Role;

@@ -2,8 +2,8 @@ package io.quorate.node;
 
 import io.quorate.internal.node.config.Setting;
 import io.quorate.internal.node.config.SettingValues;
-import io.quorate.internal.node.config.Settings.Range;
 import io.quorate.internal.node.config.Settings;
+import io.quorate.internal.node.config.Settings.Range;
 import io.quorate.internal.node.config.Units;
 import io.quorate.port.Durability;
 import io.quorate.security.Keyring;

@@ -1,15 +1,15 @@
 package io.quorate.node;
 
-import io.quorate.internal.node.replies.LocalSubmitters.RequestRingLayout;
 import io.quorate.internal.node.replies.LocalSubmitters;
+import io.quorate.internal.node.replies.LocalSubmitters.RequestRingLayout;
 import io.quorate.internal.node.replies.ReplyRing;
 import io.quorate.wire.ClientRequest;
 import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.LangUtil;
 import org.agrona.MutableDirectBuffer;
-import org.agrona.concurrent.ControlledMessageHandler.Action;
 import org.agrona.concurrent.ControlledMessageHandler;
+import org.agrona.concurrent.ControlledMessageHandler.Action;
 import org.agrona.concurrent.ringbuffer.ManyToOneRingBuffer;
 import org.agrona.concurrent.ringbuffer.OneToOneRingBuffer;
 

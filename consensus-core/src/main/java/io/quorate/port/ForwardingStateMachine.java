@@ -1,7 +1,7 @@
 package io.quorate.port;
 
-import io.quorate.internal.abilities.BuiltInServices.Support;
 import io.quorate.internal.abilities.BuiltInServices;
+import io.quorate.internal.abilities.BuiltInServices.Support;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 

@@ -1,8 +1,8 @@
 package io.quorate.security;
 
 import io.quorate.internal.threads.ThreadJoiner;
-import java.lang.System.Logger.Level;
 import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;

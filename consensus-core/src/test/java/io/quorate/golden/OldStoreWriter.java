@@ -1,7 +1,7 @@
 package io.quorate.golden;
 
-import io.quorate.kv.KeyValue.Status;
 import io.quorate.kv.KeyValue;
+import io.quorate.kv.KeyValue.Status;
 import io.quorate.kv.KeyValueMachine;
 import java.nio.file.Path;
 

@@ -87,8 +87,8 @@ class ExplanationBuilderTest {
     }
 
     private static String section(final String title) {
-        try (InputStream file
-                = ExplanationBuilderTest.class.getResourceAsStream("/transcripts/explain.txt")) {
+        try (InputStream file = ExplanationBuilderTest.class.getResourceAsStream(
+                "/transcripts/explain.txt")) {
             final String all = new String(file.readAllBytes(), StandardCharsets.UTF_8);
             final String begin = "# " + title + "\n";
             final int at = all.indexOf(begin) + begin.length();

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import picocli.CommandLine.Command;
 import picocli.CommandLine;
+import picocli.CommandLine.Command;
 
 /** Runs one member of a cluster, or asks a running cluster: the command line of the server. */
 @Command(name = "quorate",

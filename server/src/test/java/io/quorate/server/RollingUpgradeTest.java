@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.client.QuorateClient;
 import io.quorate.internal.frames.UpgradeEntry;
-import io.quorate.node.MemberStatus.Formats;
 import io.quorate.node.MemberStatus;
+import io.quorate.node.MemberStatus.Formats;
 import io.quorate.node.ReadLevel;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.server.MixedBuilds.Build;

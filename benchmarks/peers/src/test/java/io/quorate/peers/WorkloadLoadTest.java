@@ -8,8 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.load.SafetyViolation;
 import io.quorate.peers.adapter.KeyValueClient;
-import io.quorate.results.peers.WorkloadTables.Workload;
 import io.quorate.results.peers.WorkloadTables;
+import io.quorate.results.peers.WorkloadTables.Workload;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.HashSet;

@@ -90,8 +90,8 @@ final class ExperimentCommand extends Verb {
             + " narrower confidence intervals.")
     private Integer forks;
 
-    @Option(names = "--trials", paramLabel = "N", description =
-            "Leader crashes in each fork; default: 15.")
+    @Option(names = "--trials", paramLabel = "N",
+            description = "Leader crashes in each fork; default: 15.")
     private Integer trials;
 
     @Option(names = "-p", paramLabel = "KEY=VALUE",

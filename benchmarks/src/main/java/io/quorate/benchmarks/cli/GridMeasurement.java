@@ -2,8 +2,8 @@ package io.quorate.benchmarks.cli;
 
 import io.quorate.benchmarks.ForkSeed;
 import io.quorate.benchmarks.cli.SweepPlan.ElectionCount;
-import io.quorate.benchmarks.virtual.VirtualElectionRunner.VirtualElectionResult;
 import io.quorate.benchmarks.virtual.VirtualElectionRunner;
+import io.quorate.benchmarks.virtual.VirtualElectionRunner.VirtualElectionResult;
 import io.quorate.results.election.ElectionTimes;
 import io.quorate.results.election.HostPauseLog;
 import io.quorate.results.election.SpuriousElectionEstimate;

@@ -376,8 +376,8 @@ final class RunSummary {
         }
 
         /** Of those series, whose latencies are found so. */
-        PerformanceGoalEvaluator(final List<Series> series, final Function<Series,
-                Optional<Series>> latencies) {
+        PerformanceGoalEvaluator(final List<Series> series,
+                final Function<Series, Optional<Series>> latencies) {
             this.series = series;
             this.latencies = latencies;
         }

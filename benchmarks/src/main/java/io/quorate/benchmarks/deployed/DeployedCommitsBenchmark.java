@@ -2,8 +2,8 @@ package io.quorate.benchmarks.deployed;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.DeployedMembers;
-import io.quorate.benchmarks.input.Measures.Trait;
 import io.quorate.benchmarks.input.Measures;
+import io.quorate.benchmarks.input.Measures.Trait;
 import io.quorate.benchmarks.input.Members;
 import io.quorate.benchmarks.load.IndependentClients;
 import io.quorate.benchmarks.load.TimedLoadLoop;

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.endure;
 
-import io.quorate.kv.KeyValue.Status;
 import io.quorate.kv.KeyValue;
+import io.quorate.kv.KeyValue.Status;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.quorate.benchmarks.history;
 
 import io.quorate.benchmarks.history.HistoryLine.Outcome;
 import io.quorate.benchmarks.input.ParameterLabels;
-import io.quorate.check.KeyValueCall.Kind;
 import io.quorate.check.KeyValueCall;
+import io.quorate.check.KeyValueCall.Kind;
 import io.quorate.check.Operation;
 import io.quorate.server.cli.BadInputException;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.history;
 
 import io.quorate.benchmarks.history.HistoryLine.Outcome;
-import io.quorate.check.KeyValueCall.Kind;
 import io.quorate.check.KeyValueCall;
+import io.quorate.check.KeyValueCall.Kind;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

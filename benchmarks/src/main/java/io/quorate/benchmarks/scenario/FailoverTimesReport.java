@@ -2,8 +2,8 @@ package io.quorate.benchmarks.scenario;
 
 import io.quorate.results.TextTable;
 import io.quorate.results.run.Measure;
-import io.quorate.results.stats.Quantiles.Quantile;
 import io.quorate.results.stats.Quantiles;
+import io.quorate.results.stats.Quantiles.Quantile;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;

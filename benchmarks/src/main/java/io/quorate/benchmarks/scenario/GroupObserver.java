@@ -1,8 +1,8 @@
 package io.quorate.benchmarks.scenario;
 
 import io.quorate.benchmarks.cluster.RaftGroupView;
-import io.quorate.benchmarks.rig.ElectionEvent.Kind;
 import io.quorate.benchmarks.rig.ElectionEvent;
+import io.quorate.benchmarks.rig.ElectionEvent.Kind;
 import io.quorate.node.ClusterHealth;
 import io.quorate.node.NodeCounter;
 import io.quorate.raft.Role;

@@ -1,7 +1,7 @@
 package io.quorate.benchmarks.trial;
 
-import io.quorate.benchmarks.rig.ElectionEvent.Kind;
 import io.quorate.benchmarks.rig.ElectionEvent;
+import io.quorate.benchmarks.rig.ElectionEvent.Kind;
 import io.quorate.results.run.Measure;
 import java.util.Comparator;
 import java.util.EnumMap;

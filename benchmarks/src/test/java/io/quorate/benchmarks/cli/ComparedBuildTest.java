@@ -114,8 +114,8 @@ class ComparedBuildTest {
         final Path jar = directory.resolve("old.jar");
         try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar))) {
             out.putNextEntry(new ZipEntry("META-INF/BenchmarkList"));
-            for (final BenchmarkListEntry entry :
-                    BenchmarkCatalogue.matching(List.of("DeployedCommits"), List.of())) {
+            for (final BenchmarkListEntry entry : BenchmarkCatalogue.matching(
+                    List.of("DeployedCommits"), List.of())) {
                 entry.getParams().get().remove("driver");
                 out.write((entry.toLine() + "\n").getBytes(StandardCharsets.UTF_8));
             }

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.benchmarks.rig.ElectionEvent.Kind;
 import io.quorate.benchmarks.rig.ElectionEvent;
+import io.quorate.benchmarks.rig.ElectionEvent.Kind;
 import io.quorate.results.run.Measure;
 import java.util.ArrayList;
 import java.util.Comparator;

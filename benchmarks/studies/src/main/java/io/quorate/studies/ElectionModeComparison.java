@@ -2,8 +2,8 @@ package io.quorate.studies;
 
 import io.quorate.benchmarks.network.NetworkFiles;
 import io.quorate.benchmarks.virtual.ElectionStatistics;
-import io.quorate.benchmarks.virtual.VirtualClusterSettings.Wire;
 import io.quorate.benchmarks.virtual.VirtualClusterSettings;
+import io.quorate.benchmarks.virtual.VirtualClusterSettings.Wire;
 import io.quorate.benchmarks.virtual.VirtualElectionRunner;
 import io.quorate.detector.Detection;
 import io.quorate.detector.DetectorSettings;

@@ -4,8 +4,8 @@ import static io.quorate.benchmarks.virtual.VirtualClusterSettings.Wire;
 
 import io.quorate.benchmarks.virtual.ElectionStatistics;
 import io.quorate.benchmarks.virtual.VirtualClusterSettings;
-import io.quorate.benchmarks.virtual.VirtualElectionRunner.VirtualElectionResult;
 import io.quorate.benchmarks.virtual.VirtualElectionRunner;
+import io.quorate.benchmarks.virtual.VirtualElectionRunner.VirtualElectionResult;
 import io.quorate.results.stats.FigureFormat;
 import java.util.ArrayList;
 import java.util.List;

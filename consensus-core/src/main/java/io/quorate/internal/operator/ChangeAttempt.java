@@ -1,8 +1,8 @@
 package io.quorate.internal.operator;
 
 import io.quorate.raft.MemberRole;
-import io.quorate.raft.MembershipChange.Wanted;
 import io.quorate.raft.MembershipChange;
+import io.quorate.raft.MembershipChange.Wanted;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CancellationException;

@@ -2,8 +2,8 @@ package io.quorate.internal.raft;
 
 import static io.quorate.raft.Configuration.voters;
 
-import io.quorate.raft.Configuration.Member;
 import io.quorate.raft.Configuration;
+import io.quorate.raft.Configuration.Member;
 import io.quorate.raft.MemberRole;
 import io.quorate.wire.Message;
 import java.util.ArrayDeque;

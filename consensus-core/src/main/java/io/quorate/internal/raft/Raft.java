@@ -279,8 +279,9 @@ public final class Raft {
             case LEADER -> leader.nextDueNs();
             case PRE_CANDIDATE, CANDIDATE ->
                 election.tally.nextDueNs(election.timer.deadlineNs());
-            case FOLLOWER -> election.resignation.nextDueNs(election.bootstrap.nextDueNs(reads
-                    .requester.nextDueNs(election.timer.nextDueNs(election.candidacy.dueNs()))));
+            case FOLLOWER -> election.resignation.nextDueNs(election.bootstrap.nextDueNs(
+                    reads.requester.nextDueNs(
+                            election.timer.nextDueNs(election.candidacy.dueNs()))));
         };
     }
 

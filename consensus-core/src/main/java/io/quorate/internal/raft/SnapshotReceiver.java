@@ -5,8 +5,8 @@ import io.quorate.internal.messages.SnapshotReply;
 import io.quorate.port.Outbound;
 import io.quorate.port.Snapshot;
 import io.quorate.port.SnapshotStore;
-import io.quorate.port.SnapshotWriter.State;
 import io.quorate.port.SnapshotWriter;
+import io.quorate.port.SnapshotWriter.State;
 
 /**
  * Receives a snapshot from the leader and installs it in place of the log, once it is complete,

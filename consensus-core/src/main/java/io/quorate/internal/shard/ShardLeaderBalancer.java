@@ -2,8 +2,8 @@ package io.quorate.internal.shard;
 
 import io.quorate.node.MembershipView;
 import io.quorate.node.RaftNode;
-import io.quorate.raft.Configuration.Member;
 import io.quorate.raft.Configuration;
+import io.quorate.raft.Configuration.Member;
 import io.quorate.raft.MembershipChange;
 import io.quorate.raft.Role;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.quorate.storage.segment;
 
 import io.quorate.internal.raft.SnapshotBlockReader;
 import io.quorate.port.StorageException;
-import io.quorate.port.StorageInspection.Loss;
 import io.quorate.port.StorageInspection;
+import io.quorate.port.StorageInspection.Loss;
 import io.quorate.storage.segment.HardState.Stop;
 import io.quorate.storage.segment.PageCacheId.Fate;
 import java.io.IOException;

@@ -164,8 +164,7 @@ class RaftPaperTest {
             final long[] deadlines = new long[4];
             for (int id = 0; id < deadlines.length; id++) {
                 deadlines[id] = new TestMember(1, TestMember.config(1, 5, seed * 31L + id, 0))
-                        .raft()
-                        .election.timer.deadlineNs();
+                        .raft().election.timer.deadlineNs();
             }
             final long[] sorted = LongStream.of(deadlines).sorted().toArray();
             conflicts += sorted[1] - sorted[0] < TestMember.MS ? 1 : 0;

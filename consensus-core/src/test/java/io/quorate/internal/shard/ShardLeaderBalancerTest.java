@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.quorate.node.MembershipView;
-import io.quorate.raft.Configuration.Member;
 import io.quorate.raft.Configuration;
+import io.quorate.raft.Configuration.Member;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange.Wanted;
 import java.util.List;

@@ -84,8 +84,8 @@ class TimersSimulationTest {
 
         @Override
         public void onMembers(final List<Member> now) {
-            final long next
-                    = now.stream().filter(Member::isVoter).mapToLong(m -> 1L << m.id()).sum();
+            final long next = now.stream().filter(Member::isVoter)
+                    .mapToLong(m -> 1L << m.id()).sum();
             if (next != members) {
                 members = next;
                 mix(next);

@@ -11,10 +11,10 @@ import io.quorate.server.cli.Version;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.function.UnaryOperator;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
-import picocli.CommandLine;
 
 /**
  * An action of {@code quorate client FILE}. A subclass declares its words with picocli, and is

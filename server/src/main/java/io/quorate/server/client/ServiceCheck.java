@@ -2,8 +2,8 @@ package io.quorate.server.client;
 
 import io.quorate.client.QueryFailedException;
 import io.quorate.client.QuorateClient;
-import io.quorate.internal.abilities.BuiltInServices.Support;
 import io.quorate.internal.abilities.BuiltInServices;
+import io.quorate.internal.abilities.BuiltInServices.Support;
 import io.quorate.kv.KeyValue;
 import io.quorate.node.ReadLevel;
 import io.quorate.server.cli.BadInputException;

@@ -6,8 +6,8 @@ import io.quorate.server.cli.Columns;
 import io.quorate.server.cli.CommandOutput;
 import io.quorate.server.cli.Json;
 import io.quorate.server.client.ClusterAccess;
-import io.quorate.server.client.ParallelMemberQuery.Said;
 import io.quorate.server.client.ParallelMemberQuery;
+import io.quorate.server.client.ParallelMemberQuery.Said;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -29,8 +29,8 @@ public final class CountersCommand extends MemberInspectionVerb {
 
     @Override
     protected void run(final ClusterAccess cluster, final CommandOutput out) {
-        final ParallelMemberQuery<Map<String,
-                Long>> question = ask(cluster, QuorateClient::counters);
+        final ParallelMemberQuery<Map<String, Long>> question =
+                ask(cluster, QuorateClient::counters);
         out.set("counters", question.answers().stream()
                 .map(said -> said.source().with("values", said.answer())
                         .with("byName", byName(said.answer()))).toList());

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.node.ClusterHealth;
 import io.quorate.node.Health;
-import io.quorate.node.MemberStatus.Loading;
 import io.quorate.node.MemberStatus;
+import io.quorate.node.MemberStatus.Loading;
 import io.quorate.node.UpgradeState;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.raft.MemberRole;

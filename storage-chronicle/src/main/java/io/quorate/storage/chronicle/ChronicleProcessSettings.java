@@ -1,7 +1,7 @@
 package io.quorate.storage.chronicle;
 
-import java.lang.System.Logger.Level;
 import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import net.openhft.chronicle.core.Jvm;

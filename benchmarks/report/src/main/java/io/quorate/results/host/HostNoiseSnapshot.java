@@ -16,8 +16,8 @@ import java.util.Optional;
  * @param totalTicks       ticks of all processors, whatever they did; null if not counted.
  * @param stalledMicros    time in which some task waited, by resource: cpu, io, memory.
  */
-public record HostNoiseSnapshot(long atNs, Long stealTicks, Long totalTicks, Map<String,
-        Long> stalledMicros) {
+public record HostNoiseSnapshot(long atNs, Long stealTicks, Long totalTicks,
+        Map<String, Long> stalledMicros) {
     private static final int STEAL = 8;     // "cpu user nice system idle iowait irq softirq steal"
 
     /** Takes a snapshot of the host's counters. */

@@ -1,9 +1,9 @@
 package io.quorate.results.page;
 
 import io.quorate.results.peers.ComparedSystems;
+import io.quorate.results.peers.WorkloadTables;
 import io.quorate.results.peers.WorkloadTables.Operation;
 import io.quorate.results.peers.WorkloadTables.Workload;
-import io.quorate.results.peers.WorkloadTables;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

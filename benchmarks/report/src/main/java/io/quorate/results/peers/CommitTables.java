@@ -1,9 +1,9 @@
 package io.quorate.results.peers;
 
 import io.quorate.results.TextTable;
+import io.quorate.results.run.PeerSeries;
 import io.quorate.results.run.PeerSeries.Figure;
 import io.quorate.results.run.PeerSeries.Statistic;
-import io.quorate.results.run.PeerSeries;
 import io.quorate.results.run.Series;
 import io.quorate.results.stats.FigureFormat;
 import java.util.ArrayList;

@@ -2,8 +2,8 @@ package io.quorate.results.peers;
 
 import io.quorate.results.TextTable;
 import io.quorate.results.run.Measure;
-import io.quorate.results.run.PeerSeries.Figure;
 import io.quorate.results.run.PeerSeries;
+import io.quorate.results.run.PeerSeries.Figure;
 import io.quorate.results.run.Series;
 import io.quorate.results.run.Trial;
 import io.quorate.results.stats.FigureFormat;

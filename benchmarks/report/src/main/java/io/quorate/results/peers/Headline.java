@@ -2,9 +2,9 @@ package io.quorate.results.peers;
 
 import io.quorate.results.TextTable;
 import io.quorate.results.peers.WorkloadTables.Workload;
+import io.quorate.results.run.PeerSeries;
 import io.quorate.results.run.PeerSeries.Figure;
 import io.quorate.results.run.PeerSeries.Statistic;
-import io.quorate.results.run.PeerSeries;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.stats.FigureFormat;
 import io.quorate.results.stats.Interval;

@@ -2,8 +2,8 @@ package io.quorate.results.peers;
 
 import io.quorate.results.TextTable;
 import io.quorate.results.run.BenchmarkMetric;
-import io.quorate.results.run.PeerSeries.Figure;
 import io.quorate.results.run.PeerSeries;
+import io.quorate.results.run.PeerSeries.Figure;
 import io.quorate.results.run.Series;
 import io.quorate.results.stats.FigureFormat;
 import io.quorate.results.stats.Interval;

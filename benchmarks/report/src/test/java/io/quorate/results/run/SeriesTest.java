@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.quorate.results.compare.ComparisonRow.ComparisonVerdict;
 import io.quorate.results.compare.ComparisonRow;
+import io.quorate.results.compare.ComparisonRow.ComparisonVerdict;
 import io.quorate.results.stats.Interval;
 import io.quorate.results.stats.SingleValueObservations;
 import java.util.List;

@@ -1,8 +1,8 @@
 package io.quorate.internal.node.requests;
 
 import io.quorate.port.StateMachine;
-import io.quorate.port.WaitingStateMachine.Wait;
 import io.quorate.port.WaitingStateMachine;
+import io.quorate.port.WaitingStateMachine.Wait;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

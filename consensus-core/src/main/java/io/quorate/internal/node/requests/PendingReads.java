@@ -24,8 +24,8 @@ import io.quorate.security.TrustedKey;
 import org.agrona.BitUtil;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
-import org.agrona.ExpandableRingBuffer.MessageConsumer;
 import org.agrona.ExpandableRingBuffer;
+import org.agrona.ExpandableRingBuffer.MessageConsumer;
 import org.agrona.MutableDirectBuffer;
 
 /**

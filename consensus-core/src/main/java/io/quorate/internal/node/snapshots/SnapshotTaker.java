@@ -6,8 +6,8 @@ import io.quorate.internal.raft.Compaction;
 import io.quorate.internal.raft.Raft;
 import io.quorate.port.SnapshotStore;
 import io.quorate.port.SnapshotView;
-import io.quorate.port.SnapshotWriter.State;
 import io.quorate.port.SnapshotWriter;
+import io.quorate.port.SnapshotWriter.State;
 import io.quorate.wire.SnapshotBlock;
 import java.util.concurrent.TimeUnit;
 

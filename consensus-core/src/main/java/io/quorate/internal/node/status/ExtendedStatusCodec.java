@@ -1,10 +1,10 @@
 package io.quorate.internal.node.status;
 
 import io.quorate.node.ClusterHealth;
+import io.quorate.node.Explanation;
 import io.quorate.node.Explanation.Detail;
 import io.quorate.node.Explanation.Finding;
 import io.quorate.node.Explanation.Subject;
-import io.quorate.node.Explanation;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.ProcessReport;
 import io.quorate.security.ClearText;

@@ -2,8 +2,8 @@ package io.quorate.internal.node.status;
 
 import io.quorate.internal.node.status.MetricsSampler.DurationMetric;
 import io.quorate.node.Breaker;
-import io.quorate.node.Metric.Kind;
 import io.quorate.node.Metric;
+import io.quorate.node.Metric.Kind;
 import io.quorate.node.NodeCounter;
 import io.quorate.node.NodeCounters;
 import io.quorate.raft.Role;

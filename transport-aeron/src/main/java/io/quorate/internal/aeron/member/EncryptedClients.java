@@ -1,8 +1,8 @@
 package io.quorate.internal.aeron.member;
 
 import io.aeron.Image;
-import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.aeron.logbuffer.ControlledFragmentHandler;
+import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.aeron.logbuffer.Header;
 import io.quorate.internal.aeron.driver.DriverRunner;
 import io.quorate.internal.aeron.encryption.EncryptedImage;

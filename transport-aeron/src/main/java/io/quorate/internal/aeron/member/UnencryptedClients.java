@@ -2,8 +2,8 @@ package io.quorate.internal.aeron.member;
 
 import io.aeron.ControlledFragmentAssembler;
 import io.aeron.Image;
-import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.aeron.logbuffer.ControlledFragmentHandler;
+import io.aeron.logbuffer.ControlledFragmentHandler.Action;
 import io.aeron.logbuffer.Header;
 import io.quorate.internal.aeron.encryption.HandshakeReturnAddress;
 import io.quorate.internal.aeron.member.ReplyPublications.ToClient;

@@ -153,7 +153,7 @@ class SimulatedTransport extends InMemoryTransport {
                 sim.note(Event.SEND, node, check.isOfFollower()
                         ? "Check (follower) term=%d number=%d"
                         : "Check (leader) term=%d number=%d", to, message.term(), check.number(),
-                                0);
+                        0);
             case CheckReply reply ->
                 sim.note(Event.SEND, node, "CheckReply term=%d number=%d good=%d", to,
                         message.term(), reply.number(), reply.isGood() ? 1 : 0);
