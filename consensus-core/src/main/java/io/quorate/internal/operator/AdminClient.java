@@ -42,7 +42,6 @@ public final class AdminClient {
 
     private final QuorateClient client;
     private final ClientCalls calls;
-    private final long responseNs;
     private final Runnable idle;
     private boolean mayHaveActed;
 
@@ -59,7 +58,6 @@ public final class AdminClient {
         this.client = client;
         this.idle = idle;
         calls = client.calls();
-        responseNs = client.responseTimeout().toNanos();
     }
 
     /**
@@ -82,7 +80,7 @@ public final class AdminClient {
     public Configuration discoverMembers() {
         final CompletableFuture<MembershipView> inLog = client.members();
         waitFor(() -> inLog.isDone() || calls.listOfEmptyMember() != null, Long.MAX_VALUE);
-        waitFor(inLog::isDone, responseNs);
+        waitFor(inLog::isDone, responseNs());
         final Configuration inFile = calls.listOfEmptyMember();
         return inFile != null && (!inLog.isDone() || inLog.isCompletedExceptionally()) ? inFile
                 : await(inLog).configuration();
@@ -232,7 +230,7 @@ public final class AdminClient {
                         && refusal.reason() == RefusalReason.ABORTED;
                 isInDoubt |= isAborted || isInterruptedChange(e);
                 if (isAborted) {
-                    waitFor(() -> false, responseNs);      // another change gets its turn
+                    waitFor(() -> false, responseNs());      // another change gets its turn
                     pauseOrThrow(beganNs, e);
                     onRepeat.accept(e);
                 } else {
@@ -255,7 +253,7 @@ public final class AdminClient {
             final Leader asked, final Predicate<MembershipChange> isCarriedOut) {
         final boolean hadActed = mayHaveActed;
         mayHaveActed = true;
-        while (!waitFor(order::isDone, responseNs)) {
+        while (!waitFor(order::isDone, responseNs())) {
             final Leader leader = survey(kind, true);
             if (!order.isDone() && (leader.status.term() != asked.status.term()
                     || isCarriedOut.test(leader.view.change()))) {
@@ -291,6 +289,10 @@ public final class AdminClient {
             case STALE_CONFIGURATION, CHANGE_IN_FLIGHT -> false;
             default -> throw failure;
         };
+    }
+
+    private long responseNs() {
+        return client.responseTimeout().toNanos();
     }
 
     private void pauseOrThrow(final long beganNs, final RuntimeException failure) {

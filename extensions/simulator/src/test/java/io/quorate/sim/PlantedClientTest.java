@@ -11,6 +11,7 @@ import io.quorate.port.LogStorage;
 import io.quorate.port.StateMachine;
 import io.quorate.port.Storage;
 import io.quorate.raft.Role;
+import java.time.Duration;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
@@ -110,7 +111,7 @@ class PlantedClientTest {
         new BugHunt(test).assertFound("I15 .* an operator still waits.*", new PlantedBug() {
             @Override
             public void onClientCycle(final QuorateClient client) {
-                PlantedFields.set(client, "agent.responseNs", Long.MAX_VALUE / 16);
+                PlantedFields.set(client, "responseTimeout", Duration.ofDays(10_000));
             }
         });
     }
