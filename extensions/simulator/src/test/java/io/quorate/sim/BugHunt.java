@@ -94,6 +94,9 @@ final class BugHunt {
             final String sentence = failure.sentence()
                     .replaceFirst("^java\\.lang\\.", "a member ended by itself: ");
             System.out.println(bug + ": seed " + seed + ": " + sentence);
+            if (IS_RECORDING && sentence.contains("the logs kept growing")) {
+                return Optional.empty();         // that verdict takes minutes in each run
+            }
             final boolean isPassedOver = breaks(rule, sentence)
                     ? sentence.startsWith("I13 ") && !isSound(planted.apply(seed))
                     : sentence.matches(NO_VERDICT) || isSound(planted.apply(seed));

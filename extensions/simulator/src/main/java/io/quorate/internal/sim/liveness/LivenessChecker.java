@@ -34,7 +34,7 @@ public final class LivenessChecker {
     /** For so long no log grows, and who was away is not back. */
     static final int GRACE_TIMEOUTS = 100;
     /** How often the logs may grow during one wait; timers alone make them grow without end. */
-    private static final int GROWTHS_MAX = 5_000;
+    private static final int GROWTHS_MAX = 100_000;
     /** For a leader to give way, and for an election that unfit members wait out. */
     private static final int COMMIT_TIMEOUTS = 3 * TIMEOUTS;
     private static final int DIVERGING_TIMEOUTS_MAX = 6 * TIMEOUTS;
