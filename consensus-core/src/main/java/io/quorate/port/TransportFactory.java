@@ -60,19 +60,6 @@ public interface TransportFactory {
             options = Collections.unmodifiableMap(new LinkedHashMap<>(options));
         }
 
-        /** Without keys. */
-        public Settings(final String name, final long clusterId, final int self,
-                final List<Peer> members, final Map<String, String> options,
-                final int longestBody) {
-            this(name, clusterId, self, members, options, longestBody, Keyring.OFF);
-        }
-
-        /** Without keys, for bodies of any length. */
-        public Settings(final String name, final long clusterId, final int self,
-                final List<Peer> members, final Map<String, String> options) {
-            this(name, clusterId, self, members, options, BODY_MAX);
-        }
-
         /** The same settings for another cluster. */
         public Settings withClusterId(final long id) {
             return new Settings(name, id, self, members, options, longestBody, keyring);

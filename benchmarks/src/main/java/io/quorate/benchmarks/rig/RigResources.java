@@ -21,10 +21,11 @@ import io.quorate.port.Durability;
 import io.quorate.port.Storage;
 import io.quorate.port.StorageFactory;
 import io.quorate.port.Transport;
-import io.quorate.port.TransportFactory;
 import io.quorate.port.TransportFactory.Peer;
+import io.quorate.port.TransportFactory;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.MemberRole;
+import io.quorate.security.Keyring;
 import io.quorate.transport.aeron.AeronDriver;
 import io.quorate.transport.aeron.AeronTransportFactory;
 import io.quorate.wire.EntryFrame;
@@ -153,7 +154,7 @@ final class RigResources implements AutoCloseable {
     Transport transport(final int member) {
         final Transport bare = transports.open(new TransportFactory.Settings(config.transport(),
                 clusterId, member, peers, config.transportOptions(),
-                EntryFrame.frameLength(config.entryBytes())));
+                EntryFrame.frameLength(config.entryBytes()), Keyring.OFF));
         return customizer.hasFaults() ? network.over(member, bare) : bare;
     }
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.quorate.internal.messages.AppendEntries;
 import io.quorate.internal.messages.AppendReply;
+import io.quorate.port.KeylessSettings;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportContract;
 import io.quorate.port.TransportException;
@@ -104,7 +105,7 @@ class LoopbackTransportTest extends TransportContract {
                 .filter(candidate -> candidate.names().contains("loopback"))
                 .findFirst().orElseThrow();
         assertInstanceOf(LoopbackTransportFactory.class, factory);
-        return factory.open(new TransportFactory.Settings("loopback", clusterId, self,
+        return factory.open(KeylessSettings.of("loopback", clusterId, self,
                 List.of(new TransportFactory.Peer(1, ""), new TransportFactory.Peer(2, "")),
                 options));
     }

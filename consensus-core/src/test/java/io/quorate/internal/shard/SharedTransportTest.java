@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.internal.messages.AppendEntries;
 import io.quorate.port.ClientHandler;
 import io.quorate.port.InMemoryTransport;
+import io.quorate.port.KeylessSettings;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportException;
@@ -39,7 +40,7 @@ class SharedTransportTest {
 
     private Transport open(final long group) {
         return shared.open(
-                new TransportFactory.Settings("recorded", group, 1, List.of(), Map.of()));
+                KeylessSettings.of("recorded", group, 1, List.of(), Map.of()));
     }
 
     private static List<Long> groupsOf(final Transport group) {

@@ -8,6 +8,7 @@ import io.quorate.client.QuorateClient;
 import io.quorate.node.ConfigException;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeConfigBuilder;
+import io.quorate.port.KeylessSettings;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
@@ -37,7 +38,7 @@ class TcpSettingsTest {
             """)
     void theTcpPortFollowsTheOtherPortsUnlessItHasAnAddress(final String options,
             final String address) {
-        assertEquals(address, ListenAddress.ofTcpPort(new Settings("tcp", 1, 1,
+        assertEquals(address, ListenAddress.ofTcpPort(KeylessSettings.of("tcp", 1, 1,
                 List.of(new Peer(1, "127.0.0.1:9001")), pairs(options), Settings.BODY_MAX)));
     }
 

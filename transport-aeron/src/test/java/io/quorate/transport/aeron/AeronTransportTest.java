@@ -17,11 +17,12 @@ import io.quorate.internal.messages.AppendReply;
 import io.quorate.internal.messages.ClientReplies;
 import io.quorate.internal.sockets.FreePorts;
 import io.quorate.port.ClientTransport;
+import io.quorate.port.KeylessSettings;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportException;
-import io.quorate.port.TransportFactory;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
+import io.quorate.port.TransportFactory;
 import io.quorate.wire.ClientRequest;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -119,8 +120,8 @@ class AeronTransportTest {
     void anInvalidAddressIsRejectedWithItsKey() {
         for (final String address : new String[] {"", "here", ":1", "h:", "h:0", "h:65536"}) {
             final TransportException refusal = assertThrows(TransportException.class,
-                    () -> new MemberAddresses(new Settings(AeronTransportFactory.UDP, CLUSTER_ID, 1,
-                            List.of(new Peer(1, address)), Map.of())));
+                    () -> new MemberAddresses(KeylessSettings.of(AeronTransportFactory.UDP,
+                            CLUSTER_ID, 1, List.of(new Peer(1, address)), Map.of())));
             assertTrue(refusal.getMessage().startsWith("member.1 = " + address + " must be"
                     + " host:port"),
                     refusal.getMessage());
@@ -129,7 +130,7 @@ class AeronTransportTest {
 
     @Test
     void ipv6AddressesAreSupported() {
-        final MemberAddresses endpoints = new MemberAddresses(new Settings(
+        final MemberAddresses endpoints = new MemberAddresses(KeylessSettings.of(
                 AeronTransportFactory.UDP, CLUSTER_ID, 1, List.of(new Peer(1, "[::1]:9100")),
                 Map.of()));
 
@@ -144,8 +145,8 @@ class AeronTransportTest {
     }
 
     private static int term(final int longestBody) {
-        return MemberTransportStartup.bulkTerm(new Settings(AeronTransportFactory.UDP, CLUSTER_ID,
-                1, List.of(), Map.of(), longestBody));
+        return MemberTransportStartup.bulkTerm(KeylessSettings.of(AeronTransportFactory.UDP,
+                CLUSTER_ID, 1, List.of(), Map.of(), longestBody));
     }
 
     @Test
@@ -204,7 +205,7 @@ class AeronTransportTest {
         final AeronDriver driver = kept(TestDrivers.invoked(Await.TIMEOUT.toNanos()));
         final Transport member = open(driver, AeronTransportFactory.UDP, CLUSTER_ID, 1);
         final ClientTransport client = kept(new AeronTransportFactory(driver).openClient(
-                new Settings(AeronTransportFactory.UDP, CLUSTER_ID, 0, members, Map.of())));
+                KeylessSettings.of(AeronTransportFactory.UDP, CLUSTER_ID, 0, members, Map.of())));
         final ClientRequest request = ClientRequest.allocated();
         request.speaker(CLUSTER_ID, 0, 0);
         final ClientReplies reply = ClientReplies.allocated();
@@ -301,7 +302,7 @@ class AeronTransportTest {
     private Transport open(final AeronDriver driver, final String name, final long clusterId,
             final int self) {
         return kept(new AeronTransportFactory(driver)
-                .open(new Settings(name, clusterId, self, members, Map.of())));
+                .open(KeylessSettings.of(name, clusterId, self, members, Map.of())));
     }
 
     private Transport openByName(final String name, final long clusterId, final int self,
@@ -310,7 +311,7 @@ class AeronTransportTest {
                 .map(ServiceLoader.Provider::get)
                 .filter(factory -> factory.names().contains(name))
                 .findFirst().orElseThrow();
-        return kept(found.open(new Settings(name, clusterId, self, members, options)));
+        return kept(found.open(KeylessSettings.of(name, clusterId, self, members, options)));
     }
 
     private String refusal(final String name, final int self, final Map<String, String> options) {

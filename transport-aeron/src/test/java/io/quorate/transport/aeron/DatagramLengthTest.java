@@ -3,9 +3,9 @@ package io.quorate.transport.aeron;
 import io.quorate.Await;
 import io.quorate.internal.messages.AppendEntries;
 import io.quorate.internal.sockets.FreePorts;
+import io.quorate.port.KeylessSettings;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.port.TransportFactory.Settings;
 import java.util.List;
 import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -26,8 +26,8 @@ class DatagramLengthTest {
 
     private Transport open(final int self, final AeronDriver driver,
             final Map<String, String> options) {
-        return new AeronTransportFactory(driver).open(new Settings(AeronTransportFactory.UDP, 5,
-                self, members, options));
+        return new AeronTransportFactory(driver).open(KeylessSettings.of(AeronTransportFactory.UDP,
+                5, self, members, options));
     }
 
     @AfterEach

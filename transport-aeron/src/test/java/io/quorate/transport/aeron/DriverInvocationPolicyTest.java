@@ -8,9 +8,9 @@ import io.quorate.internal.aeron.streams.StreamIds;
 import io.quorate.internal.messages.AppendEntries;
 import io.quorate.internal.messages.AppendReply;
 import io.quorate.internal.sockets.FreePorts;
+import io.quorate.port.KeylessSettings;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.port.TransportFactory.Settings;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -43,8 +43,8 @@ class DriverInvocationPolicyTest {
     private int heard;
 
     private Transport open(final int self) {
-        return new AeronTransportFactory(driver).open(new Settings(AeronTransportFactory.UDP, 5,
-                self, members, Map.of()));
+        return new AeronTransportFactory(driver).open(KeylessSettings.of(AeronTransportFactory.UDP,
+                5, self, members, Map.of()));
     }
 
     @BeforeEach

@@ -4,9 +4,9 @@ import static io.quorate.transport.aeron.TestMessages.awaitHeard;
 
 import io.quorate.Await;
 import io.quorate.internal.sockets.FreePorts;
+import io.quorate.port.KeylessSettings;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.port.TransportFactory.Settings;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -46,7 +46,8 @@ class EndedStreamTest {
 
     private Transport open(final int self, final List<Peer> members) {
         return new AeronTransportFactory(driver)
-                .open(new Settings(AeronTransportFactory.UDP, 5, self, members, Map.of(), 1 << 15));
+                .open(KeylessSettings.of(AeronTransportFactory.UDP, 5, self, members, Map.of(),
+                        1 << 15));
     }
 
     private int streamsThatArrived() {

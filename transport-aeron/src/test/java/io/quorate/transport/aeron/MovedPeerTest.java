@@ -3,9 +3,9 @@ package io.quorate.transport.aeron;
 import io.quorate.Await;
 import io.quorate.internal.messages.AppendReply;
 import io.quorate.internal.sockets.FreePorts;
+import io.quorate.port.KeylessSettings;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.port.TransportFactory.Settings;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -34,7 +34,8 @@ class MovedPeerTest {
     private Transport open(final int self, final Peer two) {
         final AeronDriver driver = TestDrivers.invoked(AeronContract.SILENCE_NS);
         drivers.add(driver);
-        open.add(new AeronTransportFactory(driver).open(new Settings(AeronTransportFactory.UDP, 5,
+        open.add(new AeronTransportFactory(driver)
+                .open(KeylessSettings.of(AeronTransportFactory.UDP, 5,
                 self, List.of(one, two), Map.of(), 1024)));
         return open.getLast();
     }

@@ -8,6 +8,7 @@ import io.aeron.status.ChannelEndpointStatus;
 import io.quorate.Await;
 import io.quorate.internal.sockets.FreePorts;
 import io.quorate.port.ClientTransport;
+import io.quorate.port.KeylessSettings;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
@@ -39,7 +40,7 @@ class ReplyPortTest {
             new File(near.handle().directory(), CncFileDescriptor.CNC_FILE), "the client's driver");
 
     private Settings settings(final int self) {
-        return new Settings(AeronTransportFactory.UDP, 5, self, members, Map.of());
+        return KeylessSettings.of(AeronTransportFactory.UDP, 5, self, members, Map.of());
     }
 
     @AfterEach

@@ -9,6 +9,7 @@ import io.quorate.internal.messages.AppendReply;
 import io.quorate.internal.messages.ClientReplies;
 import io.quorate.internal.sockets.FreePorts;
 import io.quorate.port.ClientTransport;
+import io.quorate.port.KeylessSettings;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
@@ -39,7 +40,7 @@ class StuckSocketTest {
     private final UnsafeBuffer body = new UnsafeBuffer(new byte[8]);
 
     private static Settings settings(final int self, final List<Peer> peers) {
-        return new Settings(AeronTransportFactory.UDP, 5, self, peers, Map.of());
+        return KeylessSettings.of(AeronTransportFactory.UDP, 5, self, peers, Map.of());
     }
 
     @AfterEach

@@ -13,6 +13,7 @@ import io.quorate.internal.aeron.streams.MemberAddresses;
 import io.quorate.internal.messages.AppendReply;
 import io.quorate.internal.sockets.FreePorts;
 import io.quorate.port.ClientTransport;
+import io.quorate.port.KeylessSettings;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportCounters;
 import io.quorate.port.TransportException;
@@ -70,7 +71,7 @@ class UnknownNameTest {
     }
 
     private Settings settings(final int self) {
-        return new Settings(AeronTransportFactory.UDP, 5, self, members, Map.of());
+        return KeylessSettings.of(AeronTransportFactory.UDP, 5, self, members, Map.of());
     }
 
     private DriverLease lease() {

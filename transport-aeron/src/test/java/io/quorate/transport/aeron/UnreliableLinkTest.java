@@ -9,6 +9,7 @@ import io.quorate.internal.frames.MessageType;
 import io.quorate.internal.messages.AppendEntries;
 import io.quorate.internal.sockets.FreePorts;
 import io.quorate.port.ClientTransport;
+import io.quorate.port.KeylessSettings;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
 import io.quorate.port.TransportFactory.Settings;
@@ -45,7 +46,7 @@ class UnreliableLinkTest {
     private final Transport member =
             new AeronTransportFactory(ofSenders).open(settings(1, "1408B"));
     private final Transport receiver = new AeronTransportFactory(ofReceiver)
-            .open(new Settings(AeronTransportFactory.UDP, CLUSTER, 2, members, Map.of()));
+            .open(KeylessSettings.of(AeronTransportFactory.UDP, CLUSTER, 2, members, Map.of()));
     private final List<ClientTransport> clients = List.of(client("1408B"), client("1408B"),
             client("8KiB"));
     private final List<Sender> senders = new ArrayList<>();
@@ -122,7 +123,7 @@ class UnreliableLinkTest {
     }
 
     private Settings settings(final int self, final String mtu) {
-        return new Settings(AeronTransportFactory.UDP, CLUSTER, self, relayed,
+        return KeylessSettings.of(AeronTransportFactory.UDP, CLUSTER, self, relayed,
                 Map.of("aeron.mtu", mtu));
     }
 

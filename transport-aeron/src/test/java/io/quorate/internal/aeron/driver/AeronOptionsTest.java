@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Idle;
+import io.quorate.port.KeylessSettings;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.port.TransportFactory.Settings;
 import io.quorate.transport.aeron.AeronTransportFactory;
 import java.util.ArrayList;
 import java.util.List;
@@ -63,7 +63,8 @@ class AeronOptionsTest {
         for (final String address : addresses) {
             members.add(new Peer(members.size() + 1, address));
         }
-        return AeronOptions.of(new Settings(AeronTransportFactory.UDP, 1, 1, members, options))
+        return AeronOptions.of(KeylessSettings.of(AeronTransportFactory.UDP, 1, 1, members,
+                options))
                 .mtu();
     }
 

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.quorate.Await;
 import io.quorate.internal.messages.AppendReply;
 import io.quorate.internal.sockets.FreePorts;
+import io.quorate.port.KeylessSettings;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.port.TransportFactory.Settings;
 import io.quorate.transport.aeron.AeronDriver;
 import io.quorate.transport.aeron.AeronTransportFactory;
 import io.quorate.transport.aeron.TestDrivers;
@@ -45,7 +45,7 @@ class DriverThreadTest {
                 .of(AeronOptions.parse(Map.of("aeron.threading", threading)), SILENCE_NS);
         open.add(0, driver);
         final Transport transport = new AeronTransportFactory(driver)
-                .open(new Settings(AeronTransportFactory.UDP, 5, self, members, Map.of()));
+                .open(KeylessSettings.of(AeronTransportFactory.UDP, 5, self, members, Map.of()));
         open.add(0, transport);
         return transport;
     }

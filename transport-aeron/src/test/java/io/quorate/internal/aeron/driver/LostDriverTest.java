@@ -14,6 +14,7 @@ import io.quorate.internal.messages.AppendEntries;
 import io.quorate.internal.messages.ClientReplies;
 import io.quorate.internal.sockets.FreePorts;
 import io.quorate.port.ClientTransport;
+import io.quorate.port.KeylessSettings;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
@@ -84,7 +85,7 @@ class LostDriverTest {
     }
 
     private Settings settings(final int self, final Map<String, String> options) {
-        return new Settings(AeronTransportFactory.UDP, 5, self, members, options, 1 << 17);
+        return KeylessSettings.of(AeronTransportFactory.UDP, 5, self, members, options, 1 << 17);
     }
 
     private Transport open(final int self) {

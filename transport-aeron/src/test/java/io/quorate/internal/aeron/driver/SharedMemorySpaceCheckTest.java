@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
 import io.quorate.internal.sockets.FreePorts;
+import io.quorate.port.KeylessSettings;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.port.TransportFactory.Settings;
 import io.quorate.transport.aeron.AeronDriver;
 import io.quorate.transport.aeron.AeronTransportFactory;
 import java.io.IOException;
@@ -38,7 +38,8 @@ class SharedMemorySpaceCheckTest {
 
     private Transport open(final AeronDriver driver, final int self) {
         return new AeronTransportFactory(driver)
-                .open(new Settings(AeronTransportFactory.UDP, 5, self, members, Map.of(), 1 << 15));
+                .open(KeylessSettings.of(AeronTransportFactory.UDP, 5, self, members, Map.of(),
+                        1 << 15));
     }
 
     /**

@@ -10,9 +10,9 @@ import io.quorate.internal.aeron.driver.DriverSettings;
 import io.quorate.internal.messages.ClientReplies;
 import io.quorate.internal.sockets.FreePorts;
 import io.quorate.port.ClientTransport;
+import io.quorate.port.KeylessSettings;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.port.TransportFactory.Settings;
 import io.quorate.transport.aeron.AeronDriver;
 import io.quorate.transport.aeron.AeronTransportFactory;
 import io.quorate.transport.aeron.TestDrivers;
@@ -64,12 +64,12 @@ class ClientFacingEndpointTest {
 
     private Transport openMember() {
         return new AeronTransportFactory(ofMember)
-                .open(new Settings(AeronTransportFactory.UDP, 5, 1, members, Map.of()));
+                .open(KeylessSettings.of(AeronTransportFactory.UDP, 5, 1, members, Map.of()));
     }
 
     private ClientTransport connect() {
         return new AeronTransportFactory(ofClients)
-                .openClient(new Settings(AeronTransportFactory.UDP, 5, 0, members, Map.of()));
+                .openClient(KeylessSettings.of(AeronTransportFactory.UDP, 5, 0, members, Map.of()));
     }
 
     private void pollMember() {

@@ -13,8 +13,8 @@ import io.quorate.internal.aeron.streams.AeronErrors;
 import io.quorate.internal.aeron.streams.MemberAddresses;
 import io.quorate.internal.aeron.streams.StreamIds;
 import io.quorate.internal.sockets.FreePorts;
+import io.quorate.port.KeylessSettings;
 import io.quorate.port.TransportCounters;
-import io.quorate.port.TransportFactory.Settings;
 import io.quorate.transport.aeron.AeronContract;
 import io.quorate.transport.aeron.AeronTransportFactory;
 import io.quorate.wire.Message;
@@ -37,7 +37,8 @@ class EndedClientsTest {
     private final DriverHandle driver = DriverHandle.invoked(AeronContract.SILENCE_NS);
     private final Aeron aeron = Aeron.connect(driver.clientContext());
     private final MemberAddresses addresses = new MemberAddresses(
-            new Settings(AeronTransportFactory.IPC, CLUSTER, 1, FreePorts.members(1), Map.of()));
+            KeylessSettings.of(AeronTransportFactory.IPC, CLUSTER, 1, FreePorts.members(1),
+                    Map.of()));
     private final List<Integer> removedSessions = new ArrayList<>();
 
     private final class Recording extends ClientFacingEndpoint {

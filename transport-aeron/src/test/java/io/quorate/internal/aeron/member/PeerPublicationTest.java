@@ -6,9 +6,9 @@ import io.quorate.Await;
 import io.quorate.internal.aeron.sockets.UdpRelay;
 import io.quorate.internal.messages.AppendEntries;
 import io.quorate.internal.sockets.FreePorts;
+import io.quorate.port.KeylessSettings;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.port.TransportFactory.Settings;
 import io.quorate.transport.aeron.AeronDriver;
 import io.quorate.transport.aeron.AeronTransportFactory;
 import io.quorate.transport.aeron.TestDrivers;
@@ -46,7 +46,7 @@ class PeerPublicationTest {
     private static Transport open(final AeronDriver driver, final int self,
             final List<Peer> peers) {
         return new AeronTransportFactory(driver)
-                .open(new Settings(AeronTransportFactory.UDP, 5, self, peers, Map.of()));
+                .open(KeylessSettings.of(AeronTransportFactory.UDP, 5, self, peers, Map.of()));
     }
 
     /** A busy host needs several attempts to connect. Entries accepted meanwhile would be lost. */

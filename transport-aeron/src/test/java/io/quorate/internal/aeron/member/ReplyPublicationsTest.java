@@ -9,8 +9,8 @@ import io.quorate.internal.aeron.encryption.HandshakeReturnAddress;
 import io.quorate.internal.aeron.member.ReplyPublications.ToClient;
 import io.quorate.internal.aeron.streams.MemberAddresses;
 import io.quorate.internal.sockets.FreePorts;
+import io.quorate.port.KeylessSettings;
 import io.quorate.port.TransportCounters;
-import io.quorate.port.TransportFactory.Settings;
 import io.quorate.transport.aeron.AeronContract;
 import io.quorate.transport.aeron.AeronTransportFactory;
 import io.quorate.transport.aeron.ExpectsAeronErrors;
@@ -29,7 +29,7 @@ class ReplyPublicationsTest {
     private final Aeron aeron = Aeron.connect(driver.clientContext());
     private final List<Throwable> errors = new ArrayList<>();
     private final ReplyPublications replies = new ReplyPublications(aeron, new MemberAddresses(
-            new Settings(AeronTransportFactory.UDP, 5, 1, FreePorts.members(1), Map.of())),
+            KeylessSettings.of(AeronTransportFactory.UDP, 5, 1, FreePorts.members(1), Map.of())),
             1408, new TransportCounters(), errors::add);
 
     @AfterEach

@@ -12,9 +12,9 @@ import io.quorate.Await;
 import io.quorate.internal.aeron.sockets.IncomingStreams.NewClientPacer;
 import io.quorate.internal.aeron.streams.StreamIds;
 import io.quorate.internal.sockets.FreePorts;
+import io.quorate.port.KeylessSettings;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.port.TransportFactory.Settings;
 import io.quorate.transport.aeron.AeronDriver;
 import io.quorate.transport.aeron.AeronTransportFactory;
 import io.quorate.transport.aeron.TestDrivers;
@@ -43,7 +43,7 @@ class CrowdedSocketTest {
     private final List<Peer> members = FreePorts.members(2);
     private final AeronDriver driver = TestDrivers.invoked(Await.TIMEOUT.toNanos());
     private final Transport member = new AeronTransportFactory(driver)
-            .open(new Settings(AeronTransportFactory.UDP, CLUSTER, 1, members, Map.of()));
+            .open(KeylessSettings.of(AeronTransportFactory.UDP, CLUSTER, 1, members, Map.of()));
     private final DatagramChannel socket = DatagramChannel.open();
 
     CrowdedSocketTest() throws IOException {

@@ -9,9 +9,9 @@ import io.quorate.internal.messages.AppendEntries;
 import io.quorate.internal.messages.AppendReply;
 import io.quorate.internal.sockets.FreePorts;
 import io.quorate.internal.sockets.PollBeforeSleep;
+import io.quorate.port.KeylessSettings;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.port.TransportFactory.Settings;
 import io.quorate.transport.aeron.AeronDriver;
 import io.quorate.transport.aeron.AeronTransportFactory;
 import io.quorate.transport.aeron.TestDrivers;
@@ -43,8 +43,8 @@ class DriverSocketWaiterTest {
     private final Transport two = open(2, ofTwo);
 
     private Transport open(final int self, final AeronDriver driver) {
-        return new AeronTransportFactory(driver).open(new Settings(AeronTransportFactory.UDP, 5,
-                self, members, Map.of("aeron.mtu", MTU + "B")));
+        return new AeronTransportFactory(driver).open(KeylessSettings.of(AeronTransportFactory.UDP,
+                5, self, members, Map.of("aeron.mtu", MTU + "B")));
     }
 
     private void meet() {
@@ -199,7 +199,7 @@ class DriverSocketWaiterTest {
     @Test
     void aDriverWithTwoClientsCannotBeWaitedFor() {
         meet();
-        try (Transport third = new AeronTransportFactory(ofTwo).open(new Settings(
+        try (Transport third = new AeronTransportFactory(ofTwo).open(KeylessSettings.of(
                 AeronTransportFactory.UDP, 6, 1, FreePorts.members(1), Map.of()))) {
             assertFalse(two.await(FOREVER_NS));
             assertFalse(third.await(FOREVER_NS));

@@ -10,9 +10,9 @@ import io.quorate.Await;
 import io.quorate.internal.aeron.sockets.IncomingStreams.NakTiming;
 import io.quorate.internal.messages.AppendEntries;
 import io.quorate.internal.sockets.FreePorts;
+import io.quorate.port.KeylessSettings;
 import io.quorate.port.Transport;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.port.TransportFactory.Settings;
 import io.quorate.transport.aeron.AeronContract;
 import io.quorate.transport.aeron.AeronDriver;
 import io.quorate.transport.aeron.AeronTransportFactory;
@@ -51,8 +51,8 @@ class LostDatagramsTest {
 
     private static Transport open(final AeronDriver driver, final int self,
             final List<Peer> peers) {
-        return new AeronTransportFactory(driver).open(new Settings(AeronTransportFactory.UDP, 5,
-                self, peers, Map.of("aeron.mtu", "1408B")));
+        return new AeronTransportFactory(driver).open(KeylessSettings.of(AeronTransportFactory.UDP,
+                5, self, peers, Map.of("aeron.mtu", "1408B")));
     }
 
     @BeforeEach

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.quorate.port.KeylessSettings;
 import io.quorate.port.TransportException;
 import io.quorate.port.TransportFactory.Peer;
-import io.quorate.port.TransportFactory.Settings;
 import io.quorate.transport.aeron.AeronTransportFactory;
 import java.net.Inet4Address;
 import java.net.InetAddress;
@@ -27,7 +27,7 @@ class MemberNamesTest {
             "127.0.0.1", "neighbour", "127.0.0.2", "printer", "fe80::1");
 
     private static MemberAddresses addresses(final int self, final String one, final String two) {
-        return new MemberAddresses(new Settings(AeronTransportFactory.UDP, 5, self,
+        return new MemberAddresses(KeylessSettings.of(AeronTransportFactory.UDP, 5, self,
                 List.of(new Peer(1, one), new Peer(2, two)), Map.of()),
                 host -> InetAddress.getByName(NAMES.getOrDefault(host, host)));
     }

@@ -6,9 +6,10 @@ import io.quorate.liveness.TcpLivenessFactory;
 import io.quorate.node.RaftNode;
 import io.quorate.node.Submitter;
 import io.quorate.port.Liveness;
-import io.quorate.port.TransportFactory;
 import io.quorate.port.TransportFactory.Peer;
+import io.quorate.port.TransportFactory;
 import io.quorate.raft.Role;
+import io.quorate.security.Keyring;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
@@ -70,7 +71,8 @@ public final class SessionOwnerMonitor implements AutoCloseable {
     private void run(final RaftNode member) {
         while (!isClosed) {
             try (Liveness links = new TcpLivenessFactory().watch(
-                    new TransportFactory.Settings("", LINK_ID, 0, List.of(), Map.of()));
+                    new TransportFactory.Settings("", LINK_ID, 0, List.of(), Map.of(),
+                            TransportFactory.Settings.BODY_MAX, Keyring.OFF));
                     Submitter submitter = member.submitter(WINDOW)) {
                 watch(member, links, submitter);
             } catch (final RuntimeException e) {
