@@ -51,8 +51,8 @@ import org.agrona.DirectBuffer;
  *   --add-opens=java.base/jdk.internal.ref=chronicle.core
  * </pre>
  *
- * <p>Your module requires {@code io.quorate.core} and {@code org.agrona}. It must open the packages
- * of its typed commands to {@code io.quorate.core}, which reads them by reflection.
+ * <p>Your module requires {@code io.quorate.core}. It must open the packages
+ * of its typed commands, and of a detector of its own, to {@code io.quorate.core}.
  */
 public final class JvmFlags {
     private static final String OPENING = "--add-opens=java.base/";
@@ -101,7 +101,9 @@ public final class JvmFlags {
     public static void requireCore(List<String> more) {
         final List<String> needed =
                 Stream.concat(CORE_PACKAGES.stream(), more.stream()).distinct().toList();
-        final List<String> flags = needed.stream().flatMap(name -> missing(name).stream()).toList();
+        final List<String> flags =
+                Stream.concat(needed.stream().flatMap(name -> missing(name).stream()),
+                        more.isEmpty() ? Stream.empty() : modulesForChronicle()).toList();
         if (flags.isEmpty()) {
             return;
         }
@@ -134,6 +136,14 @@ public final class JvmFlags {
                     : Stream.of(core);
             default -> Stream.of(core);
         };
+    }
+
+    /** Chronicle has no descriptor that would have the JVM load the modules that it uses. */
+    private static Stream<String> modulesForChronicle() {
+        return chronicle(JvmFlags.class.getModule())
+                .flatMap(chronicle -> Stream.of("org.slf4j", "jdk.unsupported")
+                        .filter(name -> chronicle.getLayer().findModule(name).isEmpty()))
+                .map(name -> "--add-modules=" + name);
     }
 
     private static Stream<Module> chronicle(Module core) {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.client.QuorateClient;
+import io.quorate.kv.KeyValueStore;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -76,6 +77,22 @@ class JvmFlagsTest {
 
         assertEquals(List.of("--add-opens=java.base/jdk.internal.misc=ALL-UNNAMED",
                 "--add-opens=java.base/java.util.zip=ALL-UNNAMED"), told);
+    }
+
+    @Test
+    @Tag("ci")
+    void aStoreThatIsMadeBeforeItsMemberNamesTheFlags() throws Exception {
+        assertEquals(2, flagsIn(run(List.of(), "-cp", System.getProperty("java.class.path"),
+                OnlyStore.class.getName())).size());
+    }
+
+    static final class OnlyStore {
+        private OnlyStore() {
+        }
+
+        static void main() {
+            var _ = new KeyValueStore();
+        }
     }
 
     @Test

@@ -1,7 +1,9 @@
 package io.quorate.kv;
 
+import io.quorate.JvmFlags;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import org.agrona.DirectBuffer;
 import org.agrona.MutableDirectBuffer;
 import org.agrona.UnsafeApi;
@@ -41,6 +43,8 @@ final class ValueBlocks {
      *     not, the JVM's limit for those does not apply, and the owner must {@link #close}
      */
     ValueBlocks(final boolean isCollected) {
+        JvmFlags.requireCore(List.of());     // before the fields make buffers
+        super();
         this.isCollected = isCollected;
     }
 

@@ -45,17 +45,9 @@ public final class SnapshotBlock {
     /** The last block: length and digest of the whole snapshot. */
     public static final int END = 5;
 
-    /**
-     * The length of the content of the first block.
-     *
-     * @hidden
-     */
+    /** The length of the content of the first block. */
     public static final int BEGIN_LENGTH = 40;
-    /**
-     * The length of the content of the last block.
-     *
-     * @hidden
-     */
+    /** The length of the content of the last block. */
     public static final int END_LENGTH = 16;
 
     private static final int LENGTH = 0;
@@ -67,11 +59,7 @@ public final class SnapshotBlock {
     private SnapshotBlock() {
     }
 
-    /**
-     * Writes the header of a block whose body is in place.
-     *
-     * @hidden
-     */
+    /** Writes the header of a block whose body is in place. */
     public static void seal(final MutableDirectBuffer buffer, final int at, final int section,
             final int sequence, final int bodyLength) {
         buffer.putInt(at + LENGTH, bodyLength, LITTLE_ENDIAN);
@@ -92,38 +80,22 @@ public final class SnapshotBlock {
         return buffer.getInt(at + SECTION, LITTLE_ENDIAN);
     }
 
-    /**
-     * Returns the block's number.
-     *
-     * @hidden
-     */
+    /** Returns the block's number. */
     public static int sequence(final DirectBuffer buffer, final int at) {
         return buffer.getInt(at + SEQUENCE, LITTLE_ENDIAN);
     }
 
-    /**
-     * Returns the block's checksum.
-     *
-     * @hidden
-     */
+    /** Returns the block's checksum. */
     public static int crc(final DirectBuffer buffer, final int at) {
         return buffer.getInt(at + CRC, LITTLE_ENDIAN);
     }
 
-    /**
-     * Starts the checksum of a block with its header.
-     *
-     * @hidden
-     */
+    /** Starts the checksum of a block with its header. */
     public static int beginCrc(final DirectBuffer buffer, final int at) {
         return Crc32c.of(buffer, at + SECTION, HEADER_LENGTH - SECTION);
     }
 
-    /**
-     * Adds a block's checksum to the digest of the blocks before it.
-     *
-     * @hidden
-     */
+    /** Adds a block's checksum to the digest of the blocks before it. */
     public static long mix(final long digest, final int crc) {
         return (digest ^ crc) * MIX;
     }

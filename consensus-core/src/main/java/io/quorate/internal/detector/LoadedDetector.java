@@ -30,6 +30,9 @@ final class LoadedDetector extends DetectorBase {
                     + " command quorate is the variable QUORATE_CLASS_PATH", e);
         } catch (final InvocationTargetException e) {
             throw refusal(className, "has failed in its constructor: " + e.getCause(), e);
+        } catch (final IllegalAccessException e) {
+            throw refusal(className, "must be a public class, and on the module path its module"
+                    + " must open its package to io.quorate.core", e);
         } catch (final ReflectiveOperationException e) {
             throw refusal(className,
                     "must be a public class with a public constructor without parameters", e);

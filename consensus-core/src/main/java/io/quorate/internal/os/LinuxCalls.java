@@ -9,6 +9,7 @@ import java.lang.foreign.Linker;
 import java.lang.invoke.MethodHandle;
 import java.lang.reflect.Method;
 import java.nio.channels.Channel;
+import java.util.Objects;
 
 /**
  * Calls functions of Linux's C library, with their arguments and results. It needs 64-bit Linux and
@@ -19,6 +20,8 @@ import java.nio.channels.Channel;
  * kill the process for them; their methods then return -1, as after any other failure.
  */
 public final class LinuxCalls {
+    private static final String MODULE =
+            Objects.requireNonNullElse(LinuxCalls.class.getModule().getName(), "ALL-UNNAMED");
     private static final long CLOSE_RANGE = 436;         // its system call, on every architecture
     private static final long CLOSE_RANGE_UNSHARE = 2;
     private static final long MSG_DONTWAIT = 0x40;
@@ -46,7 +49,7 @@ public final class LinuxCalls {
         require(OperatingSystem.LINUX.isCurrent() && ADDRESS.byteSize() == Long.BYTES,
                 "it needs 64-bit Linux");
         require(LinuxCalls.class.getModule().isNativeAccessEnabled(),
-                "it needs --enable-native-access");
+                "it needs --enable-native-access=" + MODULE);
         accept = find("accept");
         close = find("close");
         poll = find("poll");
@@ -78,7 +81,7 @@ public final class LinuxCalls {
     /** The file descriptor of a channel. */
     public static int descriptorOf(final Channel channel) throws ReflectiveOperationException {
         final Method getter = Class.forName("sun.nio.ch.SelChImpl").getMethod("getFDVal");
-        getter.setAccessible(true);
+        require(getter.trySetAccessible(), "it needs --add-opens=java.base/sun.nio.ch=" + MODULE);
         return (int) getter.invoke(channel);
     }
 

@@ -1,5 +1,6 @@
 package io.quorate.locks;
 
+import io.quorate.JvmFlags;
 import io.quorate.internal.abilities.BuiltInServices;
 import io.quorate.internal.abilities.HistoryAwareStateMachine;
 import io.quorate.internal.abilities.LoggedQueries;
@@ -34,6 +35,7 @@ import io.quorate.port.TimerStateMachine;
 import io.quorate.port.Timers;
 import io.quorate.port.UpgradeListener;
 import io.quorate.port.WaitingStateMachine;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import org.agrona.DirectBuffer;
@@ -79,6 +81,7 @@ public final class Coordinator extends ForwardingStateMachine
     private long upgradeIndex = Long.MAX_VALUE;
 
     private Coordinator(final StateMachine service) {
+        JvmFlags.requireCore(List.of());
         super(service);
         ownStore = service instanceof KeyValueStore ? null : new KeyValueStore();
         tables = new CoordinatorTables(ownStore == null ? (KeyValueStore) service : ownStore,

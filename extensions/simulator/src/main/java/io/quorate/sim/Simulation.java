@@ -1,5 +1,6 @@
 package io.quorate.sim;
 
+import io.quorate.JvmFlags;
 import io.quorate.detector.Detection;
 import io.quorate.detector.DetectorSettings;
 import io.quorate.internal.detector.Detectors;
@@ -13,6 +14,7 @@ import io.quorate.typed.Codec;
 import io.quorate.typed.Command;
 import io.quorate.typed.TypedClient;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.SplittableRandom;
@@ -60,6 +62,7 @@ public final class Simulation {
 
     /** Creates a simulation. Every setting that is left unset is drawn from {@code seed}. */
     public static Simulation of(final long seed) {
+        JvmFlags.requireCore(List.of());
         return new Simulation(seed);
     }
 

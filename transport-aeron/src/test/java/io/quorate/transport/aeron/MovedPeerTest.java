@@ -36,7 +36,7 @@ class MovedPeerTest {
         drivers.add(driver);
         open.add(new AeronTransportFactory(driver)
                 .open(KeylessSettings.of(AeronTransportFactory.UDP, 5,
-                self, List.of(one, two), Map.of(), 1024)));
+                        self, List.of(one, two), Map.of(), 1024)));
         return open.getLast();
     }
 
