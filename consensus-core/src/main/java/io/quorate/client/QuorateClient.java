@@ -229,7 +229,6 @@ public final class QuorateClient implements AutoCloseable {
     public CompletableFuture<Reply> foundWithout(final int... memberIds) {
         final ByteBuffer ids = ByteBuffer.allocate(memberIds.length * Integer.BYTES);
         ids.order(LITTLE_ENDIAN).asIntBuffer().put(memberIds);
-        // The order is never resent, so a request that is finds the member first.
         return afterStatus(status -> agent.future(CallKind.FOUND, 0, ids.array()));
     }
 
@@ -241,7 +240,7 @@ public final class QuorateClient implements AutoCloseable {
      * lost meanwhile, the call can fail with an {@link InDoubtException}; it is safe to repeat.
      */
     public CompletableFuture<Reply> upgrade() {
-        return agent.future(CallKind.UPGRADE, 0, NOTHING)
+        return afterStatus(_ -> agent.future(CallKind.UPGRADE, 0, NOTHING))
                 .thenApply(QuorateClient::requireNewestVersion);
     }
 
@@ -255,6 +254,7 @@ public final class QuorateClient implements AutoCloseable {
         return upgraded;
     }
 
+    /** An order is never resent, so a request that is must first find a member that answers. */
     private CompletableFuture<Reply> afterStatus(
             final Function<MemberStatus, CompletableFuture<Reply>> call) {
         return GuardedFuture.of(status().thenCompose(call), agent.guard());

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.quorate.node.MemberStatus;
 import io.quorate.node.Outcome;
 import io.quorate.node.Reply;
 import io.quorate.wire.ClientRequest;
@@ -22,6 +23,7 @@ class UpgradeRequestTest {
     private final ScriptedChannel channel = new ScriptedChannel();
     private final List<Integer> ordered = new ArrayList<>();
     private byte[] confirmation;
+    private boolean isFound;
     private long nowNs;
     private final QuorateClient client = QuorateClient.builder(7).member(1, "a:1").member(2, "b:1")
             .connect(channel, () -> nowNs);
@@ -59,6 +61,11 @@ class UpgradeRequestTest {
 
     private Reply answerTo(final String request) {
         final int member = request.charAt(0) - '0';
+        if (request.endsWith("kind " + ClientRequest.STATUS)) {
+            isFound = true;
+            return Reply.of(Outcome.ANSWERED, 0, 0, new byte[MemberStatus.LENGTH]);
+        }
+        assertTrue(isFound, "the order is never resent, so it waits until a member has answered");
         assertTrue(request.endsWith("kind " + ClientRequest.UPGRADE), request);
         ordered.add(member);
         return member == 1 ? Reply.of(Outcome.NOT_LEADER, 0, 0, new byte[0])

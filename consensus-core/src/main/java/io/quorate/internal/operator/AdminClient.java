@@ -175,6 +175,29 @@ public final class AdminClient {
     }
 
     /**
+     * Upgrades the cluster, and asks again if the answer is lost.
+     *
+     * @throws InDoubtException also for a refusal after such a loss, which may hide a success
+     */
+    public void upgrade() {
+        final long beganNs = calls.clock().nanoTime();
+        boolean isInDoubt = false;
+        while (true) {
+            final Leader leader = survey(CallKind.UPGRADE, isInDoubt);
+            try {
+                watch(CallKind.UPGRADE, client.upgrade(), leader, _ -> false);
+                return;
+            } catch (final ClientException e) {
+                isInDoubt |= e instanceof InDoubtException;
+                if (!isInDoubt) {
+                    throw e;
+                }
+                pauseOrThrow(beganNs, calls.inDoubt(CallKind.UPGRADE));
+            }
+        }
+    }
+
+    /**
      * Changes the members, also if an election comes between. The next leader may have finished the
      * change, be finishing it, or know nothing of it; its log shows which.
      *

@@ -24,6 +24,7 @@ import io.quorate.raft.RefusalReason;
 import io.quorate.raft.Role;
 import io.quorate.security.Right;
 import io.quorate.wire.ClientRequest;
+import io.quorate.wire.Message;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -334,6 +335,24 @@ class AdminClientTest {
         assertTrue(admin.transfer(0));
         assertEquals(List.of(3, 2, 3), ordered);
         assertEquals(1, leader);
+    }
+
+    @Test
+    void anUpgradeWhoseAnswerIsLostIsAskedForAgain() {
+        answers.addAll(List.of(Reply.of(Outcome.INDETERMINATE, 0, 1, new byte[0]),
+                Reply.of(Outcome.ANSWERED, 0, 1, new byte[] {Message.NEWEST_VERSION})));
+        admin.upgrade();
+        assertEquals(List.of(3, 1), ordered);
+    }
+
+    @Test
+    void aRefusedUpgradeIsInDoubtOnlyAfterALostAnswer() {
+        answers.add(refusal(RefusalReason.OTHER, 3));
+        assertEquals(RefusalReason.OTHER, reasonOf(admin::upgrade));
+        assertEquals(List.of(3), ordered);
+
+        answers.addFirst(Reply.of(Outcome.INDETERMINATE, 0, 3, new byte[0]));
+        assertThrows(InDoubtException.class, admin::upgrade);
     }
 
     @Test

@@ -43,7 +43,10 @@ public final class UpgradeCommand extends ClientVerb {
 
     private static String upgrade(final ClusterAccess shard, final CommandOutput out) {
         try {
-            shard.askLeader(QuorateClient::upgrade);
+            shard.administer(admin -> {
+                admin.upgrade();
+                return null;
+            });
         } catch (final RuntimeException e) {
             if (shard.shardNumber() > 0) {
                 out.note("some shards are upgraded, so no member can go back to the old build");
