@@ -61,8 +61,8 @@ public final class AdminClient {
     }
 
     /**
-     * Returns whether any attempt of {@link #change} or {@link #transfer} has taken effect, or may
-     * have. It is false only if each of them was refused before it began.
+     * Returns whether any attempt of an order has taken effect, or may have. It is false only if
+     * each of them was refused before it began.
      */
     public boolean mayHaveActed() {
         return mayHaveActed;
