@@ -64,6 +64,16 @@ public final class JvmFlags {
     /** Off-heap buffers, and the checksum of their bytes. */
     private static final List<String> CORE_PACKAGES = List.of("jdk.internal.misc", "java.util.zip");
 
+    // Maven runs a modular project's tests with the core on the module path, but with test
+    // libraries such as the simulator on the class path, which no descriptor can name.
+    static {
+        final Module core = JvmFlags.class.getModule();
+        if (core.isNamed()) {
+            core.getDescriptor().exports().forEach(export ->
+                    core.addExports(export.source(), core.getClassLoader().getUnnamedModule()));
+        }
+    }
+
     private JvmFlags() {
     }
 

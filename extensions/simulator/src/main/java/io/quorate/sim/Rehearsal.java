@@ -1,5 +1,6 @@
 package io.quorate.sim;
 
+import io.quorate.JvmFlags;
 import io.quorate.client.Channel;
 import io.quorate.internal.sim.clients.ScriptedClientChannel;
 import io.quorate.internal.sim.clients.ScriptedCluster;
@@ -14,6 +15,7 @@ import io.quorate.internal.sim.settings.SeededRandom;
 import io.quorate.node.NodeConfig;
 import io.quorate.node.NodeCounters;
 import io.quorate.port.StateMachine;
+import java.util.List;
 import java.util.function.Supplier;
 
 /**
@@ -39,6 +41,8 @@ public final class Rehearsal {
      */
     public Rehearsal(final long seed, final NodeConfig config,
             final Supplier<StateMachine> machines, final String replay) {
+        JvmFlags.requireCore(List.of());
+        super();
         this.seed = seed;
         this.replay = replay;
         final ScriptedCluster cluster = new ScriptedCluster(seed,
