@@ -135,7 +135,6 @@
               <Class-Path>${server.classpath}</Class-Path>
               <Add-Opens>${manifest.opens}</Add-Opens>
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
-              <Automatic-Module-Name>io.quorate.server</Automatic-Module-Name>
             </manifestEntries>
           </archive>
         </configuration>

@@ -27,6 +27,7 @@ import org.w3c.dom.Document;
  */
 final class BundleTest {
     private static final String BOM = "quorate-bom";
+    private static final String NONE = "null";           // a program runs on the class path
     /** The libraries and their module names. */
     private static final Map<String, String> MODULES = Map.of(
             "consensus-core", "io.quorate.core",
@@ -37,7 +38,7 @@ final class BundleTest {
             "quorate-micrometer", "io.quorate.micrometer",
             "quorate-junit", "io.quorate.junit",
             "quorate-locks", "io.quorate.locks",
-            "quorate-server", "io.quorate.server");
+            "quorate-server", NONE);
     private static final List<String> REQUIRED = List.of("groupId", "artifactId", "version", "name",
             "description", "url", "licenses/license/name", "developers/developer/name", "scm/url",
             "scm/connection");
@@ -110,7 +111,8 @@ final class BundleTest {
                 ? ModuleDescriptor.read(ByteBuffer.wrap(jar.get("module-info.class"))).name()
                 : new Manifest(new ByteArrayInputStream(jar.get("META-INF/MANIFEST.MF")))
                         .getMainAttributes().getValue("Automatic-Module-Name");
-        expect(MODULES.get(artifact).equals(module), artifact + ": its module name is " + module);
+        expect(MODULES.get(artifact).equals(String.valueOf(module)),
+                artifact + ": its module name is " + module);
         expect(jar.containsKey("META-INF/LICENSE"), artifact + ": its jar lacks the licence");
     }
 
