@@ -5,18 +5,22 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.internal.frames.EntryType;
+import io.quorate.internal.memory.MemoryVoteStore;
 import io.quorate.internal.node.config.Settings;
 import io.quorate.internal.node.member.NodeAgent;
 import io.quorate.internal.node.parts.ExecutionRecord;
+import io.quorate.port.VoteStore;
 import io.quorate.raft.MemberRole;
 import io.quorate.raft.MembershipChange;
 import io.quorate.wire.ClientRequest;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -373,6 +377,20 @@ class SkippedEntryTest extends PoisonedCluster {
 
             assertEquals(Outcome.ANSWERED, skip(entry, false).outcome());
             assertAllAreAlike();
+        }
+    }
+
+    @Test
+    void aMemberWithAGapInItsRecordKeepsTheOthersFromSkipping(@TempDir final Path directory) {
+        try (InlineCluster all = open(SnapshotPolicy.OFF)) {
+            final long entry = poison(1);
+            all.nodes.forEach(NodeAgent::onClose);
+            final MemoryVoteStore usedBefore = new MemoryVoteStore(1).open().open();
+            usedBefore.store(100, VoteStore.NOBODY, 0);
+            all.executions.set(2, ExecutionRecord.open(directory, usedBefore, entry));
+            pauseAllAt(entry, Long.toString(entry));
+
+            assertRefused("member 3 may have executed entry " + entry, skip(entry, false));
         }
     }
 

@@ -5,7 +5,7 @@ package io.quorate.internal.messages;
  * and its earlier ones. It has three bits in {@link AppendReply}.
  */
 public enum HeldEntryState {
-    /** The member runs an older build, which does not say. */
+    /** The member runs a build that keeps no record, or did so while it had the entry. */
     UNKNOWN,
     /** The member does not pause before that entry. */
     NOT_PAUSED,

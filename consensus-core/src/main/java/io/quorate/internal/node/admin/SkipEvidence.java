@@ -7,11 +7,11 @@ import java.util.SortedMap;
 
 /**
  * Decides from what the members know of an entry whether it may be skipped. Every member must pause
- * before it, none may ever have executed it, and one must have failed at it.
+ * before it and know that it has never executed it, and one must have failed at it.
  *
  * <p>A silent member blocks the skip, because it may be the one whose program could execute the
  * entry, and has answered a client. The failure is required too, because an {@code ExecutionRecord}
- * can be lost or out of date. That alone then causes a refusal, and no loss.
+ * can be out of date after a power failure. That alone then causes a refusal, and no loss.
  *
  * @param states by member id
  */
@@ -32,6 +32,11 @@ record SkipEvidence(long index, SortedMap<Integer, HeldEntryState> states) {
                     + " so a client may rely on it; if the index is wrong, correct hold-entries and"
                     + " restart the members; otherwise fix the program or the host of the members"
                     + " that fail";
+        }
+        if (has(HeldEntryState.UNKNOWN)) {
+            return named(HeldEntryState.UNKNOWN) + " may have executed entry " + index
+                    + " without a record, as under the previous release, so a client may rely on"
+                    + " it; fix the program, or see docs/operate/repair.md#skip-a-command";
         }
         if (!has(HeldEntryState.COMMAND_FAILED) && !has(HeldEntryState.TIMER_FAILED)) {
             return "no member has a record of failing at entry " + index + "; compare the index"

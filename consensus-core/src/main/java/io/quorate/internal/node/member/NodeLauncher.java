@@ -173,7 +173,7 @@ public final class NodeLauncher {
         final Path directory = config.disk().directory();
         final boolean isInMemory = config.disk().durability() == Durability.MEMORY;
         executions = directory == null || isInMemory ? new ExecutionRecord()
-                : ExecutionRecord.open(directory, storage.votes().term(), storage.log());
+                : ExecutionRecord.open(directory, storage.votes(), storage.log().lastIndex());
         counters = NodeCounters.of(directory, isInMemory);
         final LivenessFactory watchers = parts.livenessOf(config);
         if (watchers != null) {

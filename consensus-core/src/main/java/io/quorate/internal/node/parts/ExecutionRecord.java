@@ -6,12 +6,11 @@ import static java.nio.file.StandardOpenOption.WRITE;
 
 import io.quorate.internal.files.FileErrorMessages;
 import io.quorate.internal.messages.HeldEntryState;
-import io.quorate.internal.node.status.CounterValues;
 import io.quorate.internal.threads.Uninterrupted;
-import io.quorate.port.LogStorage;
 import io.quorate.port.StorageException;
-import io.quorate.wire.EntryFrame;
+import io.quorate.port.VoteStore;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
@@ -26,10 +25,12 @@ import org.agrona.concurrent.UnsafeBuffer;
  * {@code SkipEvidence} needs it. An entry has failed if it threw, or if two runs have ended within
  * it, as when it hangs or ends the JVM. One such end proves nothing, because it may be a kill.
  *
- * <p>The record is five numbers in a mapped file that is never replaced. So it costs no system
- * call, and has a success before anybody gets the reply, whenever the process ends. It is never
- * synced. Entries are ordered by term first, because a new history uses indexes again, in higher
- * terms.
+ * <p>The record is a few numbers in a mapped file that is never replaced. So it costs no system
+ * call, and has a success before anybody gets the reply, whenever the process ends. Entries are
+ * ordered by term first, because a new history uses indexes again, in higher terms.
+ *
+ * <p>If the storage was opened without this record, as 53010455 does, then nobody knows what became
+ * of the entries that are in the log at the next start.
  */
 public final class ExecutionRecord implements AutoCloseable {
     static final String FILE = "executed";
@@ -39,7 +40,10 @@ public final class ExecutionRecord implements AutoCloseable {
     private static final int ATTEMPTS = 16;      // the runs that have begun it
     private static final int FINISHED = 24;      // the newest entry that was applied completely
     private static final int IN_TIMERS = 32;     // the entry whose timers have not returned, or 0
-    private static final int LENGTH = 40;
+    private static final int INCARNATION = 40;   // of the storage, in the last run with a record
+    private static final int UNKNOWN_TERM = 48;  // up to this term and that index, entries may
+    private static final int UNKNOWN_INDEX = 56; // have been executed without a record
+    private static final int LENGTH = 64;
     private static final int FAILED = 2;         // attempts
 
     private final UnsafeBuffer memory;
@@ -55,40 +59,51 @@ public final class ExecutionRecord implements AutoCloseable {
     }
 
     /**
-     * Opens the record in a member's directory. Call it before the counters file is replaced. A
-     * record whose term this storage has never seen is dropped, as it belongs to another one.
+     * Opens the record in a member's directory. A record whose term this storage has never seen is
+     * dropped, as it belongs to another one.
      */
-    public static ExecutionRecord open(final Path directory, final long currentTerm,
-            final LogStorage log) {
-        final ExecutionRecord record = new ExecutionRecord(
-                Uninterrupted.onNewThread("quorate-open", () -> map(directory.resolve(FILE))));
-        if (Long.compareUnsigned(record.get(TERM), currentTerm) > 0) {
-            record.memory.setMemory(0, LENGTH, (byte) 0);
-        }
-        // 53010455 keeps no record, and leaves only this counter.
-        final long applied = CounterValues.appliedInLastRun(directory);
-        if (applied > record.get(FINISHED) && applied >= log.firstIndex()
-                && applied <= log.lastIndex()) {
-            final UnsafeBuffer entry = new UnsafeBuffer(0, 0);
-            log.read(applied, applied, 1, entry);
-            record.beginTerm(applied + 1, EntryFrame.term(entry, 0));
-        }
-        return record;
+    public static ExecutionRecord open(final Path directory, final VoteStore votes,
+            final long lastIndex) {
+        final Path file = directory.resolve(FILE);
+        return Uninterrupted.onNewThread("quorate-open", () -> {
+            try {
+                final MappedByteBuffer mapping = map(file);
+                final ExecutionRecord record = new ExecutionRecord(mapping);
+                record.beginRun(votes, lastIndex);
+                mapping.force();             // or a power failure would look like a missed run
+                return record;
+            } catch (final UncheckedIOException e) {
+                throw failure(file, e.getCause());
+            } catch (final IOException e) {
+                throw failure(file, e);
+            }
+        });
     }
 
-    private static ByteBuffer map(final Path file) {
-        try {
-            Files.createDirectories(file.getParent());
-            try (FileChannel channel = FileChannel.open(file, CREATE, READ, WRITE)) {
-                if (channel.size() < LENGTH) {   // no hole: a full disk is told of now
-                    channel.write(ByteBuffer.allocate(LENGTH));
-                }
-                return channel.map(MapMode.READ_WRITE, 0, LENGTH);
+    private static MappedByteBuffer map(final Path file) throws IOException {
+        Files.createDirectories(file.getParent());
+        try (FileChannel channel = FileChannel.open(file, CREATE, READ, WRITE)) {
+            if (channel.size() < LENGTH) {       // no hole: a full disk is told of now
+                channel.write(ByteBuffer.allocate(LENGTH));
             }
-        } catch (final IOException e) {
-            throw new StorageException("cannot use " + file + " (" + FileErrorMessages.describe(e)
-                    + "); " + FileErrorMessages.remedy(e), e);
+            return channel.map(MapMode.READ_WRITE, 0, LENGTH);
         }
+    }
+
+    private static StorageException failure(final Path file, final IOException reason) {
+        return new StorageException("cannot use " + file + " (" + FileErrorMessages.describe(reason)
+                + "); " + FileErrorMessages.remedy(reason), reason);
+    }
+
+    private void beginRun(final VoteStore votes, final long lastIndex) {
+        if (Long.compareUnsigned(get(TERM), votes.term()) > 0) {
+            memory.setMemory(0, LENGTH, (byte) 0);
+        }
+        if (get(INCARNATION) != votes.incarnation() - 1) {
+            set(UNKNOWN_INDEX, Math.max(get(UNKNOWN_INDEX), lastIndex));
+            set(UNKNOWN_TERM, votes.term());
+        }
+        set(INCARNATION, votes.incarnation());
     }
 
     public void onBegun(final long index, final long term) {
@@ -97,17 +112,13 @@ public final class ExecutionRecord implements AutoCloseable {
             return;
         }
         if (term != get(TERM)) {
-            beginTerm(index, term);
+            set(BEGUN, index - 1);
+            set(FINISHED, index - 1);
+            set(IN_TIMERS, 0);
+            set(TERM, term);
         }
         set(ATTEMPTS, index == get(BEGUN) ? get(ATTEMPTS) + 1 : 1);
         set(BEGUN, index);
-    }
-
-    private void beginTerm(final long index, final long term) {
-        set(BEGUN, index - 1);
-        set(FINISHED, index - 1);
-        set(IN_TIMERS, 0);
-        set(TERM, term);
     }
 
     /** Records that the timers of that entry expire now; with 0, that they have returned. */
@@ -144,6 +155,9 @@ public final class ExecutionRecord implements AutoCloseable {
     public HeldEntryState stateOf(final long index, final long term) {
         if (hasFinished(index, term)) {
             return HeldEntryState.EXECUTED;
+        }
+        if (term <= get(UNKNOWN_TERM) && index <= get(UNKNOWN_INDEX)) {
+            return HeldEntryState.UNKNOWN;
         }
         if (failedIndex() != index || get(TERM) != term) {
             return HeldEntryState.UNTRIED;

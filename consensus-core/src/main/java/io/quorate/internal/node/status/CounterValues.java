@@ -132,11 +132,6 @@ public final class CounterValues {
         moveToFile();
     }
 
-    /** Returns the applied index that the last run has left there; 0 if it is unknown. */
-    public static long appliedInLastRun(final Path directory) {
-        return CountersFile.valueOfLastRun(directory, indexOf(NodeCounter.APPLIED_INDEX));
-    }
-
     private void moveToFile() {
         final CountersFile file = maker.made();
         isFileDue = file == null;

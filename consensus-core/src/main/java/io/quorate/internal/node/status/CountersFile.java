@@ -135,23 +135,6 @@ final class CountersFile {
         }
     }
 
-    /**
-     * Returns the value that the last run has left in that directory; 0 if the file is missing or
-     * damaged. It maps nothing, so the file can be replaced at once.
-     */
-    static long valueOfLastRun(final Path directory, final int counterId) {
-        final Path path = directory.resolve(NAME);
-        try {
-            final byte[] bytes = Files.readAllBytes(path);
-            final UnsafeBuffer file = new UnsafeBuffer(
-                    BufferUtil.allocateDirectAligned(bytes.length, BitUtil.CACHE_LINE_LENGTH));
-            file.putBytes(0, bytes);
-            return readerOf(path, file).getCounterValue(counterId);
-        } catch (final IOException | RuntimeException noneOrDamaged) {
-            return 0;
-        }
-    }
-
     private static CountersReader readerOf(final Path path, final UnsafeBuffer file) {
         if (file.capacity() >= HEADER_LENGTH && file.getIntVolatile(0) == MAGIC
                 && file.getInt(4) > VERSION) {

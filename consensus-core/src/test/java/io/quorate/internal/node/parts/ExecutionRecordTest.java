@@ -2,20 +2,17 @@ package io.quorate.internal.node.parts;
 
 import static io.quorate.internal.messages.HeldEntryState.EXECUTED;
 import static io.quorate.internal.messages.HeldEntryState.TIMER_FAILED;
+import static io.quorate.internal.messages.HeldEntryState.UNKNOWN;
 import static io.quorate.internal.messages.HeldEntryState.UNTRIED;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.quorate.internal.frames.EntryType;
-import io.quorate.internal.memory.MemoryLog;
+import io.quorate.internal.memory.MemoryVoteStore;
 import io.quorate.internal.messages.HeldEntryState;
-import io.quorate.node.NodeCounter;
-import io.quorate.node.NodeCounters;
-import io.quorate.port.LogStorage;
+import io.quorate.port.VoteStore;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,47 +21,64 @@ import org.junit.jupiter.api.io.TempDir;
 class ExecutionRecordTest {
     @TempDir
     private Path directory;
+    private MemoryVoteStore votes = new MemoryVoteStore(1);
 
     @BeforeEach
     void failAtEntryTen() {
-        endWithinEntryTen(directory);
-        endWithinEntryTen(directory);
+        start(0, 0).close();
+        endWithinEntryTen();
+        endWithinEntryTen();
     }
 
-    private static void endWithinEntryTen(final Path directory) {
-        try (ExecutionRecord record = ExecutionRecord.open(directory, 3, log())) {
-            record.onBegun(9, 3);
-            record.onFinished(9);
+    private ExecutionRecord start(final long term, final long lastIndex) {
+        votes.open().store(term, VoteStore.NOBODY, 0);
+        return ExecutionRecord.open(directory, votes, lastIndex);
+    }
+
+    private void endWithinEntryTen() {
+        try (ExecutionRecord record = start(3, 11)) {
+            for (int index = 7; index < 10; index++) {
+                record.onBegun(index, 3);
+                record.onFinished(index);
+            }
             record.onBegun(10, 3);
             record.onTimersOf(10);           // the JVM ends here, within the cycle
         }
     }
 
-    private static LogStorage log() {
-        final LogStorage log = new MemoryLog(1024, 512);
-        while (log.lastIndex() < 11) {
-            log.append(3, EntryType.COMMAND, new UnsafeBuffer(new byte[8]), 0, 8);
-        }
-        log.endBatch();
-        return log;
+    /** The last release runs after this one has failed twice, with ten entries in its log. */
+    @Test
+    void aRunWithoutTheRecordMayHaveExecutedAllThatItHad() {
+        votes.open();
+        start(3, 10).close();
+
+        assertEquals(List.of(EXECUTED, UNKNOWN, UNTRIED), statesAfterRestart(3, 3));
+        endWithinEntryTen();
+        assertEquals(List.of(EXECUTED, UNKNOWN, UNTRIED), statesAfterRestart(3, 3));
+        assertEquals(List.of(UNTRIED, UNTRIED, UNTRIED), statesAfterRestart(4, 4));
     }
 
-    /** The last release runs after this one has failed twice, and the next start is cut short. */
     @Test
-    void theLastReleaseLeavesWhatItHasApplied() throws IOException {
-        try (NodeCounters counters = NodeCounters.of(directory)) {
-            counters.values().set(NodeCounter.APPLIED_INDEX, 10);
-            counters.values().publish();
+    void aLostFileLeavesAGap() throws IOException {
+        Files.delete(directory.resolve(ExecutionRecord.FILE));
+
+        assertEquals(List.of(UNKNOWN, UNKNOWN, UNKNOWN), statesAfterRestart(3, 3));
+    }
+
+    @Test
+    void theAttemptsAtOneEntryDoNotCountForTheNext() {
+        try (ExecutionRecord record = start(3, 11)) {
+            record.onBegun(10, 3);
+            record.onFinished(10);
+            record.onBegun(11, 3);
         }
-        ExecutionRecord.open(directory, 3, log()).close();
-        Files.delete(directory.resolve("counters.dat"));
 
         assertEquals(List.of(EXECUTED, EXECUTED, UNTRIED), statesAfterRestart(3, 3));
     }
 
     @Test
     void aSuccessIsInTheFileAtOnce() {
-        try (ExecutionRecord neverClosed = ExecutionRecord.open(directory, 3, log())) {
+        try (ExecutionRecord neverClosed = start(3, 11)) {
             assertEquals(10, neverClosed.failedIndex());
             neverClosed.onBegun(10, 3);
             neverClosed.onFinished(10);
@@ -77,14 +91,16 @@ class ExecutionRecordTest {
     @Test
     void oneEndWithinAnEntryIsNoFailure(@TempDir final Path other) {
         directory = other;
-        endWithinEntryTen(directory);
+        votes = new MemoryVoteStore(2);
+        start(0, 0).close();
+        endWithinEntryTen();
 
         assertEquals(List.of(EXECUTED, UNTRIED, UNTRIED), statesAfterRestart(3, 3));
     }
 
     /** Starts a run that replays a little, and asks about entries 9 to 11 of that term. */
     private List<HeldEntryState> statesAfterRestart(final long currentTerm, final long term) {
-        try (ExecutionRecord record = ExecutionRecord.open(directory, currentTerm, log())) {
+        try (ExecutionRecord record = start(currentTerm, 11)) {
             record.onBegun(2, 1);
             record.onTimersOf(0);
             record.onFinished(2);
@@ -106,14 +122,15 @@ class ExecutionRecordTest {
 
     @Test
     void itSaysNothingOfANewStorageInTheSameDirectory() {
+        votes = new MemoryVoteStore(2);
+
         assertEquals(List.of(UNTRIED, UNTRIED, UNTRIED), statesAfterRestart(0, 3));
     }
 
     @Test
-    void aDamagedFileIsNoRecordAndNoObstacle() throws IOException {
+    void aDamagedFileLeavesAGapAndIsNoObstacle() throws IOException {
         Files.writeString(directory.resolve(ExecutionRecord.FILE), "ü".repeat(50));
-        Files.writeString(directory.resolve("counters.dat"), "ü".repeat(50));
 
-        assertEquals(List.of(UNTRIED, UNTRIED, UNTRIED), statesAfterRestart(3, 3));
+        assertEquals(List.of(UNKNOWN, UNKNOWN, UNKNOWN), statesAfterRestart(3, 3));
     }
 }
