@@ -42,7 +42,6 @@
     <module>server</module>
     <module>benchmarks/report</module>
     <module>benchmarks</module>
-    <module>benchmarks/studies</module>
     <module>benchmarks/peers</module>
   </modules>
 

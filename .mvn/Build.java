@@ -74,9 +74,6 @@ public final class Build {
                         "examples");                     // the server's archive has them too
             case "peers" -> new Build(home, "benchmarks/peers", "quorate-peers.jar",
                     "io.quorate.peers.Main", "benchmarks examples");
-            case "paper", "selftest", "detectors" -> new Build(home, "benchmarks/studies",
-                    "quorate-studies.jar", "io.quorate.studies.Main",
-                    SUITE + " benchmarks/studies");
             default -> new Build(home, "benchmarks", "benchmarks.jar",
                     "io.quorate.benchmarks.cli.Main", SUITE);
         };

@@ -74,10 +74,8 @@ class QuorateScriptTest {
         age(write(home.resolve("benchmarks/src/main/Source.java"), ""));
         age(write(home.resolve("benchmarks/report/src/main/Source.java"), ""));
         write(home.resolve("benchmarks/peers/pom.xml"), "");
-        write(home.resolve("benchmarks/studies/pom.xml"), "");
         write(home.resolve("benchmarks/peers/src/main/Source.java"), "");
         Files.createDirectories(home.resolve("benchmarks/peers/target"));
-        Files.createDirectories(home.resolve("benchmarks/studies/target"));
         age(home.resolve("benchmarks/src/main"));
         write(home.resolve("benchmarks/target/benchmarks.jar"), "");
         write(home.resolve("server/target/quorate-server.jar"), "");
@@ -120,16 +118,6 @@ class QuorateScriptTest {
         assertTrue(outcome.text().endsWith("-jar\n" + home
                 + "/benchmarks/peers/target/quorate-peers.jar\npeers\n--forks\n1\n"),
                 outcome.text());
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"paper", "selftest", "detectors"})
-    void studiesAreBuiltWhenOneOfThemIsCalled(final String verb) throws Exception {
-        final String text = quorate(verb).text();
-
-        assertTrue(text.contains("-pl benchmarks/studies -am package"), text);
-        assertTrue(text.endsWith("-jar\n" + home
-                + "/benchmarks/studies/target/quorate-studies.jar\n" + verb + "\n"), text);
     }
 
     @ParameterizedTest
@@ -214,7 +202,7 @@ class QuorateScriptTest {
     @Test
     void anInterruptedBuildIsCompletedByTheNextCall() throws Exception {
         final Path jar = home.resolve("benchmarks/target/benchmarks.jar");
-        write(home.resolve("target/building"), "benchmarks/studies");
+        write(home.resolve("target/building"), "benchmarks/peers");
         command("mvn", "[ -f '" + jar + "' ] || echo built anew; echo > '" + jar + "'");
 
         assertTrue(quorate().text().contains("built anew"));
@@ -223,15 +211,15 @@ class QuorateScriptTest {
 
     @Test
     void aMissingLibraryIsBuiltAgain() throws Exception {
-        final Path lib = home.resolve("benchmarks/studies/target/lib");
+        final Path lib = home.resolve("benchmarks/peers/target/lib");
         command("mvn", "mkdir -p '" + lib + "'; echo > '" + lib + "/a.jar'; echo > '"
-                + lib.resolveSibling("quorate-studies.jar") + "'");
-        assertTrue(quorate("paper").text().contains(BUILDING));
-        assertFalse(quorate("paper").text().contains(BUILDING));
+                + lib.resolveSibling("quorate-peers.jar") + "'");
+        assertTrue(quorate("peers").text().contains(BUILDING));
+        assertFalse(quorate("peers").text().contains(BUILDING));
 
         Files.delete(lib.resolve("a.jar"));
 
-        assertTrue(quorate("paper").text().contains(BUILDING));
+        assertTrue(quorate("peers").text().contains(BUILDING));
     }
 
     @Test

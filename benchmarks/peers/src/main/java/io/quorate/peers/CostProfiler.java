@@ -5,8 +5,6 @@ import io.quorate.results.run.PeerSeries;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 import org.openjdk.jmh.infra.BenchmarkParams;
 import org.openjdk.jmh.infra.IterationParams;
@@ -22,13 +20,9 @@ public final class CostProfiler implements InternalProfiler {
     static final String CPU = "cost.cpu";
     /** Bytes allocated for each command; missing if the system has other heaps than this JVM's. */
     static final String BYTES = "cost.allocation";
-    /** Processor time of an idle node, as a share of one processor. */
-    static final String IDLE = "cost.idle";
     /** Commands under way on average; fewer than the window if the client refused some. */
     static final String OUTSTANDING = "load.outstanding";
 
-    private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(2);
-    private static final long LOOK_NS = TimeUnit.MILLISECONDS.toNanos(50);
     private static final List<Result<?>> SHOWN = new CopyOnWriteArrayList<>();
 
     /** Made by JMH. */
@@ -53,18 +47,6 @@ public final class CostProfiler implements InternalProfiler {
         show(PeerSeries.OTHERS, used.othersShare(), "share");
         show(PeerSeries.COMPILERS, Math.max(0, (double) used.compilerNs() / used.clockNs()),
                 "share");
-    }
-
-    /** Waits until nothing of the load is left to do, and measures what a node takes then. */
-    static void showIdle(final PeerCluster peer) {
-        final JitWarmUpMonitor afterLoad = new JitWarmUpMonitor(peer);
-        while (!afterLoad.isOver()) {
-            LockSupport.parkNanos(LOOK_NS);
-        }
-        final ResourceUsage before = ResourceUsage.of(peer);
-        LockSupport.parkNanos(IDLE_NS);
-        final ResourceUsage used = ResourceUsage.of(peer).since(before);
-        show(IDLE, (double) used.cpuNs() / used.clockNs() / PeerCluster.NODES, "share");
     }
 
     /** Adds a secondary metric to the iteration that is ending. */

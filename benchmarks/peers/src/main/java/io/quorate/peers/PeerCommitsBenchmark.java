@@ -65,8 +65,5 @@ public class PeerCommitsBenchmark extends PeerBenchmarkBase {
     @TearDown(Level.Iteration)
     public void end(final IterationParams iteration) {
         load.end(() -> recorder.end(iteration));
-        if (kind.isOfGroups() && iteration.getType() == IterationType.MEASUREMENT) {
-            CostProfiler.showIdle(cluster);
-        }
     }
 }

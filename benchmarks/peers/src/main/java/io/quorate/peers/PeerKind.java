@@ -1,18 +1,15 @@
 package io.quorate.peers;
 
 import io.quorate.peers.adapter.ElectionTiming;
-import io.quorate.peers.adapter.MultiGroupPeer;
 import io.quorate.peers.adapter.PeerCluster;
 import io.quorate.peers.adapter.PeerSetup;
 import io.quorate.peers.aeron.AeronClusterPeer;
 import io.quorate.peers.aeron.AeronMultiProcessPeer;
 import io.quorate.peers.etcd.EtcdPeer;
-import io.quorate.peers.jraft.JRaftMultiGroupPeer;
 import io.quorate.peers.jraft.JRaftMultiProcessPeer;
 import io.quorate.peers.jraft.SofaJRaftPeer;
 import io.quorate.peers.microraft.MicroRaftPeer;
 import io.quorate.peers.quorate.QuorateInProcess;
-import io.quorate.peers.quorate.QuorateMultiGroupPeer;
 import io.quorate.peers.quorate.QuorateMultiProcessPeer;
 import io.quorate.peers.quorate.QuorateOverNetwork;
 import io.quorate.peers.quorate.QuorateVariant;
@@ -96,17 +93,6 @@ public final class PeerKind implements Comparable<PeerKind> {
     /** Deployed Quorate and its variants, which are measured only if they are named. */
     static final List<PeerKind> QUORATE_VARIANTS =
             Stream.of(QuorateVariant.values()).map(PeerKind::of).toList();
-
-    /** Quorate's shards, and SOFAJRaft with several groups; their layouts are numbers of groups. */
-    static final List<PeerKind> GROUPED = List.of(
-            new PeerKind(10, "quorate-shards", Way.IN_PROCESS, onDisk("its groups keep logs"),
-                    new ElectionTiming(10, 50), MultiGroupPeer.COUNTS,
-                    (config, groups) -> new QuorateMultiGroupPeer(config,
-                            Integer.parseInt(groups))),
-            new PeerKind(11, "sofajraft-groups", Way.IN_PROCESS,
-                    onDisk("it always keeps a log on a disk"), new ElectionTiming(10, 100),
-                    MultiGroupPeer.COUNTS,
-                    (config, groups) -> new JRaftMultiGroupPeer(config, Integer.parseInt(groups))));
 
     private static final List<PeerKind> ALL = List.of(QUORATE, AERON_CLUSTER, ZOOKEEPER, ETCD,
             RATIS, QUORATE_IN_PROCESS, SOFAJRAFT, MICRORAFT, QUORATE_DEPLOYED,
@@ -274,7 +260,7 @@ public final class PeerKind implements Comparable<PeerKind> {
         if (equals(of(QuorateVariant.DRIVER_THREAD))) {
             return "shared";
         }
-        return QUORATE_VARIANTS.contains(this) || equals(GROUPED.get(0)) ? "invoker" : "none";
+        return QUORATE_VARIANTS.contains(this) ? "invoker" : "none";
     }
 
     /** Returns whether the system's nodes can run on the hosts of {@code --hosts}. */
@@ -286,11 +272,6 @@ public final class PeerKind implements Comparable<PeerKind> {
     /** Returns whether the system has a process for each node, and uses only TCP. */
     boolean isDeployedOverTcp() {
         return List.of(ETCD, ZOOKEEPER_DEPLOYED, RATIS_DEPLOYED, SOFAJRAFT_DEPLOYED).contains(this);
-    }
-
-    /** Returns whether the system runs several Raft groups. */
-    boolean isOfGroups() {
-        return GROUPED.contains(this);
     }
 
     /** Whether there is more than one layout. */
@@ -332,10 +313,9 @@ public final class PeerKind implements Comparable<PeerKind> {
                         + "'; choose from " + labels()));
     }
 
-    /** Finds a system that comes with Quorate, those of {@code --groups} included. */
+    /** Finds a system that comes with Quorate. */
     static Optional<PeerKind> builtIn(final String label) {
-        return Stream.concat(named(), GROUPED.stream()).filter(kind -> kind.label.equals(label))
-                .findFirst();
+        return named().filter(kind -> kind.label.equals(label)).findFirst();
     }
 
     /** All names, in the order of the table. */

@@ -1,10 +1,8 @@
 package io.quorate.peers;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import io.quorate.benchmarks.cli.BenchmarkCase;
 import io.quorate.peers.PeerComparisonPlan.ElectionTimingPreset;
 import io.quorate.peers.adapter.ElectionTiming;
-import io.quorate.peers.adapter.MultiGroupPeer;
 import io.quorate.results.AtomicFileWriter;
 import io.quorate.results.Links;
 import io.quorate.results.TextTable;
@@ -17,24 +15,15 @@ import io.quorate.results.run.PeerSeries.Statistic;
 import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.Series;
 import io.quorate.results.stats.FigureFormat;
-import io.quorate.results.stats.Interval;
-import io.quorate.results.stats.PerformanceTarget;
 import io.quorate.results.stats.Quantiles;
 import io.quorate.results.stats.Quantiles.Quantile;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import tools.jackson.databind.MapperFeature;
-import tools.jackson.dataformat.toml.TomlMapper;
 
 /**
  * Formats the results of all forks as tables. Of a system with several layouts, the main table
@@ -79,12 +68,9 @@ record PeerResultTables(PeerComparisonPlan plan, PeerResults results) {
 
     /** Formats all tables, followed by the reasons for any missing results. */
     String text() {
-        final Stream<TextTable> tables = plan.kinds().stream().allMatch(PeerKind::isOfGroups)
-                ? Stream.of(new MultiGroupResultTable(plan, results).table())
-                : Stream.of(commits(), new DeployedRatioTable(plan, results).table(),
-                        new KillTable(plan, results).table(),
-                        PerformanceTarget.table(PeerGoal.held(plan, results)));
-        return tables.filter(table -> !table.isEmpty()).map(table -> "\n" + table)
+        return Stream.of(commits(), new DeployedRatioTable(plan, results).table(),
+                new KillTable(plan, results).table())
+                .filter(table -> !table.isEmpty()).map(table -> "\n" + table)
                 .collect(Collectors.joining()) + notes();
     }
 
@@ -278,107 +264,6 @@ record PeerResultTables(PeerComparisonPlan plan, PeerResults results) {
 
         private static String millis(final double ns) {
             return FigureFormat.ratio(ns / NANOS_PER_MILLI);
-        }
-    }
-
-    /** Shows systems with several Raft groups: a row for each number of groups and system. */
-    private record MultiGroupResultTable(PeerComparisonPlan plan, PeerResults results) {
-        TextTable table() {
-            final TextTable table = new TextTable().right("groups").left("peer");
-            plan.windows().forEach(window -> table.right("commits/s, window " + window));
-            plan.windows().forEach(window -> table.right("CPU s/M, window " + window));
-            table.right("idle CPU/node").right("payload");
-            for (final int payload : plan.payloads()) {
-                for (final String groups : MultiGroupPeer.COUNTS) {
-                    plan.kinds().forEach(kind -> table.row(row(kind, groups, payload)));
-                }
-            }
-            return table;
-        }
-
-        private List<Object> row(final PeerKind kind, final String groups, final int payload) {
-            final List<Series> byWindow = plan.windows().stream()
-                    .flatMap(window -> results.series().layouts(kind.label(), payload, window)
-                            .stream())
-                    .filter(each -> PeerSeries.layout(each).equals(groups)).toList();
-            if (byWindow.isEmpty()) {
-                return List.of(groups, kind, results.gap(kind));
-            }
-            final List<Object> cells = new ArrayList<>(List.of(groups, kind));
-            byWindow.forEach(each -> cells.add(FigureFormat.of(each.figure(0.5).orElseThrow())));
-            byWindow.forEach(each ->
-                    cells.add(FigureFormat.ratio(results.cost(CostProfiler.CPU, each))));
-            cells.add(FigureFormat.percent(results.cost(CostProfiler.IDLE, byWindow.get(0))));
-            cells.add(payload);
-            return List.copyOf(cells);
-        }
-    }
-
-    /**
-     * One of the authors' goals for a system relative to others. They are read from
-     * {@code goals.toml}, which describes the keys; a key that a goal leaves out is null here.
-     */
-    record PeerGoal(String name, String of, List<String> to, Statistic statistic, String failover,
-            String durability, List<Integer> payloads, List<Integer> windows,
-            @JsonProperty("at_least") Double atLeast, @JsonProperty("at_most") Double atMost) {
-        static final List<PeerGoal> ALL = read("/io/quorate/peers/goals.toml");
-
-        private static List<PeerGoal> read(final String resource) {
-            try (InputStream in = PeerGoal.class.getResourceAsStream(resource)) {
-                return TomlMapper.builder().enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS)
-                        .build().readerForListOf(PeerGoal.class).at("/goal").readValue(in);
-            } catch (final IOException e) {
-                throw new UncheckedIOException("cannot read " + resource + ": " + e.getMessage(),
-                        e);
-            }
-        }
-
-        /** Evaluates the goals for which a run has all figures. */
-        static List<PerformanceTarget> held(final PeerComparisonPlan plan,
-                final PeerResults results) {
-            final List<PeerGoal> goals = ALL.stream().filter(goal -> goal.durability == null
-                    || goal.durability.equals(plan.durability().label())).toList();
-            return Stream.concat(
-                    plan.payloads().stream().flatMap(payload -> plan.windows().stream().flatMap(
-                            window -> goals.stream().filter(goal -> goal.covers(payload, window))
-                                    .flatMap(goal -> goal.ofLoad(results, payload, window)))),
-                    goals.stream().filter(goal -> goal.failover != null)
-                            .flatMap(goal -> goal.targets(goal.failover,
-                                    peer -> results.series().medianFailover(peer, goal.failover))))
-                    .toList();
-        }
-
-        private boolean covers(final int payload, final int window) {
-            return statistic != null && (payloads == null || payloads.contains(payload))
-                    && (windows == null || windows.contains(window));
-        }
-
-        /** A latency is held only against systems that had as many commands outstanding. */
-        private Stream<PerformanceTarget> ofLoad(final PeerResults results, final int payload,
-                final int window) {
-            final PeerSeries series = results.series();
-            return series.fastest(of, payload, window).stream().flatMap(ours -> targets(
-                    payload + " B, window " + window, peer -> series.fastest(peer, payload, window)
-                            .filter(theirs -> statistic == Statistic.THROUGHPUT
-                                    || results.haveEqualLoad(ours, theirs))
-                            .flatMap(theirs -> series.figure(theirs, statistic))));
-        }
-
-        private Stream<PerformanceTarget> targets(final String where,
-                final Function<String, Optional<Figure>> figure) {
-            final Comparator<Figure> rising =
-                    Comparator.comparingDouble(each -> each.interval().estimate());
-            final Optional<Figure> best = to.stream().flatMap(peer -> figure.apply(peer).stream())
-                    .max(statistic == Statistic.THROUGHPUT ? rising : rising.reversed());
-            return figure.apply(of).flatMap(ours -> best.map(ours::over)).stream()
-                    .flatMap(ratio -> Stream.concat(target(where, true, atLeast, ratio),
-                            target(where, false, atMost, ratio)));
-        }
-
-        private Stream<PerformanceTarget> target(final String where, final boolean isAtLeast,
-                final Double bound, final Interval ratio) {
-            return Stream.ofNullable(bound).map(each -> new PerformanceTarget(name + ", " + where,
-                    isAtLeast, each, ratio.estimate(), ratio));
         }
     }
 }

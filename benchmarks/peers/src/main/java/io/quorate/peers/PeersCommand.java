@@ -1,7 +1,6 @@
 package io.quorate.peers;
 
 import io.quorate.benchmarks.cli.HostsOptions;
-import io.quorate.benchmarks.cli.IgnoredOptions;
 import io.quorate.benchmarks.cli.MeasurementPlan;
 import io.quorate.benchmarks.cli.RunRecorder;
 import io.quorate.benchmarks.process.Host;
@@ -69,7 +68,6 @@ import picocli.CommandLine.Option;
               quorate peers --hosts alpha,beta,gamma              on three servers of your own
               quorate peers --durability fsync --forks 5          sync to disk before answering
               quorate peers --rates 1000,10000,100000             latency against offered load, too
-              quorate peers --groups --forks 1                    shards against SOFAJRaft's groups
               quorate peers --full --only quorate-deployed,aeron-cluster-deployed
                                                                   32 B to 16 KiB, also with fsync
 
@@ -77,7 +75,6 @@ import picocli.CommandLine.Option;
 public final class PeersCommand extends Verb {
     private static final String NAME = "peers";
     private static final List<Integer> WINDOWS = List.of(1, 64, 1024);
-    private static final List<Integer> WINDOWS_OF_GROUPS = List.of(1_024, 16_384);
     private static final List<Integer> ALL_PAYLOADS = List.of(32, 256, 1024, 16_384);
     private static final int PAYLOAD_MAX = 65_536;
     private static final int WINDOW_MAX = 16_384;
@@ -106,11 +103,6 @@ public final class PeersCommand extends Verb {
 
     @Mixin
     private HostsOptions hosts = new HostsOptions();
-
-    @Option(names = "--groups", description = "Compares Quorate's shards with SOFAJRaft's groups"
-            + " instead: 1, 3, 12 and 48 groups on the same three nodes, with 1,024 and 16,384"
-            + " commands outstanding, and without load.")
-    private boolean isOfGroups;
 
     @Option(names = "--peer", paramLabel = "JAR",
             description = "Adds your own system from a jar; see benchmarks/peers/examples.")
@@ -199,9 +191,6 @@ public final class PeersCommand extends Verb {
     }
 
     private void noteIdleOptions(final PeerComparisonPlan plan) {
-        if (isOfGroups && failovers > 0) {
-            IgnoredOptions.note(spec, "with --groups", "--failovers");
-        }
         if (isFull && !payloads.isEmpty()) {
             out().println("note: --payloads overrides the command sizes of --full");
         }
@@ -223,13 +212,6 @@ public final class PeersCommand extends Verb {
 
     /** The systems to measure: all external ones, and those that {@code --only} names. */
     private List<PeerKind> kinds(final List<PeerKind> external) {
-        if (isOfGroups) {
-            if (!only.isEmpty() || !external.isEmpty() || isFull) {
-                throw new BadInputException("--groups measures only Quorate's shards and"
-                        + " SOFAJRaft's groups; leave out --only, --peer, --program and --full");
-            }
-            return PeerKind.GROUPED;
-        }
         if (only.stream().distinct().count() != only.size()) {
             throw new BadInputException("--only names a peer twice: " + String.join(",", only));
         }
@@ -250,7 +232,7 @@ public final class PeersCommand extends Verb {
         if (hosts.count() == 0) {
             return kinds;
         }
-        final boolean areNamed = isOfGroups || !only.isEmpty() || !jars.isEmpty()
+        final boolean areNamed = !only.isEmpty() || !jars.isEmpty()
                 || !programs.isEmpty();
         kinds.stream().filter(kind -> areNamed && !kind.runsOnOtherMachines()).findFirst()
                 .ifPresent(kind -> {
@@ -313,7 +295,7 @@ public final class PeersCommand extends Verb {
             throw new BadInputException("--failovers must be 0 or more, and --seconds 0.1 to 600");
         }
         return new PeerComparisonPlan(kinds, level, chosen, payloads(), windows(), rates(), seconds,
-                isOfGroups ? 0 : failovers, forks);
+                failovers, forks);
     }
 
     private List<Integer> windows() {
@@ -321,14 +303,14 @@ public final class PeersCommand extends Verb {
             throw new BadInputException("--windows must be 1 to 16384 commands, not " + windows);
         }
         return !windows.isEmpty() ? windows.stream().distinct().sorted().toList()
-                : isOfGroups ? WINDOWS_OF_GROUPS : WINDOWS;
+                : WINDOWS;
     }
 
     private List<Integer> rates() {
         if (rates.stream().anyMatch(rate -> rate < RATE_MIN || rate > RATE_MAX)
-                || rates.stream().distinct().count() == 1 || !rates.isEmpty() && isOfGroups) {
+                || rates.stream().distinct().count() == 1) {
             throw new BadInputException("--rates needs two or more rates of 100 to 10000000"
-                    + " commands a second, and cannot be combined with --groups");
+                    + " commands a second");
         }
         return rates.stream().distinct().sorted().toList();
     }
@@ -359,9 +341,6 @@ public final class PeersCommand extends Verb {
                 "--durability", plan.durability().label(), "--links", plan.links().label(),
                 "--forks", Integer.toString(forks), "--seconds", Double.toString(seconds),
                 "--failovers", Integer.toString(plan.trials())));
-        if (isOfGroups) {
-            words.add("--groups");
-        }
         if (isFull) {
             words.add("--full");
         }

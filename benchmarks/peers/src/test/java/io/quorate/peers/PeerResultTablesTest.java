@@ -2,11 +2,9 @@ package io.quorate.peers;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.cli.BenchmarkCase;
-import io.quorate.peers.PeerResultTables.PeerGoal;
 import io.quorate.port.Durability;
 import io.quorate.results.Links;
 import io.quorate.results.run.JmhJson;
@@ -24,8 +22,6 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.util.RawValue;
 
@@ -99,15 +95,6 @@ class PeerResultTablesTest {
         assertShown("best peer, network, 32 B, window 64 >= 2.00 1.25 one fork open\n");
     }
 
-    @ParameterizedTest
-    @CsvSource({"500000, open", "250000, met", "900000, missed"})
-    void aGoalIsOpenWhileItsIntervalHoldsTheBound(final double theirs, final String verdict) {
-        commits(PeerKind.QUORATE, 1_000_000, 1_100_000, 900_000);
-        commits(AERON, theirs, 0.95 * theirs, 1.05 * theirs);
-
-        assertShown(" " + verdict + "\n");
-    }
-
     @Test
     void theFastestLayoutIsShownAndTheOthersAreKept() {
         commits(AERON, "threads", 64, 300_000);
@@ -142,17 +129,15 @@ class PeerResultTablesTest {
         assertShown("quorate-deployed 32 64 2.50 2.50 .. 2.50 1.00",
                 "quorate-deployed-keys 32 64 1.75 1.75 .. 1.75 1.00",
                 "Aeron Cluster, 32 B, window 64 >= 2.00 2.50 2.50 .. 2.50 met",
-                "p99 relative to Aeron Cluster, 32 B, window 64 <= 1.00 1.00",
                 "without, 32 B, window 64 >= 0.800 0.700 0.700 .. 0.700 missed");
     }
 
     @Test
-    void latenciesAtUnequalLoadAreMarkedAndHaveNoGoal() {
+    void latenciesAtUnequalLoadAreMarked() {
         commits(PeerKind.QUORATE_DEPLOYED, 500);
         commits(PeerKind.AERON_CLUSTER_DEPLOYED, "threads", 10, 200);
 
         assertShown("unequal load: 64 and 10");
-        assertFalse(text().contains("p99 relative to"), text());
     }
 
     @Test
@@ -163,16 +148,6 @@ class PeerResultTablesTest {
                         .map(PeerKind::label).toList());
         for (final PeerKind kind : PeerKind.values()) {
             assertEquals(plan().links(kind), plan().links(kind.measure()), kind.label());
-        }
-    }
-
-    @Test
-    void everyGoalComparesKnownSystemsThatAreUsedInTheSameWay() {
-        for (final PeerGoal goal : PeerGoal.ALL) {
-            goal.to().forEach(other -> assertEquals(PeerKind.of(goal.of()).way(),
-                    PeerKind.of(other).way(), goal.name()));
-            assertTrue(goal.atLeast() != null || goal.atMost() != null, goal.name());
-            assertNotEquals(goal.statistic() == null, goal.failover() == null, goal.name());
         }
     }
 

@@ -167,7 +167,6 @@ class PeersCommandTest extends PeersCommandLine {
         "peers --forks 0              | --forks must be 1 to 100000, not 0",
         "peers --forks 2147483647     | --forks must be 1 to 100000, not 2147483647",
         "peers --seconds 0.01         | --failovers must be 0 or more, and --seconds 0.1 to 600",
-        "peers --groups --full        | --groups measures only Quorate's shards and SOFAJRaft's",
         "peers --payloads 32,4        | --payloads must be 8 to 65536 bytes, not [32, 4]",
         "peers --rates 1000           | --rates needs two or more rates of 100 to 10000000",
         "peers --links wifi           | --links must be hosts, loopback or loopback-64k (or ssh",

@@ -5,9 +5,6 @@ import io.quorate.benchmarks.process.TestHosts;
 import io.quorate.benchmarks.virtual.CommitCostMeter;
 import io.quorate.results.Links;
 import io.quorate.results.TextTable;
-import io.quorate.results.compare.Comparison;
-import io.quorate.results.compare.ComparisonSummary;
-import io.quorate.results.compare.ComparisonTable;
 import io.quorate.server.cli.BadInputException;
 import io.quorate.server.cli.ExitCode;
 import io.quorate.server.cli.Verb;
@@ -23,11 +20,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /** {@code quorate gate}: fails if a change made something slower. */
 @Command(name = "gate",
-        header = "Checks for regressions. Exit codes: 0 passed, 1 regressed, 2 inconclusive.",
+        header = "Checks for regressions. Exits with code 1 if it finds one.",
         synopsisHeading = "%nUsage: ",
         description = """
 
@@ -41,19 +37,15 @@ import picocli.CommandLine.Parameters;
         the kernel, and the bytes that they write with fsync. Each count has a limit in a file.
         With 500 independent clients, the leader must get 16 entries into a message on average.
 
-        --baseline A B compares two recorded runs, like "quorate compare A B --fail-on slower".
-        If B is not slower but a headline has no clear verdict, the result is inconclusive.
         """,
         footer = """
 
         Examples:
           quorate gate --exact
           quorate gate --exact --update
-          quorate gate --deployed
-          quorate gate --baseline results/runs/BASE results/runs/CHANGE --max-slowdown 10""")
+          quorate gate --deployed""")
 final class GateCommand extends Verb {
     private static final int REGRESSED = 1;
-    private static final int INCONCLUSIVE = 2;
 
     @Option(names = "--exact", description = "Compares exact counts.")
     private boolean isExact;
@@ -72,17 +64,8 @@ final class GateCommand extends Verb {
     private boolean isUpdate;
 
     @Option(names = "--baseline", paramLabel = "PATH",
-            description = "The baseline: a recorded run, or a file of counts with --exact or"
-            + " --deployed.")
+            description = "Another file of counts to compare with.")
     private Path baseline;
-
-    @Option(names = "--max-slowdown", paramLabel = "PERCENT", defaultValue = "5",
-            description = "A smaller slowdown does not count as a regression; default:"
-            + " ${DEFAULT-VALUE}.")
-    private double maxSlowdownPercent;
-
-    @Parameters(arity = "0..1", paramLabel = "RUN", description = "The run to judge.")
-    private Path candidate;
 
     @Override
     public Integer call() {
@@ -96,21 +79,8 @@ final class GateCommand extends Verb {
         if (isDeployed) {
             return deployed();
         }
-        if (baseline == null || candidate == null) {
-            throw new BadInputException("gate needs --exact, --deployed, or --baseline RUN and a"
-                    + " RUN to judge");
-        }
-        IgnoredOptions.note(spec, "with recorded runs, which are only read", "--update");
-        final Comparison comparison = Comparison.of(baseline, candidate,
-                Comparison.Options.DEFAULT.withEffect(maxSlowdownPercent / 100));
-        out().print(ComparisonTable.render(comparison));
-        final int verdict = comparison.slower() > 0 ? REGRESSED
-                : comparison.isSettled() ? ExitCode.OK : INCONCLUSIVE;
-        out().print(ComparisonSummary.sentences(comparison));
-        out().println(verdict == REGRESSED ? "regressed"
-                : verdict == INCONCLUSIVE ? "inconclusive: run more forks" : "passed");
-        out().flush();
-        return verdict;
+        throw new BadInputException("gate needs --exact or --deployed; to judge two runs, use"
+                + " \"quorate compare A B --within 5%\"");
     }
 
     private int deployed() {
@@ -118,7 +88,6 @@ final class GateCommand extends Verb {
         if (chosen == Links.HOSTS && !TestHosts.isOnClient()) {
             return TestHostLauncher.run(DeployedCostMeter.MEMBERS, typed());
         }
-        IgnoredOptions.note(spec, "with --deployed", "--max-slowdown", "RUN");
         if (isUpdate && chosen != Links.HOSTS && baseline == null) {
             throw new BadInputException("the project's limits are for test hosts; update them with"
                     + " --links hosts on a machine that can create test hosts, or name a file of"

@@ -45,11 +45,8 @@ public record ParameterPreset(String name, SortedMap<String, List<String>> param
     /** The presets in this jar that change one setting of members that are processes. */
     private static final List<String> VARIANTS = List.of("no-offload", "keys", "driver-thread");
 
-    /** The preset for the bars of commits and the floor. */
-    static final String BARS = "bars";
-
     private static final List<String> SHIPPED =
-            Stream.of(NAMES, CURVES, VARIANTS, List.of(BARS, "floor")).flatMap(List::stream)
+            Stream.of(NAMES, CURVES, VARIANTS, List.of("floor")).flatMap(List::stream)
                     .toList();
     private static final String JVM = "jvm=";
 

@@ -68,9 +68,6 @@ public final class Quorate {
               endure       Checks safety under faults, with members as separate processes.
               gate         Checks a change for regressions, such as extra messages or system calls.
               publish      Adds recorded runs to the docs.
-              paper        Reproduces published experiments.
-              detectors    Compares failure detectors.
-              selftest     Checks the suite's own measuring tools.
 
             Other spellings:
               sweep        Measures a grid of heartbeats and timeouts; same as tune KEY=V1,V2.
@@ -89,7 +86,7 @@ public final class Quorate {
             Stream.concat(FIRST_VERBS.stream(), MORE_VERBS.stream()).toList();
     /** Verbs that the launcher hands to other jars. */
     private static final List<String> ELSEWHERE =
-            List.of("peers", "paper", "selftest", "detectors", "status", "members");
+            List.of("peers", "status", "members");
     private static final Set<String> QUESTIONS = Set.of("--help", "help");
 
     private final PrintWriter out;

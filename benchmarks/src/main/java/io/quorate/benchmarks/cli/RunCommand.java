@@ -1,10 +1,7 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.benchmarks.CommitThroughputBenchmark;
-import io.quorate.benchmarks.FloorBenchmark;
 import io.quorate.benchmarks.ForkRemark;
 import io.quorate.benchmarks.ForkSeed;
-import io.quorate.benchmarks.deployed.DeployedFailoverBenchmark;
 import io.quorate.benchmarks.input.Declaration;
 import io.quorate.benchmarks.input.Members;
 import io.quorate.benchmarks.profile.AsyncProfilerSetup;
@@ -29,7 +26,6 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.openjdk.jmh.annotations.Mode;
 import org.openjdk.jmh.runner.BenchmarkListEntry;
 import org.openjdk.jmh.runner.format.OutputFormat;
@@ -66,12 +62,8 @@ import picocli.CommandLine.Parameters;
           quorate run CommitThroughput --config curve-nodes
           quorate run DeployedCommits -p links=hosts,loopback,loopback-64k
           quorate run DeployedCommits --hosts alpha,beta,gamma
-          quorate run 'Floor|CommitThroughput'     without -p or --config, uses the preset bars,
-                                                   which has the parameters that the goals need
           quorate run --cluster examples/cluster-1.properties Commits -p window=64""")
 final class RunCommand extends Verb {
-    private static final Set<String> BARRED = Set.of(FloorBenchmark.class.getName(),
-            CommitThroughputBenchmark.class.getName());
     private static final String FLAMES = "flames";
 
     @Option(names = "--name", paramLabel = "NAME", defaultValue = "run",
@@ -91,10 +83,6 @@ final class RunCommand extends Verb {
 
     @Mixin
     private HostsOptions hosts = new HostsOptions();
-
-    @Option(names = "--idle-cost", description = "Ends each fork of DeployedFailover by measuring"
-            + " the processor time of idle members, which takes two minutes.")
-    private boolean hasIdleCost;
 
     @Option(names = "--flame", description = "Also profiles each benchmark, and writes a flame"
             + " graph to the run's folder.")
@@ -127,7 +115,7 @@ final class RunCommand extends Verb {
         }
         resolver.notes().forEach(note -> NarrowText.note(out(), note));
         final ForkStarter starter = new JmhFork(options, (fork, folder) ->
-                withIdleCost(isFlame ? withFlames(fork, folder.resolve(FLAMES)) : fork));
+                isFlame ? withFlames(fork, folder.resolve(FLAMES)) : fork);
         final MeasurementPlan plan = MeasurementPlan.of(commandLine(),
                 new MeasurementPlan.Side(name, cases, starter)).withNotes(resolver.notes());
         try (PlanRunner runner = PlanRunner.open(plan, isResumed)) {
@@ -148,18 +136,12 @@ final class RunCommand extends Verb {
         check(options, chosen);
         final Map<String, List<String>> params = JmhLauncher.params(arguments);
         GivenParameters.requireTaken(chosen, params);
-        final boolean isChosen = config != null;
-        if (!isChosen && cluster == null && params.isEmpty()
-                && !options.getIncludes().isEmpty() && chosen.stream()
-                        .map(BenchmarkListEntry::getUserClassQName).toList().containsAll(BARRED)) {
-            config = ParameterPreset.BARS;
-        }
         if (cluster != null) {
             params.put("cluster", List.of(cluster.toString()));
         }
         final GivenParameters given = GivenParameters.of(params).over(preset(resolver));
         final List<BenchmarkCase> cases = resolver.resolve(BenchmarkCase.of(chosen, options, given),
-                isChosen ? given : GivenParameters.of(params));
+                given);
         ParameterEffects.notesOnOptions(cases, options).forEach(resolver::note);
         noteIdle(options, resolver::note);
         if (isFlame) {
@@ -237,9 +219,6 @@ final class RunCommand extends Verb {
             out().print(table);
             NarrowText.print(out(), "", table.legend());
             summary.links().lines().forEach(links -> NarrowText.print(out(), "", links));
-            if (ParameterPreset.BARS.equals(config)) {
-                summary.printBars(out());
-            }
         }
         final Path log = folder.resolve(RunFolder.LOG);
         new String(Files.exists(log) ? Files.readAllBytes(log) : new byte[0],
@@ -259,14 +238,6 @@ final class RunCommand extends Verb {
             out().println("report " + NarrowText.shortened(report.place()));
         }
         out().flush();
-    }
-
-    private Options withIdleCost(final Options fork) {
-        return !hasIdleCost ? fork : new OptionsBuilder().parent(fork)
-                .jvmArgsPrepend(Stream.concat(fork.getJvmArgsPrepend().orElse(List.of()).stream(),
-                        Stream.of("-D" + DeployedFailoverBenchmark.IDLE_COST + "=true"))
-                        .toArray(String[]::new))
-                .build();
     }
 
     private static Options withFlames(final Options typed, final Path flames) {
@@ -299,11 +270,6 @@ final class RunCommand extends Verb {
         if (chosen.isEmpty()) {
             throw none(typed.getIncludes());
         }
-        if (hasIdleCost && chosen.stream().map(BenchmarkListEntry::getUserClassQName)
-                .noneMatch(DeployedFailoverBenchmark.class.getName()::equals)) {
-            throw new BadInputException("--idle-cost applies only to DeployedFailover, which is not"
-                    + " among the selected benchmarks; leave it out");
-        }
     }
 
     /** The error for a pattern that selects no benchmark. */
@@ -331,9 +297,6 @@ final class RunCommand extends Verb {
             words.addAll(List.of("--cluster", cluster.toString()));
         }
         words.addAll(hosts.arguments());
-        if (hasIdleCost) {
-            words.add("--idle-cost");
-        }
         if (isFlame) {
             words.add("--flame");
         }

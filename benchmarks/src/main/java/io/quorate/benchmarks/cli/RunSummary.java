@@ -1,7 +1,5 @@
 package io.quorate.benchmarks.cli;
 
-import io.quorate.benchmarks.cli.PerformanceGoals.Figure;
-import io.quorate.benchmarks.cli.PerformanceGoals.Rule;
 import io.quorate.benchmarks.input.Declaration;
 import io.quorate.benchmarks.input.JmhParamsConverter;
 import io.quorate.results.Links;
@@ -19,22 +17,16 @@ import io.quorate.results.run.RecordedRun;
 import io.quorate.results.run.RunInfo;
 import io.quorate.results.run.Series;
 import io.quorate.results.stats.FigureFormat;
-import io.quorate.results.stats.ForkEstimate;
 import io.quorate.results.stats.Interval;
-import io.quorate.results.stats.PerformanceTarget;
 import io.quorate.results.stats.Quantiles.Quantile;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
-import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -64,7 +56,7 @@ final class RunSummary {
             return out.append("```\n").append(peers.strip()).append("\n```\n").toString();
         }
         out.append(links().isEmpty() ? "" : links() + "\n");
-        Stream.of(trials(), throughputs(), otherTimes(), bars()).filter(table -> !table.isEmpty())
+        Stream.of(trials(), throughputs(), otherTimes()).filter(table -> !table.isEmpty())
                 .forEach(table -> out.append(table.markdown()).append('\n'));
         RunNotes.of(run).forEach(note -> out.append("Note: ").append(note).append(".\n\n"));
         return out.append(legend()).toString();
@@ -134,7 +126,6 @@ final class RunSummary {
         if (!legend().isEmpty()) {
             out.println(legend());
         }
-        printBars(out);
         if (!links().isEmpty()) {
             out.println(links());
         }
@@ -151,18 +142,6 @@ final class RunSummary {
         return SummaryTable.of(run.series().stream()
                 .filter(series -> headline(series).isEmpty() && !shown.contains(series))
                 .toList());
-    }
-
-    void printBars(final PrintWriter out) {
-        final TextTable bars = bars();
-        if (!bars.isEmpty()) {
-            out.println(bars);
-        } else if (Set.of(PerformanceGoals.COMMIT, PerformanceGoals.FLOOR).stream()
-                .allMatch(title ->
-                rates().stream().anyMatch(series -> series.title().equals(title)))) {
-            out.println("No goal applies to these parameters. The goals for commits and the floor"
-                    + " need --config bars;\ngoals.toml lists them.\n");
-        }
     }
 
     // ---- elections and failovers ---------------------------------------------------------------
@@ -270,14 +249,6 @@ final class RunSummary {
         }
     }
 
-    private TextTable bars() {
-        // These options turn a rate into a time, or change what an operation is.
-        final boolean hasOtherScores = run.info().commandLine().stream()
-                .anyMatch(word -> word.matches("--?(bm|bs|opi)(=.*)?"));
-        return PerformanceTarget.table(hasOtherScores ? List.of()
-                : new PerformanceGoalEvaluator(run.series(), this::latencies).held());
-    }
-
     private List<Series> rates() {
         return run.series().stream()
                 .filter(series -> series.metric().unit() == BenchmarkMetric.Unit.OPS_PER_SECOND)
@@ -349,89 +320,5 @@ final class RunSummary {
                 .filter(value -> value != null).distinct().count() < 2);
         return names.stream().map(name -> name + "=" + series.params().get(name))
                 .collect(Collectors.joining(" "));
-    }
-
-    /** Holds a run against those goals of goals.toml that it has all figures for. */
-    private static final class PerformanceGoalEvaluator {
-        private static final double NANOS_PER_SECOND = 1e9;
-
-        private final List<Series> series;
-        private final Function<Series, Optional<Series>> latencies;
-
-        /** One figure of a run: its value over all forks, and that of each. */
-        @SuppressWarnings("ArrayRecordComponent")            // never compared
-        private record Value(double all, double... forks) {
-            /** Converts this duration of {@code count} operations into a rate. */
-            Value asRateOf(final double count) {
-                return new Value(count / all,
-                        Arrays.stream(forks).map(time -> count / time).toArray());
-            }
-
-            /** Adds another figure to this one, fork by fork. */
-            Value plus(final Value other) {
-                return new Value(all + other.all,
-                        IntStream.range(0, Math.min(forks.length, other.forks.length))
-                                .mapToDouble(i -> forks[i] + other.forks[i]).toArray());
-            }
-        }
-
-        /** Of those series, whose latencies are found so. */
-        PerformanceGoalEvaluator(final List<Series> series,
-                final Function<Series, Optional<Series>> latencies) {
-            this.series = series;
-            this.latencies = latencies;
-        }
-
-        /** Evaluates the performance goals for which this run has all figures. */
-        List<PerformanceTarget> held() {
-            return PerformanceGoals.ALL.stream().flatMap(this::hold).toList();
-        }
-
-        private Stream<PerformanceTarget> hold(final Rule rule) {
-            final List<Optional<Value>> divisors = rule.to().stream().map(this::value).toList();
-            final Optional<Value> of = value(rule.of());
-            if (of.isEmpty() || divisors.stream().anyMatch(Optional::isEmpty)) {
-                return Stream.empty();
-            }
-            final Value figure = of.get();
-            final Value divisor = divisors.stream().map(Optional::get).reduce(Value::plus)
-                    .orElseGet(() -> seconds(figure.forks().length));
-            return Stream.of(PerformanceTarget.of(rule.what(), rule.isAtLeast(), rule.bound(),
-                    figure.all() / divisor.all(),
-                    ForkEstimate.ofTurns(figure.forks(), divisor.forks())));
-        }
-
-        /**
-         * Returns the constant 10^9, the nanoseconds in a second, as a figure with that many forks.
-         */
-        private static Value seconds(final int forks) {
-            final double[] each = new double[forks];
-            Arrays.fill(each, NANOS_PER_SECOND);
-            return new Value(NANOS_PER_SECOND, each);
-        }
-
-        private Optional<Value> value(final Figure figure) {
-            final List<Series> fitting = series.stream().filter(figure::isOf).toList();
-            final Optional<Series> found = fitting.stream().findFirst();
-            if (fitting.stream().map(Series::params).distinct().count() != 1
-                    || found.get().missedItsRate()) {
-                return Optional.empty();
-            }
-            return switch (figure.statistic()) {
-                case SCORE -> value(found, 0.5);
-                case P50 -> value(latencies.apply(found.get()), 0.5);
-                case P99 -> value(latencies.apply(found.get()), 0.99);
-                case CAUGHT_UP -> value(found, 0.5).map(time -> time.asRateOf(NANOS_PER_SECOND
-                        * Long.parseLong(found.get().params().get("behind"))));
-            };
-        }
-
-        /**
-         * Returns quantile {@code q} of a series; it has no interval if the forks have too few
-         * observations.
-         */
-        private static Optional<Value> value(final Optional<Series> of, final double q) {
-            return of.map(one -> new Value(one.observations().quantile(q), one.byFork(q)));
-        }
     }
 }

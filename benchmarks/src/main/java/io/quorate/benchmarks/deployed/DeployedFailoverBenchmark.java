@@ -2,18 +2,14 @@ package io.quorate.benchmarks.deployed;
 
 import io.quorate.benchmarks.BenchmarkQuestion;
 import io.quorate.benchmarks.DeployedMembers;
-import io.quorate.benchmarks.ForkRemark;
 import io.quorate.benchmarks.cluster.Fault;
 import io.quorate.benchmarks.input.Measures;
 import io.quorate.benchmarks.input.Measures.Trait;
 import io.quorate.benchmarks.input.Members;
 import io.quorate.benchmarks.process.ProcessCluster;
-import io.quorate.benchmarks.process.ProcessCpuTime;
 import io.quorate.benchmarks.trial.TrialRunner;
 import io.quorate.results.Links;
-import java.util.Comparator;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;
 import org.openjdk.jmh.annotations.Fork;
@@ -50,12 +46,6 @@ import org.openjdk.jmh.infra.IterationParams;
         trialSeconds = 13, settings = {"durability=page-cache", "check.timeout=30ms"},
         ranges = "fault=kill9|pause")
 public class DeployedFailoverBenchmark {
-    /** With this system property set to true, each fork ends by measuring the idle members. */
-    public static final String IDLE_COST = "quorate.idleCost";
-
-    private static final long IDLE_NS = TimeUnit.SECONDS.toNanos(10);
-    private static final int IDLE_ROUNDS = 3;
-
     @Param({"3"})
     public int nodes;
 
@@ -135,29 +125,8 @@ public class DeployedFailoverBenchmark {
         trials.recover(iteration);
     }
 
-    /**
-     * Measures the idle processor time of the busiest member. Returns the lowest of several rounds,
-     * as other work on the host only adds to it.
-     */
-    private ProcessCpuTime idleTime() {
-        return IntStream.range(0, IDLE_ROUNDS)
-                .mapToObj(round -> ProcessCpuTime.ofBusiest(cluster, IDLE_NS))
-                .min(Comparator.comparingLong(ProcessCpuTime::allNs)).orElseThrow();
-    }
-
-    private void printIdleCost() {
-        cluster.awaitRest();
-        final ProcessCpuTime idle = idleTime();
-        ForkRemark.print("the busiest of %d idle members uses %.1f %% of a processor;"
-                + " its JIT compiler uses another %.1f %%, but stops after a few minutes",
-                nodes, 100.0 * idle.otherNs() / IDLE_NS, 100.0 * idle.compilerNs() / IDLE_NS);
-    }
-
     @TearDown(Level.Trial)
     public void stop() {
-        if (Boolean.getBoolean(IDLE_COST)) {
-            printIdleCost();
-        }
         trials.close();
         faults.close();
         try (ProcessCluster ending = cluster) {

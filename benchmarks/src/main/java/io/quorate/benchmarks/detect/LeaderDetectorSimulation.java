@@ -5,7 +5,7 @@ import java.util.SplittableRandom;
 
 /**
  * One detector and the leader that it watches, in virtual time: heartbeats and the answers to
- * checks arrive as the disturbances allow, until the leader dies. Heartbeats are the same for all
+ * checks arrive as the disturbances allow. Heartbeats are the same for all
  * detectors of one climate and seed, whatever they ask.
  */
 public final class LeaderDetectorSimulation {
@@ -25,7 +25,6 @@ public final class LeaderDetectorSimulation {
     private long sendsNs;
     private long open;
     private long answeredNs = NEVER;
-    private long diesNs = NEVER;
     private boolean isSuspicious;
     private long suspicions;
 
@@ -40,26 +39,11 @@ public final class LeaderDetectorSimulation {
         checks = random.split();
     }
 
-    /** Lets the leader die at that time; it sends nothing afterwards. */
-    public void dies(final long atNs) {
-        diesNs = atNs;
-    }
-
     /** Runs until the virtual time {@code untilNs}, counting suspicions of the leader. */
     public void pass(final long untilNs) {
         while (nowNs < untilNs) {
             step(untilNs);
         }
-    }
-
-    /**
-     * Advances until the leader is suspected, at most to {@code untilNs}; returns the time then.
-     */
-    public long suspectedNs(final long untilNs) {
-        while (nowNs < untilNs && !isSuspicious) {
-            step(untilNs);
-        }
-        return nowNs;
     }
 
     private void step(final long untilNs) {
@@ -90,7 +74,7 @@ public final class LeaderDetectorSimulation {
     /** Sends a heartbeat. Heartbeats keep their order, and a paused leader sends none. */
     private void send() {
         final long delayNs = climate.delayNs(sendsNs, heartbeats);
-        if (delayNs >= 0 && sendsNs < diesNs) {
+        if (delayNs >= 0) {
             newestArrivalNs = Math.max(newestArrivalNs, sendsNs + delayNs);
             arrivalsNs[sent++ & UNDER_WAY - 1] = newestArrivalNs;
         }
@@ -107,7 +91,7 @@ public final class LeaderDetectorSimulation {
         final long thereNs = climate.delayNs(nowNs, checks);
         final long backNs = climate.delayNs(nowNs, checks);
         final long answersNs = climate.awakeNs(nowNs + Math.max(0, thereNs));
-        final boolean isAnswered = thereNs >= 0 && backNs >= 0 && answersNs < diesNs;
+        final boolean isAnswered = thereNs >= 0 && backNs >= 0;
         answeredNs = isAnswered ? answersNs + backNs : NEVER;
     }
 

@@ -17,13 +17,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.HdrHistogram.Histogram;
 
-/**
- * The results of an examination of this host, and the shortest timeouts that they allow.
- *
- * @param findings     in the order in which they are printed
- * @param prescription the smallest sane heartbeat and timeouts
- */
-public record HostReport(List<Finding> findings, RecommendedTimeouts prescription) {
+/** The results of an examination of this host, in the order in which they are printed. */
+public record HostReport(List<Finding> findings) {
     private static final double MICROS = 1e3;
     private static final double STEAL_PERCENT_MAX = 1;
     private static final double PRESSURE_PERCENT_MAX = 10;
@@ -69,8 +64,7 @@ public record HostReport(List<Finding> findings, RecommendedTimeouts prescriptio
                 what.replace('_', ' ').replace(" percent", ", %"),
                 String.format(Locale.ROOT, "%.2f", percent), advice(what, percent))));
         findings.addAll(new HostSettingsChecker(Environment.capture(directory).sections()).all());
-        return new HostReport(List.copyOf(findings),
-                RecommendedTimeouts.of(Math.max(loaded.hiccupNs(), busy.longestCommitNs())));
+        return new HostReport(List.copyOf(findings));
     }
 
     private static List<Finding> time(final TimerJitterProbe idle, final TimerJitterProbe loaded) {
@@ -133,39 +127,6 @@ public record HostReport(List<Finding> findings, RecommendedTimeouts prescriptio
             syncNs.recordValue(Math.min(LONGEST_FSYNC_NS, System.nanoTime() - beganNs));
         }
         return syncNs;
-    }
-
-    /**
-     * Recommends the shortest heartbeat and election timeout for a host: a timeout of ten times the
-     * longest pause that was seen under load, as half an hour has longer pauses than a minute, and
-     * ten heartbeats within it. A shorter timeout deposes healthy leaders whose host merely paused.
-     *
-     * @param heartbeatMs  of a leader; 1 or more
-     * @param timeoutMsMin the shortest election timeout; at least ten heartbeats
-     * @param timeoutMsMax the longest: twice the shortest
-     */
-    record RecommendedTimeouts(long heartbeatMs, long timeoutMsMin, long timeoutMsMax) {
-        private static final int STANDSTILLS = 10;
-        private static final int HEARTBEATS = 10;
-
-        /** Derives the recommendation from the host's longest pause, in nanoseconds. */
-        public static RecommendedTimeouts of(final long standstillNs) {
-            final long shortestNs = STANDSTILLS * standstillNs;
-            final long heartbeatMs = Math.max(1,
-                    ceil(shortestNs, HEARTBEATS * TimeUnit.MILLISECONDS.toNanos(1)));
-            final long timeoutMs = HEARTBEATS * heartbeatMs;
-            return new RecommendedTimeouts(heartbeatMs, timeoutMs, 2 * timeoutMs);
-        }
-
-        private static long ceil(final long value, final long unit) {
-            return (value + unit - 1) / unit;
-        }
-
-        @Override
-        public String toString() {
-            return "heartbeat=" + heartbeatMs + "ms election-timeout=" + timeoutMsMin + "ms.."
-                    + timeoutMsMax + "ms";
-        }
     }
 
     /**

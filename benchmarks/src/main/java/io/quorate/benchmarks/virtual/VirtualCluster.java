@@ -15,7 +15,6 @@ import io.quorate.node.IngressConfig;
 import io.quorate.node.SnapshotPolicy;
 import io.quorate.port.Durability;
 import io.quorate.port.StateMachine;
-import io.quorate.port.VoteStore;
 import io.quorate.raft.Configuration;
 import io.quorate.raft.Role;
 import io.quorate.sim.Event;
@@ -37,7 +36,6 @@ public final class VirtualCluster implements ExactTiming {
     public static final long ID = RunParameters.CLUSTER_ID;
     private static final int QUIET_EVENTS_MAX = 50_000_000;
     private static final int WINDOW = 64;
-    private static final long PPM = 1_000_000;
     /** What members accept from clients. */
     public static final IngressConfig INGRESS = new IngressConfig(64, 0, 4096);
 
@@ -47,7 +45,6 @@ public final class VirtualCluster implements ExactTiming {
     private final ScriptedCluster cluster;
     private final SimulationContext sim;
     private final ScriptedClientChannel clients;
-    private final boolean[] isBulkCut;
     private Consumer<SimulatedNode> watcher = node -> {};
     private long sent;
     private long sentBytes;
@@ -79,7 +76,6 @@ public final class VirtualCluster implements ExactTiming {
         random = new SplittableRandom(settings.seed());
         arrivals = new Arrivals(settings.wire().network(), ~settings.seed());
         final int members = settings.nodes() + spares;
-        isBulkCut = new boolean[members + 1];
         final RaftConfig raft = RaftConfig.of(ID, 1,
                 IntStream.rangeClosed(1, settings.nodes()).boxed().toList(),
                 settings.heartbeatNs(), settings.timeoutNsMin(), settings.timeoutNsMax(),
@@ -93,19 +89,10 @@ public final class VirtualCluster implements ExactTiming {
         sim.submitterWindow = WINDOW;
         clients = cluster.create(machines);
         for (final SimulatedNode node : sim.nodes) {
-            node.clock().drift(driftPpm(node.id()));
             node.start();
         }
         // On a bad network all members may never answer in time.
         new BootstrapFaults(sim, cluster.checks.commitment).begin();
-    }
-
-    /**
-     * A member's clock drift: the first member's clock is the slowest, the last one's the fastest.
-     */
-    private long driftPpm(final int id) {
-        final double middle = (settings.nodes() + 1) / 2.0;
-        return Math.round(PPM * settings.wire().drift() * (id - middle) / middle);
     }
 
     public VirtualClusterSettings settings() {
@@ -173,40 +160,15 @@ public final class VirtualCluster implements ExactTiming {
         }
     }
 
-    /** Raises each member's term by up to {@code apart}, at random; returns the highest term. */
-    long raiseTerms(final long apart) {
-        final long[] newest = new long[1];
-        for (final SimulatedNode node : sim.nodes) {
-            final long by = apart == 0 ? 0 : random.nextLong(apart + 1);
-            node.disk().whileStopped(storage -> {
-                final VoteStore votes = storage.votes();
-                if (by > 0) {
-                    votes.store(votes.term() + by, VoteStore.NOBODY, votes.promiseNs());
-                }
-                newest[0] = Math.max(newest[0], votes.term());
-            });
-        }
-        return newest[0];
-    }
-
-    /** Sets whether messages that carry log entries to member {@code to} are dropped. */
-    void cutBulk(final SimulatedNode to, final boolean isCut) {
-        isBulkCut[to.id()] = isCut;
-    }
-
     @Override
     public long delayNs(final int from, final int to, final Message message, final int length,
             final boolean isBulk) {
         sent++;
         sentBytes += length;
         final VirtualClusterSettings.Wire wire = settings.wire();
-        if (isBulk && isBulkCut[to] || wire.loss() > 0 && random.nextDouble() < wire.loss()) {
-            return LOST;
-        }
         final long spread = wire.delayNsMax() - wire.delayNsMin();
         final long delayNs = wire.delayNsMin() + (spread > 0 ? random.nextLong(spread + 1) : 0);
-        return (from % 2 == 1 ? (long) (delayNs * wire.slowness()) : delayNs)
-                + (arrivals.ofMessage(from, to, length, nowNs()) - nowNs())
+        return delayNs + (arrivals.ofMessage(from, to, length, nowNs()) - nowNs())
                 + (message instanceof VoteReply reply && !reply.isPreVote() ? wire.voteDelayNs()
                         : 0);
     }

@@ -3,10 +3,8 @@ package io.quorate.benchmarks.virtual;
 import io.quorate.benchmarks.trial.FaultSchedule;
 import io.quorate.internal.sim.cluster.SimulatedNode;
 import io.quorate.raft.Role;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * One election after another in one cluster: the leader crashes at a moment that a
@@ -18,12 +16,10 @@ public final class VirtualElectionRunner {
     private final VirtualClusterSettings settings;
     private final VirtualCluster cluster;
     private final FaultSchedule schedule;
-    private final UnsafeBuffer command = new UnsafeBuffer(ByteBuffer.allocate(Long.BYTES));
     private final Role[] roles;
     private final long[] terms;
     private final long[] standingSince;
     private final long[] suspicionsBeforeNs;             // each member's newest, at the fault
-    private final List<SimulatedNode> dead = new ArrayList<>();
     private long faultNs;
     private long suspectedNs;
     private long stoodNs;
@@ -72,29 +68,6 @@ public final class VirtualElectionRunner {
         return trial;
     }
 
-    /** Restarts all members with their logs; returns the nanoseconds until one leads. */
-    public long restartAll() {
-        return restartAll(0).electionNs();
-    }
-
-    /**
-     * Restarts all members with different terms, and measures the time until one leads. The result
-     * reports all of that time as detection.
-     *
-     * @param apart the largest difference between two members' terms
-     */
-    public VirtualElectionResult restartAll(final long apart) {
-        cluster.until(cluster::isSettled);
-        cluster.nodes().forEach(node -> node.crash(false));
-        final long term = cluster.raiseTerms(apart);
-        final long startNs = cluster.nowNs();
-        final long saidBefore = cluster.sent();
-        cluster.nodes().forEach(SimulatedNode::startIfDown);
-        cluster.until(() -> cluster.leader() != null);
-        return new VirtualElectionResult(cluster.nowNs() - startNs, 0, 0, 0, 0,
-                (int) (cluster.leader().raft().term() - term), cluster.sent() - saidBefore);
-    }
-
     /**
      * Counts the needless elections while the leader is alive and members pause now and then.
      *
@@ -138,7 +111,6 @@ public final class VirtualElectionRunner {
                     .allMatch(node -> !node.isUp() || node.raft().leaderId() == leader.id())) {
                 return leader;
             }
-            dead.forEach(SimulatedNode::startIfDown);
         }
         throw new IllegalStateException("none of " + NEEDLESS_ELECTIONS_MAX + " leaders kept its"
                 + " leadership until the crash; this network needs longer timeouts");
@@ -146,37 +118,16 @@ public final class VirtualElectionRunner {
 
     /** Waits for a stable cluster, then for a random moment between two heartbeats or checks. */
     private SimulatedNode prepare() {
-        dead.clear();
         cluster.until(cluster::isSettled);
         if (schedule.needsNewTerm()) {
             cluster.startNewTerm();
         }
         final SimulatedNode leader = cluster.leader();
-        for (final SimulatedNode node : cluster.nodes()) {
-            if (node != leader && dead.size() < settings.dead()) {
-                node.crash(false);
-                dead.add(node);
-            }
-        }
         cluster.pass(2 * settings.heartbeatNs() + 4 * settings.oneWayNsMax());
-        if (settings.isUnequal()) {
-            makeUnequal(leader);
-        }
         final long sentBefore = cluster.sent();
         cluster.until(() -> cluster.sent() > sentBefore);
         cluster.pass(schedule.drawWaitNs(cluster.random()));
         return leader;
-    }
-
-    /** Makes the logs unequal: each follower gets one entry less than the one before. */
-    private void makeUnequal(final SimulatedNode leader) {
-        final List<SimulatedNode> followers = cluster.nodes().stream()
-                .filter(node -> node != leader && node.isUp()).toList();
-        for (int i = followers.size() - 1; i >= 1; i--) {
-            cluster.cutBulk(followers.get(i), true);
-            cluster.propose(leader, command);
-            cluster.pass(3 * settings.oneWayNsMax() + 1);
-        }
     }
 
     private void fault(final SimulatedNode victim) {
@@ -188,7 +139,6 @@ public final class VirtualElectionRunner {
         for (final SimulatedNode node : cluster.nodes()) {
             roles[node.id()] = node.role();
             suspicionsBeforeNs[node.id()] = newestSuspicionNs(node);
-            cluster.cutBulk(node, false);
         }
         faultNs = cluster.nowNs();
         victim.crash(false);
@@ -196,7 +146,6 @@ public final class VirtualElectionRunner {
 
     private void recover(final SimulatedNode victim) {
         victim.startIfDown();
-        dead.forEach(SimulatedNode::startIfDown);
         cluster.until(cluster::isSettled);
     }
 

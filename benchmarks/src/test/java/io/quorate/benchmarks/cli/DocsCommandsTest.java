@@ -26,8 +26,7 @@ class DocsCommandsTest {
     private static final Pattern COMMAND = Pattern.compile("\\./quorate ([^`#\\n]+)");
     private static final Pattern WORD = Pattern.compile("'([^']*)'|\"([^\"]*)\"|(\\S+)");
     /** Verbs of other modules, which have a command line of their own. */
-    private static final Set<String> ELSEWHERE = Set.of("peers", "paper", "selftest", "detectors",
-            "status", "members", "help");
+    private static final Set<String> ELSEWHERE = Set.of("peers", "status", "members", "help");
 
     @TestFactory
     Stream<DynamicTest> commandsOfThePagesAreUnderstood() throws IOException {

@@ -63,7 +63,6 @@ class DroppedSettingsTest {
         "run Election -p checkIntervalMs=0,10; with checkIntervalMs=0 no detector sends checks",
         "run Election -p checkIntervalMs=0 -p checkRetries=2; elect with check.interval=0",
         "run Election -p=phiThreshold=4; running with detector=phi",
-        "run Election --config bars; client, legs, window have no effect in ElectionLatency.elect",
         "run Crc --config bytes=1,bytes=2; bytes=1 has no effect: bytes=2 replaces it",
         "run Crc -prof phases; -prof phases has no effect",
         "run Crc -bs 10; times for a whole batch",

@@ -40,9 +40,6 @@ class ParameterEffectsTest {
                 + " FailoverTime.failover after a crash, which detector.link=tcp reports at once",
         "FailoverTime -p evidence=connection -p detector=phi -p fault=pause; evidence has no effect"
                 + " in FailoverTime.failover with fault=pause",
-        "LeaderCheckCost -p detector=leader-check; ''",
-        "LeaderCheckCost -p=detector=phi --p checkTimeoutMs=5; checkTimeoutMs has no effect in"
-                + " LeaderCheckCost.commit with detector=phi",
         "CommitThroughput -p idle=spin; idle has no effect in CommitThroughput.commit with"
                 + " threading=inline",
         "Election -p election.max=1s; election.max has no effect in ElectionLatency.elect with"
@@ -76,14 +73,6 @@ class ParameterEffectsTest {
         assertEquals(List.of("7", "7", "7", "7"), plan.parameter("seed"));
         assertEquals(List.of("checkIntervalMs-20: running with detector=leader-check, which"
                 + " reads check.interval"), plan.notes());
-    }
-
-    @Test
-    void aSideWithoutChecksHasNoneWhenTheirCostIsAskedForByName() {
-        assertEquals(List.of("0", "1000"),
-                Planned.by("compare raft-default es-default --benchmark LeaderCheckCost -p"
-                        + " window=1")
-                        .parameter("checkIntervalMs"));
     }
 
     @Test

@@ -121,19 +121,6 @@ class RunSummaryTest {
     }
 
     @Test
-    void commitsBesideTheFloorOfWhichNoBarSpeaksSayWhichParametersHaveSome() throws IOException {
-        final String params = "'storage': 'chronicle', 'payload': '32', 'window': '64'";
-        Files.writeString(folder.nextJmhFile(), "["
-                + result("FloorBenchmark.floor", "4000000.0") + ","
-                + result("CommitThroughputBenchmark.commit", params, "1000000.0") + "]");
-
-        final String lines = String.join("\n", summary());
-
-        assertTrue(lines.contains("No goal applies to these parameters."), lines);
-        assertTrue(lines.contains("need --config bars;"), lines);
-    }
-
-    @Test
     void severalForksGiveAThroughputAndItsShareOfTheFloorTheirIntervals() throws IOException {
         measured("FloorBenchmark.floor", "4.0e6], [4.4e6], [3.6e6], [4.0e6",
                 "CommitThroughputBenchmark.commit", "1.0e6], [1.2e6], [0.9e6], [1.0e6");
@@ -153,15 +140,6 @@ class RunSummaryTest {
     }
 
     @Test
-    void commitsWithLeaderChecksAreShownWithTheirLatencies() throws IOException {
-        measured("FloorBenchmark.floor", "4.0e6", "LeaderCheckCostBenchmark.commit", "1.0e6");
-        latencies("commit");
-
-        assertEquals("LeaderCheckCost.commit 1.00M 25.0 20.0 us 20.0 us - 20.0 us",
-                String.join(" ", words(summary().get(3))));
-    }
-
-    @Test
     void readsAreShownWithTheirLatencies() throws IOException {
         measured("ReadHandOffBenchmark.handOff", "9000000.0", "ReadBenchmark.read", "3000000.0");
         latencies("read", "handOff");
@@ -172,42 +150,6 @@ class RunSummaryTest {
                 String.join(" ", words(lines.get(2))));
         assertEquals("read 3.00M - 20.0 us 20.0 us - 20.0 us",
                 String.join(" ", words(lines.get(3))));
-    }
-
-    @Test
-    void aRunIsHeldAgainstTheBarsThatItHasBothFiguresFor() throws IOException {
-        final String at = "'transport': 'aeron-udp', 'payload': '32', 'window': '1024'";
-        final String cluster = at + ", 'nodes': '3', 'observers': '0', 'threading': 'inline',"
-                + " 'durability': 'page-cache', 'storage': ";
-        Files.writeString(folder.nextJmhFile(), "["
-                + result("FloorBenchmark.floor", at, "4000000.0") + ","
-                + result("CommitThroughputBenchmark.commit", cluster + "'mapped'", "1000000.0")
-                + "," + result("CommitThroughputBenchmark.commit", cluster + "'chronicle'",
-                        "900000.0") + "]");
-
-        final List<String> bars = bars();
-
-        assertEquals(List.of("throughput / floor, mapped log, window 1024 >= 0.500 0.250"
-                + " one fork open", "throughput, Chronicle / mapped log, window 1024"
-                        + " >= 0.800 0.900 one fork open"), bars);
-    }
-
-    /** A sync of 30 us and a commit of 20 us are a sum of 50 us. */
-    @Test
-    void aSyncedCommitIsHeldAgainstASyncAndTheCommitThatIsNot() throws IOException {
-        final String cluster = "'transport': 'aeron-udp', 'payload': '32', 'window': '1',"
-                + " 'nodes': '3', 'observers': '0', 'threading': 'inline', 'storage': 'mapped',"
-                + " 'durability': ";
-        Files.writeString(folder.nextJmhFile(), "["
-                + result("CommitThroughputBenchmark.commit", cluster + "'fsync'", "9000.0") + ","
-                + result("CommitThroughputBenchmark.commit", cluster + "'page-cache'", "50000.0")
-                + "," + time("micro.LogSyncBenchmark.sync", "'storage': 'mapped', 'payload': '32',"
-                        + " 'batch': '1'", "30.0", "us/op") + "]");
-        latency("commit", 100_000, commitParams("fsync"));
-        latency("commit", 20_000, commitParams("page-cache"));
-
-        assertEquals(List.of("p50, fsync / (one sync + page-cache), mapped log, window 1"
-                + " <= 1.50 2.00 one fork open"), bars());
     }
 
     @Test
@@ -246,30 +188,6 @@ class RunSummaryTest {
 
         assertTrue(new RunSummary(folder.path()).markdown()
                 .endsWith("```\npeer  commits/s\n----\n```\n"));
-    }
-
-    @Test
-    void aLogIsOpenedInSecondsAndAFollowerCatchesUpByTheFloor() throws IOException {
-        final String catchUp = "'behind': '1000000', 'window': '1', 'payload': '32',"
-                + " 'transport': 'aeron-udp', 'storage': 'mapped', 'threading': 'inline'";
-        Files.writeString(folder.nextJmhFile(), "["
-                + time("micro.OpeningBenchmark.afterClose", "'storage': 'mapped', 'payload': '32',"
-                        + " 'entries': '10000000'", "400.0", "ms/op") + ","
-                + time("CatchUpBenchmark.catchUp", catchUp, "500.0", "ms/op") + ","
-                + result("FloorBenchmark.floor", "'transport': 'aeron-udp', 'payload': '32',"
-                        + " 'window': '1024'", "4000000.0") + "]");
-
-        assertEquals(List.of("time to open 10^7 entries, mapped log, seconds <= 1.00 0.400"
-                + " one fork"
-                + " open",
-                "catch-up rate / floor throughput, mapped log >= 0.500 0.500 one fork"
-                        + " open"),
-                bars());
-    }
-
-    private List<String> bars() {
-        return summary().stream().filter(line -> line.matches(".* (met|missed|open) *"))
-                .map(line -> String.join(" ", words(line))).toList();
     }
 
     private static Map<String, String> commitParams(final String durability) {

@@ -4,14 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.cli.Quorate;
-import io.quorate.benchmarks.doctor.HostReport.RecommendedTimeouts;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -20,20 +18,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class HostReportTest {
-    @ParameterizedTest
-    @CsvSource({
-        // hiccup in us, heartbeat and timeouts in ms
-        "0, 1, 10, 20", "100, 1, 10, 20", "1000, 1, 10, 20", "1001, 2, 20, 40",
-        "5000, 5, 50, 100", "12345, 13, 130, 260"})
-    void theTimeoutIsTenHiccupsAtLeast(final long hiccupUs, final long heartbeatMs,
-            final long min, final long max) {
-        assertEquals(new RecommendedTimeouts(heartbeatMs, min, max),
-                RecommendedTimeouts.of(hiccupUs * 1000));
-    }
 
     @Test
     @Tag("ci")
@@ -50,22 +36,6 @@ class HostReportTest {
         try (Stream<Path> left = Files.list(directory)) {
             assertEquals(0, left.count());
         }
-    }
-
-    /** Of what an idle host keeps to, a loaded one's leaders would be deposed. */
-    @Test
-    @Tag("long")
-    void theRecommendedTimeoutIsTenTimesTheLongestPauseUnderLoad(@TempDir final Path directory)
-            throws IOException {
-        final HostReport report = HostReport.of(directory, 2_000_000_000L, line -> {});
-        final long[] longestUs = report.findings().stream()
-                .filter(finding -> finding.what().contains("under load"))
-                .mapToLong(finding -> Long.parseLong(finding.value().replaceFirst(".* / ", "")))
-                .toArray();
-        assertEquals(2, longestUs.length);
-        final long timeoutUs = report.prescription().timeoutMsMin() * 1000;
-        assertTrue(timeoutUs >= 10 * (Math.max(longestUs[0], longestUs[1]) - 1),
-                report.prescription() + " for " + Arrays.toString(longestUs));
     }
 
     @Test

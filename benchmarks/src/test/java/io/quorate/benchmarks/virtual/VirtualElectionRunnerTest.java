@@ -3,7 +3,6 @@ package io.quorate.benchmarks.virtual;
 import static io.quorate.benchmarks.virtual.VirtualClusterSettings.Wire;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.benchmarks.rig.Rigs;
@@ -55,18 +54,6 @@ class VirtualElectionRunnerTest {
         assertEquals(model.quantile(0.5), found.median(), roundTripMs / 4.0);
     }
 
-    @Test
-    void allTimesAreThereAndADeadFollowerMakesElectionsLonger() {
-        final VirtualClusterSettings five = VirtualClusterSettings.of(5, 50, 100, Wire.of(1));
-        for (final VirtualElectionResult trial : VirtualElectionRunner.run(five.unequal(), 50)) {
-            assertTrue(trial.detectNs() > 0 && trial.standNs() >= 0 && trial.voteNs() > 0
-                    && trial.announceNs() > 0 && trial.rounds() >= 1 && trial.messages() > 0,
-                    trial.toString());
-        }
-        assertTrue(ElectionStatistics.of(five.dead(1), 500).mean() > ElectionStatistics.of(five,
-                500).mean());
-    }
-
     /** A check is due every 3 s, and one that takes more than 200 ms is enough. */
     @Test
     void crashesFallAnywhereBetweenTwoChecks() {
@@ -103,25 +90,11 @@ class VirtualElectionRunnerTest {
     }
 
     @Test
-    void aClusterWithoutAMajorityIsRefused() {
-        assertThrows(IllegalArgumentException.class, () -> CALM.dead(1));
-    }
-
-    @Test
     void aLeaderIsDeposedByPausesAboveTheTimeoutAndByNoShorterOnes() {
         assertEquals(0, new VirtualElectionRunner(CALM).falseElections(new long[] {20_000_000}, 1,
                 60));
         assertEquals(0, new VirtualElectionRunner(CALM).falseElections(new long[0], 1, 60));
         assertTrue(new VirtualElectionRunner(CALM).falseElections(new long[] {150_000_000}, 1,
                 60) > 3);
-    }
-
-    @Test
-    void aClusterThatStartsAgainHasALeaderAfterOneTimeout() {
-        final VirtualElectionRunner elections = new VirtualElectionRunner(CALM);
-        for (int i = 0; i < 20; i++) {
-            final long ns = elections.restartAll();
-            assertTrue(ns > 40_000_000 && ns < 1_000_000_000, ns + " ns");
-        }
     }
 }

@@ -148,11 +148,6 @@ final class JRaftMember implements PeerNode {
         node.apply(task);
     }
 
-    /** Asks this node, the leader, to transfer its leadership to {@code other}. */
-    void transferTo(final JRaftMember other) {
-        node.transferLeadershipTo(other.self);
-    }
-
     @Override
     public long applied() {
         return machine.applied.get();

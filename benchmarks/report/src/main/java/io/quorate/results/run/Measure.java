@@ -53,14 +53,8 @@ public enum Measure {
     DRAIN_NS(Kind.AFTERMATH),
     /** t1 - t0: when the winner got the old leader's last message; negative if before the fault. */
     LAST_HEARD_NS(Kind.MARK),
-    /** Reserved and empty: the time from the last heartbeat to the fault. */
-    FAULT_PHASE_NS(Kind.MARK),
     /** Election rounds held; 1 = the first candidacy won. */
     ROUNDS(Kind.COUNT),
-    /** Reserved and empty: votes that were asked for and refused. */
-    VOTES_REFUSED(Kind.COUNT),
-    /** Reserved and empty: pre-votes that found no majority. */
-    PRE_VOTES_FAILED(Kind.COUNT),
     /** Requests of the load that never got an answer, or one that leaves them in doubt. */
     UNANSWERED(Kind.COUNT),
     /** How often a healthy leader was replaced while the trial waited for its fault. */

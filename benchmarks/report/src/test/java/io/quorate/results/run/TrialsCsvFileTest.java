@@ -46,8 +46,8 @@ class TrialsCsvFileTest {
                 "benchmark,params,fork,trial,seed,flags,election_ns,failover_ns,change_ns,"
                         + "commit_gap_ns,detect_ns,stream_end_ns,stand_ns,vote_ns,"
                         + "announce_ns,establish_ns,client_ns,drain_ns,last_heard_ns,"
-                        + "fault_phase_ns,rounds,"
-                        + "votes_refused,pre_votes_failed,unanswered,needless_elections,watched_ns",
+                        + "rounds,"
+                        + "unanswered,needless_elections,watched_ns",
                 "io.quorate.benchmarks.FailoverTimeBenchmark.failover,"
                         + "\"detector=any(a,b);nodes=3\",0,0,-42,,,171400000,,,,,,,,,,,"
                         + "-3000000,,,,,,,"),

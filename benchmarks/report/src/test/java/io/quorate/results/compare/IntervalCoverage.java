@@ -11,7 +11,6 @@ import io.quorate.results.stats.ForkEstimate;
 import io.quorate.results.stats.HistogramObservations;
 import io.quorate.results.stats.Interval;
 import io.quorate.results.stats.Observations;
-import io.quorate.results.stats.PerformanceTarget;
 import io.quorate.results.stats.SingleValueObservations;
 import java.util.ArrayList;
 import java.util.List;
@@ -45,40 +44,27 @@ public final class IntervalCoverage {
     /** A kind of interval that the suite prints. */
     public enum Kind {
         /** The median of iteration averages. */
-        THROUGHPUT("a throughput"),
+        THROUGHPUT,
         /** The median of a few trials in each fork. */
-        MEDIAN("the median of trials"),
+        MEDIAN,
         /** A tail that each fork reaches. */
-        TAIL("p90 of trials"),
+        TAIL,
         /** A tail that only groups of forks reach. */
-        TAIL_OF_GROUPS("p99 of short forks"),
+        TAIL_OF_GROUPS,
         /** A percentile of histograms. */
-        LATENCY("p99 of latencies"),
+        LATENCY,
         /** B relative to A, from two runs. */
-        RATIO("a ratio of two runs"),
+        RATIO,
         /** B relative to A, on a machine that drifts. */
-        INTERLEAVED_RATIO("a ratio of interleaved forks"),
+        INTERLEAVED_RATIO,
         /** B relative to A, each divided by its floor. */
-        FLOOR_RATIO("a ratio relative to the floor"),
-        /** The figure that is held against a goal. */
-        GOAL("a goal's figure"),
-        /** The median of a sweep's cell, whose short forks have skewed times. */
-        CELL_MEDIAN("the median of a sweep's cell"),
-        /** The tail of a sweep's cell, with seeds as forks. */
-        CELL_TAIL("p99 in virtual time"),
+        FLOOR_RATIO,
+        /** The median of short forks with skewed times. */
+        CELL_MEDIAN,
+        /** The tail of simulated elections, with seeds as forks. */
+        CELL_TAIL,
         /** The one-sided bound of {@link SpuriousElectionEstimate}. */
-        NEEDLESS_ELECTIONS("the bound on needless elections");
-
-        private final String description;
-
-        Kind(final String description) {
-            this.description = description;
-        }
-
-        /** Names the figure, for a table. */
-        public String description() {
-            return description;
-        }
+        NEEDLESS_ELECTIONS,
     }
 
     /** Creates a simulation; the same seed gives the same counts. */
@@ -105,8 +91,6 @@ public final class IntervalCoverage {
             case RATIO -> holds(compared(rounds(0), false), RATIO);
             case INTERLEAVED_RATIO -> holds(compared(rounds(DRIFT), true), RATIO);
             case FLOOR_RATIO -> holds(byFloor(RATIO).over(byFloor(1)).interval(), RATIO);
-            case GOAL -> holds(PerformanceTarget.of("goal", true, 1, Double.NaN, byFloor(RATIO))
-                    .interval(), RATIO);
             case CELL_MEDIAN -> holds(cell(6).p50(), electionMs(0.5));
             case CELL_TAIL -> holds(cell(400).p99(), electionMs(0.99));
             case NEEDLESS_ELECTIONS -> mostNeedlessElections() >= 60 * STALLS_PER_MINUTE;
