@@ -280,7 +280,7 @@ public final class QuorateClient implements AutoCloseable {
      * @return a reply whose index is the entry that records the decision
      */
     public CompletableFuture<Reply> skip(final long index) {
-        return skip(index, Long.BYTES);
+        return skip(index, Long.BYTES + 2);
     }
 
     /**
@@ -288,7 +288,7 @@ public final class QuorateClient implements AutoCloseable {
      * entry's command and all timers due at it are lost. All members must support this request.
      */
     public CompletableFuture<Reply> skipWithTimers(final long index) {
-        return skip(index, Long.BYTES + 1);
+        return skip(index, Long.BYTES + 3);
     }
 
     private CompletableFuture<Reply> skip(final long index, final int length) {

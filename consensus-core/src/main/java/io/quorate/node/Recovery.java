@@ -2,6 +2,7 @@ package io.quorate.node;
 
 import io.quorate.internal.node.config.Adapters;
 import io.quorate.internal.node.config.MemberDirectory;
+import io.quorate.internal.node.parts.ExecutionRecord;
 import io.quorate.internal.raft.LastResort;
 import io.quorate.port.LogStorage;
 import io.quorate.port.Remains;
@@ -15,6 +16,7 @@ import io.quorate.raft.Configuration;
 import io.quorate.wire.EntryFrame;
 import java.util.List;
 import java.util.Set;
+import org.agrona.CloseHelper;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Repairs a stopped member when its cluster cannot go on by itself. */
@@ -40,7 +42,7 @@ public final class Recovery {
                 LastResort.prepare(config.raft(), storage, survivors);
             }
             final Configuration forced;
-            try (Storage storage = storageOf(config).open(existing(config))) {
+            try (Storage storage = noted(config, storageOf(config).open(existing(config)))) {
                 forced = LastResort.force(config.raft(), storage, survivors);
             }
             MemberDirectory.clearLostHistory(config.disk().directory());
@@ -174,7 +176,19 @@ public final class Recovery {
     }
 
     private static Storage open(final NodeConfig config) {
-        return storageOf(config).openDespiteLoss(existing(config));
+        return noted(config, storageOf(config).openDespiteLoss(existing(config)));
+    }
+
+    /** Notes that this opening executes nothing, so that an entry can still be skipped later. */
+    private static Storage noted(final NodeConfig config, final Storage storage) {
+        try {
+            ExecutionRecord.open(config.disk().directory(), storage.votes(),
+                    storage.log().lastIndex()).close();
+            return storage;
+        } catch (final RuntimeException e) {
+            CloseHelper.quietClose(storage);
+            throw e;
+        }
     }
 
     private static StorageFactory storageOf(final NodeConfig config) {

@@ -50,8 +50,9 @@ public final class ClientRequest extends Message {
     /** Executes the several commands in its body, one after the other. */
     public static final int COMMANDS = 12;
     /**
-     * Skips the execution of an entry on all members; the body is its index, and one more byte to
-     * skip the timers that expire with it, too.
+     * Skips the execution of an entry on all members; the body is its index, two bytes, and one
+     * more to skip the timers that expire with it, too. A build of wire version 7 sends no such two
+     * bytes, and refuses a request that has them: it would skip without asking the other members.
      */
     public static final int SKIP = 13;
     /**

@@ -29,7 +29,7 @@ abstract class PoisonedCluster {
 
     final Picky[] machines = new Picky[3];
     final ClientRequest request = ClientRequest.allocated();
-    final UnsafeBuffer body = new UnsafeBuffer(new byte[Long.BYTES + 1]);
+    final UnsafeBuffer body = new UnsafeBuffer(new byte[Long.BYTES + 3]);
     final List<List<Long>> held = new ArrayList<>(List.of(List.of(), List.of(), List.of()));
     int immune;                          // this member can execute everything
     boolean areAllImmune;
@@ -140,7 +140,7 @@ abstract class PoisonedCluster {
             final long value) {
         body.putLong(0, value, LITTLE_ENDIAN);
         request.kind(kind, 0).session(session).seq(seq, 1);
-        final int length = Long.BYTES + (kind == ClientRequest.SKIP && isSkippingTimers ? 1 : 0);
+        final int length = Long.BYTES + (kind != ClientRequest.SKIP ? 0 : isSkippingTimers ? 3 : 2);
         assertEquals(Outcome.ACCEPTED, submitter.submit(request, body, 0, length));
     }
 

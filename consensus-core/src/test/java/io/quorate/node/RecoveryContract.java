@@ -7,7 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.quorate.Await;
+import io.quorate.internal.messages.HeldEntryState;
+import io.quorate.internal.node.config.Adapters;
+import io.quorate.internal.node.parts.ExecutionRecord;
 import io.quorate.port.Durability;
+import io.quorate.port.Storage;
 import io.quorate.port.StorageException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -102,6 +106,20 @@ public abstract class RecoveryContract {
         awaitApplied(left, agreed + 1);
         assertEquals("1:voter", left.membership().configuration().toString()
                 .replace("forced ", ""));
+    }
+
+    @Test
+    void itLeavesNoGapInTheRecordOfWhatWasExecuted() {
+        final long agreed = agreeAndStop();
+        Recovery.acceptLoss(config(1));
+        Recovery.force(config(1), Set.of(1));
+
+        try (Storage opened = Adapters.storage(storage).open(config(1).storageSettings());
+                ExecutionRecord record = ExecutionRecord.open(config(1).disk().directory(),
+                        opened.votes(), opened.log().lastIndex())) {
+            assertEquals(HeldEntryState.UNTRIED,
+                    record.stateOf(agreed + 1, opened.votes().term()));
+        }
     }
 
     @Test

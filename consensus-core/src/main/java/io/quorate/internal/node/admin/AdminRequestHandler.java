@@ -258,11 +258,11 @@ public final class AdminRequestHandler {
     }
 
     private CompletableFuture<OutgoingReply> onSkip(final IncomingRequest request) {
-        if (request.length != Long.BYTES && request.length != Long.BYTES + 1) {
+        if (request.length < Long.BYTES || request.length > Long.BYTES + 3) {
             return now(Outcome.UNSUPPORTED);
         }
         final long index = request.buffer.getLong(request.offset, LITTLE_ENDIAN);
-        final boolean withTimers = request.length > Long.BYTES;
+        final boolean withTimers = request.length % 2 == 1;
         if (withTimers && pipeline.sessions.hasSkipped(index)
                 && !pipeline.sessions.hasDroppedTimers(index)) {
             return CompletableFuture.failedFuture(new IllegalStateException("entry " + index

@@ -35,8 +35,8 @@ record SkipEvidence(long index, SortedMap<Integer, HeldEntryState> states) {
         }
         if (has(HeldEntryState.UNKNOWN)) {
             return named(HeldEntryState.UNKNOWN) + " may have executed entry " + index
-                    + " without a record, as under the previous release, so a client may rely on"
-                    + " it; fix the program, or see docs/operate/repair.md#skip-a-command";
+                    + " without a record, so a client may rely on it; fix the program, or see"
+                    + " docs/operate/repair.md#skip-a-command";
         }
         if (!has(HeldEntryState.COMMAND_FAILED) && !has(HeldEntryState.TIMER_FAILED)) {
             return "no member has a record of failing at entry " + index + "; compare the index"
